@@ -124,6 +124,7 @@ export class Ways {
     const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
       .filter((member) => member.id !== id && !linked.has(member.id) && member.departed !== true)
+      .filter(({ address }) => address !== '')
       .map(({ address, name }) => ({ who: name, address }));
   }
 

@@ -27,8 +27,8 @@ export function nameOf(status: NodeStatus | null, id: PeerId): string {
 }
 
 /**
- * The name of a message's author: “Ann”, or “Ann (2)” for the second one. “Somebody new” has joined while this user was away,
- * and has gone before they met: the others pass on their messages, and not their name.
+ * The name of a message's author: “Ann”, or “Ann (2)” for the second one. “Somebody new” has joined and gone while this user
+ * was away, and no member who met them has told their name yet.
  */
 export function authorIn(status: NodeStatus | null, key: PersonKey): string {
   const isNew = status !== null && key !== '';

@@ -56,7 +56,7 @@ export function onLinkUp(s: State, peer: LinkedPeer): void {
   makeRoom(s);
   if (restarted) leaveLeader(s, peer.id);
   noteStatusChange(s);
-  send(s, peer.id, { kind: 'addresses', members: addresses(s, 'met').slice(0, ADDRESSES_MAX) });
+  send(s, peer.id, { kind: 'addresses', members: introductions(s) });
   greet(s, peer.id);
   if (leaderRoute(s) === peer.id) resubmit(s);
   askAgain(s, peer.id);
@@ -194,36 +194,64 @@ export function forgiveSilence(s: State): void {
 }
 
 /**
- * Everyone worth dialling, with the last address: voters first, and one for each id. A voter dials no newcomers. They
- * come by themselves, and somebody with an old invite could name anybody's address. Other peers are told only of
- * newcomers that are here.
+ * Everyone worth dialling, with the last address. A voter dials no newcomers. They come by themselves, and somebody with
+ * an old invite could name anybody's address. Nobody dials former members once they are off the list (E19).
  */
-export function addresses(s: State, of: 'all' | 'met' = 'all'): readonly Member[] {
-  const all = new Map<PeerId, Member>();
-  const add = (member: Member): void => {
-    if (!all.has(member.id)) all.set(member.id, member);
-  };
-  for (const voter of newestList(s)?.voters ?? []) add(s.known.get(voter.key)?.member ?? voter);
-  for (const { member, bound } of s.known.values()) if (bound) add(member);
-  const isHere = ({ id, key }: Member): boolean => {
+export function addresses(s: State): readonly Member[] {
+  const { former } = s.membership;
+  const newcomers = isListed(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
+  const others = [...knownMembers(s, ({ bound }) => bound), ...newcomers];
+  return votersAnd(
+    s,
+    others.filter(({ key }) => !former.has(key)),
+  );
+}
+
+/**
+ * The people of whom a newly linked peer is told. Newcomers who were here and have gone come last, with their names and
+ * without their addresses: others show their messages, and need not dial them (V10).
+ */
+function introductions(s: State): readonly Member[] {
+  const isHere = ({ member: { id, key } }: KnownPeer): boolean => {
     const peer = s.peers.get(id);
     return peer?.linked === true && peer.key === key;
   };
-  for (const { member } of s.known.values()) {
-    if (of === 'all' ? !isListed(s) : isHere(member)) add(member);
-  }
+  const met = knownMembers(s, ({ nonce }) => nonce !== 0);
+  return votersAnd(s, [
+    ...knownMembers(s, ({ bound }) => bound),
+    ...knownMembers(s, isHere),
+    ...met.map((member) => ({ ...member, address: '' })),
+  ]).slice(0, ADDRESSES_MAX);
+}
+
+function knownMembers(s: State, which: (peer: KnownPeer) => boolean): readonly Member[] {
+  return [...s.known.values()].filter(which).map(({ member }) => member);
+}
+
+/** The voters and then these others: the first one for each id, and never this peer itself. */
+function votersAnd(s: State, others: readonly Member[]): readonly Member[] {
+  const voters = (newestList(s)?.voters ?? []).map((one) => s.known.get(one.key)?.member ?? one);
+  const all = new Map<PeerId, Member>();
+  for (const member of [...voters, ...others]) if (!all.has(member.id)) all.set(member.id, member);
   all.delete(s.self.id);
   return [...all.values()];
 }
 
-/** ADDRESSES: where others were last seen; a hint for dialling, never more. */
+/** ADDRESSES: what others are called and where they were last seen; a hint, never more. */
 export function onAddresses(s: State, members: readonly Member[]): void {
   let room = roomForStrangers(s, 'told');
   for (const member of members) {
-    if (room <= 0) return;
-    if (member.key === s.self.key || s.known.has(member.key)) continue;
+    if (member.key === s.self.key) continue;
+    const known = s.known.get(member.key);
+    const isNews = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
+    if (!isNews) continue;
     remember(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
     noteAddressChange(s);
-    room--;
+    if (known === undefined) room--;
   }
+}
+
+/** Another peer has told this newcomer's name, and no address. */
+function isOnlyNamed({ bound, member, nonce }: KnownPeer): boolean {
+  return !bound && nonce === 0 && member.address === '';
 }

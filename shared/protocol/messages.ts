@@ -212,7 +212,7 @@ export interface Leave {
   readonly kind: 'leave';
 }
 
-/** Where members and former members were last seen; sent when a link comes up. */
+/** What others are called, and where they were last seen; sent when a link comes up. An address may be empty. */
 export interface Addresses {
   readonly kind: 'addresses';
   readonly members: readonly Member[];

@@ -42,6 +42,7 @@
  *     until <id> <text>           lets time pass until the peer's state contains the text
  *     state [<id>…]               one line per peer
  *     status <id>, members <id>    what a host is told; everybody who was let in, by name
+ *     calls <id>                  whom a peer dials while it has no link with them
  *     log <id> [<from>]           the entries in a peer's memory
  *     disk <id>                   what is durable: promise, end of the log, mark, pending
  *     agree [<id>…]               these peers (default: all that run) have the same log, all final; if
@@ -206,6 +207,11 @@ export class Interaction {
       case 'status':
       case 'members':
         return this.#showStatus(name, peer(args[0]));
+      case 'calls': {
+        const called = [...stage.host(peer(args[0])).wants].sort((a, b) => a - b);
+        stage.transcript.flushFinals();
+        return stage.transcript.show(`${args[0]}: calls ${called.join(' ')}`);
+      }
       case 'log':
         return this.#showLog(peer(args[0]), Number(args[1] ?? 1));
       case 'agree':

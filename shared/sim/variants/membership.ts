@@ -24,6 +24,20 @@ export const membershipVariants: readonly Variant[] = [
     weights: { depart: 2, remove: 2 },
   },
   {
+    name: 'former-member-is-called',
+    breaks: 'Nobody dials former members once they are off the list (E19).',
+    script: 'membership/former-is-not-called.txt',
+    edits: [{ file: 'links.ts', find: '!former.has(key)', replace: 'true' }],
+    within: null,
+  },
+  {
+    name: 'newcomer-stays-nameless',
+    breaks: 'A peer tells the names of newcomers who were here and have gone (V10).',
+    script: 'membership/name-of-a-newcomer-who-has-gone.txt',
+    edits: [{ file: 'links.ts', find: 'nonce !== 0', replace: 'false' }],
+    within: null,
+  },
+  {
     name: 'old-lists-count',
     breaks: 'Where a group has gone on, only the lists from there on count (E16).',
     script: 'membership/goes-on-alone.txt',
