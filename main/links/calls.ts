@@ -111,8 +111,13 @@ export class Calls {
     if (this.#owner.listening() !== null) this.#dialSeed(seed.value);
   }
 
-  /** This computer is in another network, where seeds may lead elsewhere. */
+  expect(ids: readonly PeerId[]): void {
+    this.#dialler.expect(ids);
+  }
+
+  /** This computer is in another network, where others may be in reach and seeds may lead elsewhere. */
   moved(): void {
+    this.#dialler.expectAll();
     if (this.#owner.isJoining()) this.#dialSeeds();
   }
 

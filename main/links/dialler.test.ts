@@ -5,6 +5,8 @@ import type { Member, PeerId } from '../../shared/protocol/types.ts';
 import { dhtAddress, formatAddress, type SeedAddress } from '../addresses.ts';
 import { Dialler, type Target } from './dialler.ts';
 import {
+  REDIAL_AWAY_EACH_MS,
+  REDIAL_AWAY_MAX_MS,
   REDIAL_FAR_FIRST_MS,
   REDIAL_FAR_MAX_MS,
   REDIAL_FIRST_MS,
@@ -108,6 +110,73 @@ describe('a peer that does not answer', () => {
     made.setPeers([member(2, 'new:1')]);
     vi.advanceTimersByTime(0);
     expect([places().at(-1), dialled.at(-1)?.at]).toEqual(['new:1', before]);
+  });
+});
+
+describe('a peer that stays away', () => {
+  const HOUR_MS = 3_600_000;
+
+  /** So many peers have been away for an hour, and every attempt fails at once. */
+  function afterAnHour(count: number, seeds: readonly SeedAddress[] = []): Dialler {
+    const made: Dialler = new Dialler(
+      {
+        linked: (id) => linked.has(id),
+        open: (target, { host, port }) => {
+          dialled.push({ target, address: { id: null, host, port }, at: Date.now() });
+          made.failed(target, false);
+        },
+        random: () => 1,
+      },
+      new Map(),
+    );
+    made.start();
+    made.setPeers(Array.from({ length: count }, (_, i) => member(i + 2)));
+    for (const each of seeds) made.addSeed(each);
+    vi.advanceTimersByTime(HOUR_MS);
+    return made;
+  }
+
+  function callsWithin(ms: number): string[] {
+    dialled = [];
+    vi.advanceTimersByTime(ms);
+    return places();
+  }
+
+  test('is dialled once in minutes if many are away', () => {
+    afterAnHour(40);
+    expect(callsWithin(REDIAL_AWAY_MAX_MS)).toHaveLength(40);
+  });
+
+  test('is dialled within seconds if it is the only one', () => {
+    afterAnHour(1);
+    expect(callsWithin(3 * REDIAL_AWAY_EACH_MS)).toHaveLength(3);
+  });
+
+  test('is dialled at once when it is expected, and often for as long as it is', () => {
+    const made = afterAnHour(40);
+    made.expect([7]);
+    expect(callsWithin(0)).toEqual(['h7:1']);
+    const expecting = setInterval(() => made.expect([7]), 1_000);
+    vi.advanceTimersByTime(HOUR_MS);
+    expect(callsWithin(5 * REDIAL_MAX_MS).filter((place) => place === 'h7:1')).toHaveLength(5);
+    clearInterval(expecting);
+  });
+
+  test('is dialled at once from another network', () => {
+    afterAnHour(40, [seed(null, 'seed')]).expectAll();
+    expect(callsWithin(0)).toHaveLength(41);
+  });
+
+  test('is dialled often again after a link that it has made itself', () => {
+    const made = afterAnHour(40);
+    made.linked(7, null);
+    made.lost(7, { good: true, refused: false });
+    expect(callsWithin(2 * REDIAL_FIRST_MS)).toEqual(['h7:1', 'h7:1']);
+  });
+
+  test('is dialled often by somebody who waits to be let in', () => {
+    afterAnHour(0, [seed(null, 'seed')]);
+    expect(callsWithin(5 * REDIAL_MAX_MS)).toHaveLength(5);
   });
 });
 

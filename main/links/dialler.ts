@@ -1,7 +1,7 @@
 /**
  * When to dial whom: one target for each listed peer and each seed, attempts one after the other with
- * waits that double and vary, and none while the peer is linked. It opens no socket and judges no
- * peer; its owner reports how each attempt ended.
+ * waits that double and vary, and none while the peer is linked. The wait for a peer that stays away grows to minutes.
+ * It opens no socket and judges no peer; its owner reports how each attempt ended.
  */
 import type { Member, PeerId } from '../../shared/protocol/types.ts';
 import {
@@ -12,6 +12,9 @@ import {
   type SeedAddress,
 } from '../addresses.ts';
 import {
+  REDIAL_AWAY_EACH_MS,
+  REDIAL_AWAY_MAX_MS,
+  REDIAL_AWAY_SHARE,
   REDIAL_FAR_FIRST_MS,
   REDIAL_FAR_MAX_MS,
   REDIAL_FIRST_MS,
@@ -32,6 +35,10 @@ interface Row {
   addresses: readonly Address[];
   /** Attempts since the last good link. */
   attempts: number;
+  /** The sum of the waits since there was a reason to expect an answer, milliseconds. */
+  awayMs: number;
+  /** The present wait is a long one, for a peer that stays away. */
+  isResting: boolean;
   /** An attempt is under way. */
   busy: boolean;
   timer: NodeJS.Timeout | null;
@@ -55,6 +62,8 @@ export class Dialler {
   /** The same peers in the public network. It is tried beside their machines, which may take long not to answer. */
   readonly #far = new Map<PeerId, Row>();
   readonly #seeds = new Map<string, Row>();
+  /** The peers to dial, with an address or without. */
+  #listed: ReadonlySet<PeerId> = new Set();
   #running = false;
 
   /** `overrides`: where to dial a peer whatever address it tells. */
@@ -78,6 +87,7 @@ export class Dialler {
   /** Replaces the list of peers to dial; what is known of those that stay is kept. */
   setPeers(members: readonly Member[]): void {
     const listed = new Set(members.map((member) => member.id));
+    this.#listed = listed;
     for (const rows of [this.#peers, this.#far]) {
       for (const [id, row] of rows) {
         if (listed.has(id)) continue;
@@ -105,10 +115,34 @@ export class Dialler {
       this.#schedule(added);
     } else if (!sameAddresses(row.addresses, addresses)) {
       row.addresses = addresses;
-      row.attempts = 0;
-      clear(row);
-      this.#schedule(row);
+      this.#restart(row);
     }
+  }
+
+  #restart(row: Row): void {
+    row.attempts = 0;
+    row.awayMs = 0;
+    clear(row);
+    this.#schedule(row);
+  }
+
+  /** These peers are up or needed: their long waits end, and their absence counts from now. */
+  expect(ids: readonly PeerId[]): void {
+    for (const id of ids) {
+      this.#expect(this.#peers.get(id));
+      this.#expect(this.#far.get(id));
+    }
+  }
+
+  /** The same for everybody, seeds included. */
+  expectAll(): void {
+    for (const row of this.#rows()) this.#expect(row);
+  }
+
+  #expect(row: Row | undefined): void {
+    if (row === undefined) return;
+    row.awayMs = 0;
+    if (row.isResting) this.#restart(row);
   }
 
   /** Adds a seed. The same again is dialled anew: a peer that has moved on since may be back there. */
@@ -117,9 +151,7 @@ export class Dialler {
     const known = this.#seeds.get(name);
     if (known !== undefined) {
       known.id = null;
-      known.attempts = 0;
-      clear(known);
-      this.#schedule(known);
+      this.#restart(known);
       return;
     }
     const addresses = seed.id === null ? [seed] : this.#addressesOf(seed.id, [seed]);
@@ -155,7 +187,10 @@ export class Dialler {
   /** The link is gone. `good`: it lived long enough to start again with the shortest wait. */
   lost(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
     for (const row of this.#rows()) {
-      if (row.id !== id || row.busy) continue;
+      if (row.id !== id) continue;
+      row.awayMs = 0;
+      if (row.isResting) clear(row);
+      if (row.busy) continue;
       row.attempts = how.good ? 0 : row.attempts + 1;
       this.#schedule(row, how.refused ? REDIAL_REFUSED_MS : this.#wait(row));
     }
@@ -192,14 +227,27 @@ export class Dialler {
     const [first, longest] = row.addresses.some(isFar)
       ? [REDIAL_FAR_FIRST_MS, REDIAL_FAR_MAX_MS]
       : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
-    const most = Math.min(longest, first * 2 ** rounds);
-    return most * (0.5 + this.#owner.random() / 2);
+    const away = this.#awayWait(row);
+    row.isResting = away > longest;
+    const most = row.isResting ? away : Math.min(longest, first * 2 ** rounds);
+    const wait = most * (0.5 + this.#owner.random() / 2);
+    row.awayMs += wait;
+    return wait;
+  }
+
+  /** Grows with the absence of this peer, and with the number of those who are away. */
+  #awayWait(row: Row): number {
+    // A peer that knows nobody yet is called by nobody.
+    if (this.#listed.size === 0) return 0;
+    const away = [...this.#listed].filter((id) => !this.#owner.linked(id)).length;
+    const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, away) * REDIAL_AWAY_EACH_MS);
+    return Math.min(longest, row.awayMs * REDIAL_AWAY_SHARE);
   }
 
   #schedule(row: Row, waitMs = row.addresses.some(isFar) ? REDIAL_FAR_FIRST_MS : 0): void {
     if (!this.#running || row.busy || row.timer !== null) return;
     row.timer = setTimeout(() => {
-      row.timer = null;
+      clear(row);
       this.#dial(row);
     }, waitMs);
   }
@@ -217,12 +265,22 @@ export class Dialler {
 }
 
 function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean): Row {
-  return { id, seed, addresses, attempts: 0, busy: false, timer: null };
+  return {
+    id,
+    seed,
+    addresses,
+    attempts: 0,
+    awayMs: 0,
+    isResting: false,
+    busy: false,
+    timer: null,
+  };
 }
 
 function clear(row: Row): void {
   if (row.timer !== null) clearTimeout(row.timer);
   row.timer = null;
+  row.isResting = false;
 }
 
 function isFar(address: Address): boolean {

@@ -240,8 +240,20 @@ export const FAR_SILENT_MS = 3_000;
 /** First wait between two attempts to dial, milliseconds; doubles to {@link REDIAL_MAX_MS}. */
 export const REDIAL_FIRST_MS = 50;
 
-/** Longest wait between attempts, milliseconds: a peer that comes back is found within two seconds. */
+/** Longest wait for a peer that is expected, or was here a moment ago, milliseconds: it is found within two seconds. */
 export const REDIAL_MAX_MS = 2_000;
+
+/** The wait for a peer that stays away, as a share of its absence. A peer that comes back calls the others itself. */
+export const REDIAL_AWAY_SHARE = 0.1;
+
+/**
+ * That wait grows to this for each peer that is away, milliseconds. So a group costs about one call in this time, whatever
+ * its size. And a small group soon finds a member whose own calls a firewall stops.
+ */
+export const REDIAL_AWAY_EACH_MS = 10_000;
+
+/** The longest wait of all, milliseconds. */
+export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
 
 /**
  * The two waits for the public network, milliseconds. A call there costs kilobytes, and TCP gets a head start: where TCP

@@ -245,6 +245,10 @@ class Linker implements Links {
     this.#calls.setPeers(members);
   }
 
+  expect(ids: readonly PeerId[]): void {
+    this.#calls.expect(ids);
+  }
+
   addSeed(address: string): void {
     this.#calls.addSeed(address);
   }

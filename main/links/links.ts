@@ -216,6 +216,8 @@ export interface Links {
   readonly farLinks: () => readonly FarLink[];
   /** The peers to keep dialling, in place of the list before. A seed stays one until its id is in such a list. */
   readonly setAddresses: (members: readonly Member[]) => void;
+  /** These peers are up or needed: they are dialled as often as if they had just gone. */
+  readonly expect: (ids: readonly PeerId[]) => void;
   /** An extra address, `[ID:]HOST:PORT`, dialled until it is linked. Own addresses are ignored. */
   readonly addSeed: (address: string) => void;
   /** Tells the peer why, then closes; `linkDown` follows. Redials seldom afterwards. */

@@ -74,7 +74,8 @@ export class News {
     }
     if (this.#isStatusOld) people.closeDoor();
     people.endPretenders();
-    if (told !== null) people.noteQuorum(told.established);
+    if (told !== null) people.noteQuorum(told);
+    people.expectVoters();
     if (told?.established === true && told.progress === null) people.tellFeatures();
     people.considerOffer();
     if (delivered.length > 0 && !life.isOver) options.onFinal?.(delivered);

@@ -4,7 +4,14 @@
  */
 import { type Offer, reactionTo } from '../../shared/coming-along.ts';
 import { type Features, OWN_FEATURES, readingIn } from '../../shared/features.ts';
-import type { FatalCode, MemberEntry, PeerId, PeerKey, PeerView } from '../../shared/model.ts';
+import type {
+  FatalCode,
+  MemberEntry,
+  PeerId,
+  PeerKey,
+  PeerView,
+  ReplicaStatus,
+} from '../../shared/model.ts';
 import type { LinkedPeer } from '../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { encodeFeatures } from '../../shared/record/contents.ts';
@@ -53,6 +60,8 @@ export class People {
   #gone: ReadonlySet<PeerKey> = new Set();
   /** Since when this peer sees no quorum; null while there is one. */
   #withoutQuorumSince: number | null = commonNow();
+  /** The voters while there is no quorum; else nobody. */
+  #missed: readonly PeerId[] = [];
   /** The group has gone on without this peer, as members say. */
   #offer: (Offer & { readonly roots: Uint8Array }) | null = null;
   /** Those of whom it was told that they have gone on. */
@@ -107,6 +116,7 @@ export class People {
   /** A linked member says whom it hears. */
   noteHeard(by: PeerId, ids: readonly PeerId[]): void {
     this.#heard.set(by, ids);
+    this.#peer.links()?.expect(ids);
   }
 
   #belongingOf(
@@ -233,10 +243,16 @@ export class People {
     this.considerOffer();
   }
 
-  /** Takes whether there is a quorum. */
-  noteQuorum(isThere: boolean): void {
-    if (isThere) this.#withoutQuorumSince = null;
+  /** Takes whether there is a quorum, and who votes. */
+  noteQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {
+    this.#missed = established ? [] : lists.flat();
+    if (established) this.#withoutQuorumSince = null;
     else this.#withoutQuorumSince ??= commonNow();
+  }
+
+  /** Without a quorum this peer goes on calling the voters often: the end of a partition tells nobody. */
+  expectVoters(): void {
+    this.#peer.links()?.expect(this.#missed);
   }
 
   /** Tells once that the group has gone on without this peer, as soon as that means something here. */
