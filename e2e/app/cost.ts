@@ -42,7 +42,7 @@ const desk = new Desk();
 const clusters: Cluster[] = [];
 try {
   const begun = await desk.open();
-  await begun.page.getByLabel('Your name').waitFor();
+  await begun.page.getByRole('button', { name: 'Start a group' }).waitFor();
   await enterGroups(begun, 1);
   await begun.closeWindow();
   const one = await measure(begun.data, 1);

@@ -208,6 +208,18 @@ describe('groups of this machine', () => {
     expect(groups.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
   });
 
+  test('open together', async () => {
+    know({}, { ref: 'second' }, { ref: 'third' });
+    const starting = gate();
+    node.started = starting.passed;
+    node.early = [ready];
+    const opening = home.openAll();
+    expect(home.list().map(({ phase }) => phase.kind)).toEqual(['opening', 'opening', 'opening']);
+    expect(node.opened).toHaveLength(3);
+    starting.open();
+    await opening;
+  });
+
   test('do not mind a damaged one, which says so and can be tried again or left', async () => {
     know({ openedAt: 2 }, { ref: 'damaged', group: 'bb' });
     node.refusals.set('damaged', 'CORRUPT');

@@ -19,7 +19,9 @@ export interface HomeOptions extends Omit<OpenGroupOptions, 'changed' | 'refused
   readonly forgetInvite: (group: string) => Promise<void>;
 }
 
-/** At start a group waits this long for the one before it, milliseconds: they share disk and processor. */
+/** At start so many groups open at once. With more, the window and the groups that are open would have to wait. */
+const opensAtOnce = 8;
+/** A group that takes longer than this to open makes room for the next one, milliseconds. */
 const turnMs = 2_000;
 
 export class Home {
@@ -80,12 +82,17 @@ export class Home {
   }
 
   /**
-   * Opens every group that is not open yet, one after the other, unless one takes long. Then goes on joining those that
-   * had not answered when the app ended.
+   * Opens every group that is not open yet, several at once. Then goes on joining those that had not answered when the
+   * app ended.
    */
   async openAll(): Promise<void> {
     const { groups, log } = this.#options;
-    for (const record of groups.groups()) await this.#openIdle(record.ref, toReopen(record));
+    const waiting = groups.groups().values();
+    // All of these loops take from the same iterator.
+    const openNext = async (): Promise<void> => {
+      for (const record of waiting) await this.#openIdle(record.ref, toReopen(record));
+    };
+    await Promise.all(Array.from({ length: opensAtOnce }, openNext));
     for (const join of groups.joins()) await this.#openIdle(join.ref, toJoinOn(join));
     if (!this.#ended) await removeSetAside(groups.folder, log);
   }

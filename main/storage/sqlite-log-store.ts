@@ -2,7 +2,6 @@
  * The main thread's side of the SQLite store. It packs writes. A write that nothing waits for stays in memory until
  * an urgent one comes. Then both go to the storage thread, in one FIFO queue.
  */
-import { Worker } from 'node:worker_threads';
 import type { NodeError, Seq } from '../../shared/model.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { Write, WriteOp } from '../../shared/protocol/ready.ts';
@@ -20,7 +19,7 @@ import type {
 } from './log-store.ts';
 import { unpackStored } from './stored-state.ts';
 import type { Reply, Request } from './storage-server.ts';
-import type { WorkerStart } from './storage-worker.ts';
+import { diskOf, type Line, openLine } from './storage-threads.ts';
 import { packIds, packOp, unpackEntries } from './write-codec.ts';
 
 /** How long a write that nothing waits for may stay in memory, milliseconds. */
@@ -33,41 +32,22 @@ export async function openSqliteLogStore(
   options: StoreOptions,
 ): Promise<Result<LogStore, NodeError>> {
   const { folder, tail, handlers } = options;
-  const start: WorkerStart = { folder, tail };
-  const worker = new Worker(workerUrl(), {
-    workerData: start,
-    resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MB },
-  });
+  const line = openLine(folder, tail, await diskOf(folder));
   return new Promise((resolve) => {
-    // A thread that ends by an exception met a bug of ours; the process ends with it.
-    worker.once('error', (error) => {
-      throw error;
-    });
-    worker.once('message', (reply: Reply) => {
+    line.port.once('message', (reply: Reply) => {
       if (reply.kind === 'opened') {
-        resolve(ok(new SqliteLogStore(worker, unpackStored(reply.stored), handlers)));
+        resolve(ok(new SqliteLogStore(line, unpackStored(reply.stored), handlers)));
       } else if (reply.kind === 'refused') {
-        worker.once('exit', () => resolve(err(reply.error)));
+        resolve(line.closed.then(() => err(reply.error)));
       }
     });
   });
 }
 
-/** Young generation of the worker's heap, MB: it handles packed bytes and makes few objects. */
-const WORKER_YOUNG_MB = 16;
-
-/** The worker lies beside this module, as source in development and as a bundle in dist. */
-function workerUrl(): URL {
-  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const file = `./storage-worker.${extension}`;
-  return new URL(file, import.meta.url);
-}
-
 class SqliteLogStore implements LogStore {
   readonly stored: Stored;
-  readonly #worker: Worker;
+  readonly #line: Line;
   readonly #handlers: StoreHandlers;
-  readonly #exited: Promise<void>;
   readonly #packer = new ByteWriter();
   readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
   #tokens = 0;
@@ -77,15 +57,12 @@ class SqliteLogStore implements LogStore {
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor(worker: Worker, stored: Stored, handlers: StoreHandlers) {
+  constructor(line: Line, stored: Stored, handlers: StoreHandlers) {
     this.stored = stored;
-    this.#worker = worker;
+    this.#line = line;
     this.#handlers = handlers;
     this.#packer.reset();
-    worker.on('message', (reply: Reply) => this.#onReply(reply));
-    this.#exited = new Promise((resolve) => {
-      worker.once('exit', () => resolve());
-    });
+    line.port.on('message', (reply: Reply) => this.#onReply(reply));
   }
 
   async saveFacts(facts: FolderFacts): Promise<void> {
@@ -152,13 +129,15 @@ class SqliteLogStore implements LogStore {
 
   async abandon(): Promise<void> {
     this.#end();
-    await this.#worker.terminate();
+    this.#packedUpTo = 0;
+    this.#line.cut();
+    await this.close();
   }
 
   async #close(): Promise<void> {
     this.#handOver();
     this.#post({ kind: 'close' });
-    await this.#exited;
+    await this.#line.closed;
     this.#end();
   }
 
@@ -185,7 +164,7 @@ class SqliteLogStore implements LogStore {
 
   #post(request: Request, owned?: Uint8Array): void {
     const transfer = owned === undefined ? [] : [owned.buffer as ArrayBuffer];
-    this.#worker.postMessage(request, transfer);
+    this.#line.port.postMessage(request, transfer);
   }
 
   #onReply(reply: Reply): void {

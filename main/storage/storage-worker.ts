@@ -1,26 +1,28 @@
 /**
- * The storage thread: SQLite runs here, so that an fsync never delays a heartbeat. It opens the folder and
- * collects requests: whatever was queued while one transaction ran goes into the next.
+ * A storage thread: SQLite runs here, so that an fsync never delays a heartbeat. It opens folders and collects their
+ * requests: whatever was queued while one transaction ran goes into the next. Its folders take turns, a transaction each.
  */
-import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { type MessagePort, parentPort } from 'node:worker_threads';
 import { must } from '../../shared/assert.ts';
 import { corrupt, LogDatabase } from './database.ts';
 import type { TailLimits } from './log-store.ts';
 import { type Reply, type Request, StorageServer } from './storage-server.ts';
 
-/** What the main thread passes when it starts this one. */
-export interface WorkerStart {
-  readonly folder: string;
-  readonly tail: TailLimits;
-}
+/** What the main thread tells this one. The requests of a folder come through a port of their own. */
+export type Order =
+  | {
+      readonly kind: 'open';
+      readonly folder: string;
+      readonly tail: TailLimits;
+      readonly port: MessagePort;
+    }
+  | { readonly kind: 'end' };
 
 /** Bytes of writes after which a transaction is committed though more waits: bounds one fsync. */
 const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Opens the folder and serves requests until `close`. */
-function serve(): void {
-  const port = must(parentPort, 'this file runs as a worker');
-  const { folder, tail } = workerData as WorkerStart;
+/** Opens a folder and serves its requests until `close`. */
+function serve({ folder, port, tail }: Extract<Order, { kind: 'open' }>): void {
   const reply = (message: Reply): void => port.postMessage(message, ownedBy(message));
   const opened = LogDatabase.open(folder);
   const stored = opened.ok ? opened.value.load(tail) : opened;
@@ -31,19 +33,33 @@ function serve(): void {
     return;
   }
   const server = new StorageServer(opened.value, folder, reply);
-  port.on('message', (first: Request) => {
-    const batch = [first];
-    let bytes = sizeOf(first);
-    while (bytes < TRANSACTION_BYTES_MAX) {
-      const next = receiveMessageOnPort(port)?.message as Request | undefined;
-      if (next === undefined) break;
-      batch.push(next);
-      bytes += sizeOf(next);
-    }
-    if (server.run(batch) === 'closed') port.close();
+  const waiting: Request[] = [];
+  let isClosed = false;
+  const takeTurn = (): void => {
+    isClosed = server.run(takeBatch(waiting)) === 'closed';
+    if (isClosed) port.close();
+    else if (waiting.length > 0) setImmediate(takeTurn);
+  };
+  // No transaction runs in here: Node stays with one port for as long as messages come through it.
+  port.on('message', (request: Request) => {
+    if (isClosed) return;
+    if (waiting.length === 0) setImmediate(takeTurn);
+    waiting.push(request);
   });
   reply({ kind: 'opened', stored: stored.value });
   server.checkInBackground();
+}
+
+/** Takes the requests for one transaction out of the queue. */
+function takeBatch(waiting: Request[]): readonly Request[] {
+  let bytes = 0;
+  let count = 0;
+  for (const request of waiting) {
+    if (bytes >= TRANSACTION_BYTES_MAX) break;
+    bytes += sizeOf(request);
+    count += 1;
+  }
+  return waiting.splice(0, count);
 }
 
 /** Bytes that were read go over without a copy. */
@@ -56,4 +72,8 @@ function sizeOf(request: Request): number {
   return request.kind === 'write' ? request.packed.length : 0;
 }
 
-serve();
+const orders = must(parentPort, 'this file runs as a worker');
+orders.on('message', (order: Order) => {
+  if (order.kind === 'open') serve(order);
+  else orders.close();
+});
