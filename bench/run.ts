@@ -2,6 +2,7 @@
  * `npm run bench`: three headless peers on loopback, fsync before every ack, measured through their JSON
  * interface. Prints a table and writes the same as JSON to bench/results.json.
  * Options: --runs N (throughput runs, the median counts), --messages N, --failovers N, --megabytes N (of a file), --only NAME.
+ * With --beside etcd,nats it compares Lockstep with these programs instead, and writes that table to bench/beside.md.
  */
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
@@ -11,6 +12,7 @@ import { NamespaceNetwork, openNetwork } from '../e2e/processes/network.ts';
 import { loopback, type Wiring } from '../e2e/processes/wiring.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { compareWith, OTHER_NAMES } from './beside/series.ts';
 import { type Fault, failover } from './failover.ts';
 import { compareWithStream, textsBesideFile } from './files.ts';
 import { drain, latencyAlone, latencyAt, spreadOf, throughput } from './measure.ts';
@@ -22,6 +24,7 @@ const { values } = readOptions({
     failovers: { type: 'string', default: '30' },
     megabytes: { type: 'string', default: '1000' },
     only: { type: 'string' },
+    beside: { type: 'string' },
   },
 });
 
@@ -33,6 +36,7 @@ const messages = wholeNumber('messages', values.messages);
 const failovers = wholeNumber('failovers', values.failovers);
 const megabytes = wholeNumber('megabytes', values.megabytes);
 const only = values.only === undefined ? null : oneOf('only', values.only, parts);
+const beside = values.beside?.split(',').map((name) => oneOf('beside', name, OTHER_NAMES));
 
 /**
  * Messages before the latency of a running group is measured. Until then the compilers of four programs
@@ -192,6 +196,12 @@ async function measureNarrowLine(): Promise<void> {
 }
 
 await buildIfStale();
+if (beside !== undefined) {
+  const table = await compareWith(beside, { messages, runs });
+  writeFileSync(new URL('beside.md', import.meta.url), table);
+  console.log(`\n${table}\nwritten to bench/beside.md`);
+  process.exit(0);
+}
 if (selected('load')) {
   await measureLoad('follower');
   await measureLoad('leader');

@@ -1,0 +1,142 @@
+/**
+ * `npm run bench -- --beside etcd,nats`: Lockstep and other replicated logs take turns under the same load. The result is
+ * one table in Markdown, with the median of the series in each cell.
+ */
+import { spawnSync } from 'node:child_process';
+import { setTimeout as wait } from 'node:timers/promises';
+import { within } from '../../main/home/within.ts';
+import { say } from '../../scripts/lib/terminal.mjs';
+import { spreadOf, textOf } from '../measure.ts';
+import type { Contender, Send, Trio } from './contender.ts';
+import { startEtcd } from './etcd.ts';
+import { startLockstep } from './lockstep.ts';
+import { startNats } from './nats.ts';
+
+const OTHERS = {
+  etcd: { program: 'etcd', debian: 'etcd-server', promise: 'fsync, no TLS', start: startEtcd },
+  nats: {
+    program: 'nats-server',
+    debian: 'nats-server',
+    promise: 'no fsync, no TLS',
+    start: startNats,
+  },
+} as const;
+
+type Other = keyof typeof OTHERS;
+export const OTHER_NAMES = Object.keys(OTHERS) as readonly Other[];
+
+const IN_FLIGHT = 1_000;
+const ALONE = 1_000;
+/** A turn that takes longer has lost an answer, milliseconds. */
+const TURN_MS = 10 * 60_000;
+
+/** What one turn has measured, by the names of the rows. */
+type Figures = ReadonlyMap<string, readonly number[]>;
+
+/** Runs the series and returns the table. */
+export async function compareWith(
+  others: readonly Other[],
+  { messages, runs }: { readonly messages: number; readonly runs: number },
+): Promise<string> {
+  const lockstep = { title: 'Lockstep (fsync, TLS, signatures)', start: startLockstep };
+  const columns = [lockstep, ...others.map(installed)].map((contender) => {
+    return { ...contender, turns: [] as Figures[] };
+  });
+  for (let run = 1; run <= runs; run++) {
+    for (const { start, title, turns } of columns) {
+      say(`series ${run} of ${runs}: ${title}`);
+      const trio = await start();
+      const measured = measure(trio, messages).then((figures) => turns.push(figures));
+      try {
+        await within(measured, TURN_MS);
+      } finally {
+        await trio.close();
+      }
+      if (turns.length < run) throw new Error(`${title} has stopped answering`);
+    }
+  }
+  const rows = [...(columns[0]?.turns[0]?.keys() ?? [])];
+  return [
+    ['', ...columns.map(({ title }) => title)],
+    ['---', ...columns.map(() => '---')],
+    ...rows.map((row) => [row, ...columns.map(({ turns }) => cellOf(turns, row))]),
+  ]
+    .map((cells) => `| ${cells.join(' | ')} |\n`)
+    .join('');
+}
+
+/** Ends the bench if the program is missing. */
+function installed(name: Other): Contender {
+  const { debian, program, promise, start } = OTHERS[name];
+  // Debian keeps servers in /usr/sbin, which only root has in its PATH.
+  for (const path of [program, `/usr/sbin/${program}`]) {
+    const asked = spawnSync(path, ['--version'], { encoding: 'utf8' });
+    if (asked.status !== 0) continue;
+    const version = /\d+\.\d+/.exec(asked.stdout)?.[0] ?? '';
+    return { title: `${program} ${version} (${promise})`, start: () => start(path) };
+  }
+  say(`${program} is not installed. Debian has it in the package ${debian}.`);
+  return process.exit(1);
+}
+
+function cellOf(turns: readonly Figures[], row: string): string {
+  const all = turns.map((figures) => figures.get(row) ?? []);
+  const medians = all[0]?.map((_, at) => spreadOf(all.map((each) => each[at] ?? 0)).p50) ?? [];
+  const digits = (value: number): number => (value < 10 ? 2 : 0);
+  return medians
+    .map((value) => value.toLocaleString('en', { maximumFractionDigits: digits(value) }))
+    .join(' / ');
+}
+
+async function measure(trio: Trio, messages: number): Promise<Figures> {
+  const { atFollower, atLeader, processorMs } = trio;
+  const first = await oneAtATime(atFollower);
+  const before = processorMs();
+  const perSecond = await flood(atLeader, messages);
+  const usedMs = processorMs() - before;
+  return new Map([
+    ['final messages a second, 1,000 in flight, at the leader', [perSecond]],
+    ['processor time for 1,000 of them, all three replicas, ms', [usedMs / (messages / 1_000)]],
+    ['one at a time, at the leader, p50 / p99 ms', await oneAtATime(atLeader)],
+    ['the same at a follower', await oneAtATime(atFollower)],
+    ['the same at a follower, the first thousand after the start', first],
+    ['leader killed → next final message, ms', [await failover(trio)]],
+  ]);
+}
+
+async function oneAtATime(send: Send): Promise<readonly number[]> {
+  const sample: number[] = [];
+  while (sample.length < ALONE) {
+    const begun = performance.now();
+    await send(textOf(sample.length));
+    sample.push(performance.now() - begun);
+  }
+  const { p50, p99 } = spreadOf(sample);
+  return [p50, p99];
+}
+
+/** Messages a second. */
+async function flood(send: Send, messages: number): Promise<number> {
+  const begun = performance.now();
+  let sent = 0;
+  const sendOn = async (): Promise<void> => {
+    while (sent < messages) await send(textOf(sent++));
+  };
+  await Promise.all(Array.from({ length: IN_FLIGHT }, sendOn));
+  return messages / ((performance.now() - begun) / 1_000);
+}
+
+/** Milliseconds until a message is final that was sent after the leader's death. Others may be lost, so it sends many. */
+async function failover({ atFollower, killLeader }: Trio): Promise<number> {
+  const answered: number[] = [];
+  killLeader();
+  const begun = performance.now();
+  while (answered.length === 0 && performance.now() - begun < TURN_MS) {
+    await wait(4);
+    atFollower(textOf(0)).then(
+      () => answered.push(performance.now() - begun),
+      () => {},
+    );
+  }
+  return answered[0] ?? Number.NaN;
+}
