@@ -38,7 +38,7 @@ export class Cluster {
     this.#wiring = wiring;
   }
 
-  /** Starts a group of peers 1 … size and waits until all are voters and the highest leads. */
+  /** Starts a group of peers 1 … size and waits until all are voters, the highest leads, and nothing is on its way. */
   static async start(
     size: number,
     args: readonly string[] = [],
@@ -49,6 +49,7 @@ export class Cluster {
       const ids = Array.from({ length: size }, (_, i) => i + 1);
       await startTogether(ids, (id) => cluster.startPeer(id));
       await cluster.settled();
+      await cluster.#introduced();
       return cluster;
     } catch (error) {
       await cluster.close();
@@ -141,6 +142,15 @@ export class Cluster {
         status.established &&
         ids.every((id) => status.voters.includes(id)),
       limitMs,
+    );
+  }
+
+  /** Each peer tells the group by itself what it can read. A test that begins before that is final meets those records. */
+  async #introduced(): Promise<void> {
+    const isDone = ({ final }: PeerProcess): boolean =>
+      final.filter(({ features }) => features !== undefined).length >= this.peers.size;
+    await Promise.all(
+      this.running().map((peer) => peer.until('all features final', () => isDone(peer))),
     );
   }
 
