@@ -152,11 +152,13 @@ test(
       await expect.poll(() => verdict.innerText(), patient).toContain(`${messages} final`);
       expect(await verdict.innerText()).toContain('One order, nothing lost, nothing twice');
     }
+    // The last story's message may be final before Dina is back.
+    await head('Dina').getByText('leads', { exact: true }).waitFor();
     await page.getByRole('tab', { name: 'Elections' }).click();
     const comebacks = page.getByRole('definition').filter({ hasText: 'Dina starts again' });
     const before = await comebacks.count();
     await page.getByRole('button', { name: 'The leader comes and goes' }).click();
-    await expect.poll(() => comebacks.count(), patient).toBe(before + 3);
+    for (const times of [1, 2, 3]) await comebacks.nth(before + times - 1).waitFor();
     await head('Dina').getByText('leads', { exact: true }).waitFor();
 
     // Dina does not hear Ada any more, but Ada hears Dina: nobody may fall out over that.
