@@ -223,7 +223,7 @@ function openHome(line: CommandLine, groups: Groups, window: WindowAhead) {
   const notifications = new Notifications((group, message) => {
     window.toFront();
     if (message === null) viewer.select(group);
-    else viewer.showMessage(group, message);
+    else void viewer.showMessage(group, message);
   }, log);
   const announcer = new Announcer({
     settings: () => groups.settings(),

@@ -19,6 +19,10 @@ export const FEATURE = {
   linkPreviews: 3,
   /** Leaves out what an admin has hidden. Other apps go on showing it. */
   hidings: 4,
+  /** Shows lists, and lets people pick. Other apps have a line that only a newer version can read. */
+  lists: 5,
+  /** Knows topics. Other apps show the messages of all topics together. */
+  topics: 6,
 } as const;
 
 /** The features of this program. */

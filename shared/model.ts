@@ -39,6 +39,22 @@ export type MessageId = string;
 /** What a message id looks like. */
 export const MESSAGE_ID = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 
+/** Names a topic, whatever it is called: 16 lower-case hex digits. */
+export type TopicId = string;
+
+/** What the id of a topic looks like. */
+export const TOPIC_ID = /^[0-9a-f]{16}$/;
+
+/** A topic of a group. */
+export interface TopicView {
+  readonly id: TopicId;
+  readonly name: string;
+  /** Who has opened it. */
+  readonly by: PersonKey;
+  /** Apps write no more into it. */
+  readonly isClosed: boolean;
+}
+
 /** [number, leaderId]; ordered by number, then by leader. [0, id] before anybody led. */
 export type EpochPair = readonly [number: number, leader: PeerId];
 
@@ -108,6 +124,8 @@ export interface WaitingMessage {
   readonly said: Said;
   /** Place given by a provisional leader, from 1; null while it has none. */
   readonly n: number | null;
+  /** The topic that it was written in; the app adds it for its window. */
+  readonly topic?: TopicId;
 }
 
 export type Role = 'leader' | 'follower' | 'candidate' | 'joining';
@@ -267,6 +285,8 @@ export interface NodeStatus extends ReplicaStatus {
   readonly groupId?: string;
   /** What the group is called; empty while nobody has named it. */
   readonly groupName: string;
+  /** The oldest first; missing until somebody opens one. */
+  readonly topics?: readonly TopicView[];
   readonly anywhere: Reachability;
   readonly farLinks: readonly FarLink[];
 }

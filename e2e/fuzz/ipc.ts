@@ -17,7 +17,7 @@ import { NOTHING_DECIDED } from '../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { type GroupRecord, Groups, type Remembered } from '../../main/home/groups.ts';
 import type { Node, OpenNode } from '../../main/home/open-group.ts';
-import { NO_FILES, quietDoor } from '../../main/home/testing/fake-node.ts';
+import { NO_FILES, quietDoor, together } from '../../main/home/testing/fake-node.ts';
 import { createLogger } from '../../main/log.ts';
 import { checkOptions } from '../../main/node/peer-options.ts';
 import { joiningStatus } from '../../main/node/views.ts';
@@ -26,6 +26,7 @@ import { opened, served } from './electron.ts';
 import { validLinks } from './invites.ts';
 import { demand, type Input, inputOf, type Kind, textOf } from './kind.ts';
 import { scratchFolder } from './scratch.ts';
+import { OPTIONS_MAX, SEATS_MAX } from '../../shared/record/list.ts';
 
 // From here on an import of `electron` is one of the file beside this one, and so is the search for a free
 // port, which would be in the way of programs that listen.
@@ -265,6 +266,8 @@ function isInRange(name: string, value: number): boolean {
     id: [1, PEER_ID_MAX],
     port: [0, 65_535],
     limit: [1, 500],
+    option: [1, OPTIONS_MAX],
+    seats: [0, SEATS_MAX],
     until: [0, TIME_MAX],
     uses: [0, INVITE_USES_MAX],
     size: [0, Number.MAX_SAFE_INTEGER],
@@ -283,6 +286,7 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
     speech: {
       sendMessage: async () => ok(MESSAGE),
       sendFile: async () => ok(MESSAGE),
+      sendList: async () => ok(MESSAGE),
       forwardText: async () => ok(MESSAGE),
       editMessage: async () => ok('01900000-0000-7000-8000-00000000000d'),
       addLinkPreview: async () => ok('01900000-0000-7000-8000-00000000000f'),
@@ -292,6 +296,7 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
       nameGroup: async () => ok('01900000-0000-7000-8000-00000000000b'),
       nameSelf: async () => ok('01900000-0000-7000-8000-00000000000c'),
     },
+    ...together(async () => ok(MESSAGE)),
     belonging: quietDoor(() => link),
     history: { packedEntries: async () => new Uint8Array(0), waiting: () => [] },
     files: NO_FILES,

@@ -8,10 +8,16 @@ import {
   encodeFile,
   encodeHiding,
   encodeLinkPreview,
+  encodeList,
   encodeReaction,
   encodeText,
 } from '../../shared/record/contents.ts';
+import { encodeClosing, encodeOption, encodePick } from '../../shared/record/list.ts';
+import { encodeFiling, encodeMove, encodeTopicAct } from '../../shared/record/topic.ts';
 import {
+  ADMIN_CLOSING,
+  ADMIN_MOVE,
+  CLOSING,
   decodeRecord,
   deletionOf,
   DELETION,
@@ -19,6 +25,7 @@ import {
   EDIT,
   FEATURES,
   FILE,
+  FILING,
   encodeRecord,
   ERASED,
   GROUP_NAME,
@@ -29,12 +36,17 @@ import {
   LINK_PREVIEW,
   lastingPart,
   STEP_BYTES,
+  LIST,
   MEMBER_NAME,
+  MOVE,
+  OPTION,
+  PICK,
   REACTION,
   recordId,
   REFERRING_TEXT,
   STEPS_MAX,
   TEXT,
+  TOPIC,
 } from '../../shared/record/record.ts';
 import { deletionIn, erase } from '../../shared/record/erasure.ts';
 import { type Said, saidIn } from '../../shared/record/said.ts';
@@ -112,10 +124,37 @@ export function records(): Kind {
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview: bare })),
     record(FEATURES, encodeFeatures(6)),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
+    ...listsAndTopics(),
     record(99, Buffer.from('of a newer version')),
   ];
   const valid = bodies.map((body) => [body]);
   return { draw: damaged({ valid }), check: checkBody, shortRuns: 50_000, limitMs: 50 };
+}
+
+function listsAndTopics(): readonly Uint8Array[] {
+  const [message, topic] = [idOf(4), 'c0ffee00c0ffee00'];
+  const options = [
+    { label: 'Łucja’s car 🚗', seats: 4 },
+    { label: '', seats: 0 },
+  ];
+  return [
+    record(
+      LIST,
+      encodeList(
+        { text: 'Who drives, @Łucja and @all?', mentions },
+        { look: 'list', isSingle: true, options },
+      ),
+    ),
+    record(PICK, encodePick({ message, option: 2, isOn: true })),
+    record(OPTION, encodeOption({ message, option: 3, label: 'Zug', seats: 0 })),
+    record(CLOSING, encodeClosing({ message })),
+    record(ADMIN_CLOSING, encodeClosing({ message })),
+    record(FILING, encodeFiling({ topic })),
+    record(MOVE, encodeMove({ message, topic })),
+    record(ADMIN_MOVE, encodeMove({ message, topic: null })),
+    record(TOPIC, encodeTopicAct({ topic, verb: 'open', name: 'Hütte' })),
+    record(TOPIC, encodeTopicAct({ topic, verb: 'close' })),
+  ];
 }
 
 function checkBody([body = NOTHING]: Input): void {
@@ -150,6 +189,7 @@ function contentOf(said: Said, type: number): Uint8Array | null {
   switch (said.kind) {
     case 'text':
       if (said.file !== undefined) return encodeFile({ ...said, file: said.file });
+      if (said.list !== undefined) return encodeList(said, said.list);
       return type === TEXT ? Buffer.from(said.text) : encodeText(said);
     case 'edit':
       return encodeEdit(said);
@@ -157,6 +197,18 @@ function contentOf(said: Said, type: number): Uint8Array | null {
       return encodeReaction(said);
     case 'link-preview':
       return encodeLinkPreview(said);
+    case 'pick':
+      return encodePick(said);
+    case 'option':
+      return encodeOption(said);
+    case 'closing':
+      return encodeClosing(said);
+    case 'filing':
+      return encodeFiling(said);
+    case 'move':
+      return encodeMove(said);
+    case 'topic':
+      return encodeTopicAct(said);
     case 'features':
       return encodeFeatures(said.features);
     case 'hiding':

@@ -12,7 +12,7 @@ import { processorMsOf, residentMbOf } from '../usage.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const nodePath = `${root}node_modules/.bin/node`;
-const cliPath = `${root}dist/main/cli.js`;
+export const cliPath = `${root}dist/main/cli.js`;
 
 /** How long a condition may take unless a test knows better, milliseconds. */
 export const patienceMs = 20_000;
@@ -54,6 +54,7 @@ export interface FinalEvent {
   /** It says what its author's app can read, and nothing to people. */
   readonly features?: number;
   readonly file?: { readonly name: string; readonly size: number; readonly digest: string };
+  readonly topic?: string;
   /** With `--verify`. */
   readonly signed?: boolean;
   readonly voters?: readonly { id: number; key: string; name: string; address: string }[];
@@ -75,6 +76,11 @@ export interface StatusEvent {
   readonly hash: string;
   readonly pending: number;
   readonly diverged: boolean;
+  readonly topics?: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly isClosed: boolean;
+  }[];
   /** Links through the internet, and the members that pass them on. */
   readonly farLinks: readonly { readonly to: number; readonly through: number | null }[];
   readonly members: readonly {
@@ -140,6 +146,17 @@ export type PeerEvent =
       readonly sources: number;
     }
   | { readonly event: 'saved'; readonly message: string; readonly ref?: unknown }
+  | {
+      readonly event: 'result';
+      readonly text: string;
+      readonly closed: boolean;
+      readonly options: readonly {
+        readonly label: string;
+        readonly seated: readonly string[];
+        readonly line: readonly string[];
+      }[];
+      readonly ref?: unknown;
+    }
   | { readonly event: 'history'; readonly entries: readonly FinalEvent[] }
   | {
       readonly event: 'error';
@@ -232,13 +249,25 @@ export class PeerProcess {
     this.child.stdin?.write(commands.map((command) => `${JSON.stringify(command)}\n`).join(''));
   }
 
-  /** The link of a new invite, for anybody and for ever unless said otherwise. */
-  async invite(terms: { readonly uses?: number; readonly hours?: number } = {}): Promise<string> {
+  /** Writes a command, and waits for the event that answers it. */
+  async ask(command: object): Promise<PeerEvent> {
     const ref = randomUUID();
-    this.send({ cmd: 'invite', uses: 0, hours: 0, ...terms, ref });
-    const answer = await this.until('an invite', () =>
+    this.send({ ...command, ref });
+    return await this.until(`the answer to ${JSON.stringify(command)}`, () =>
       this.events.find((event) => 'ref' in event && event.ref === ref),
     );
+  }
+
+  /** Says something, and gives the id of its record; throws if it is refused. */
+  async say(command: object): Promise<string> {
+    const answer = await this.ask(command);
+    if (answer.event !== 'accepted') throw new Error(`refused: ${JSON.stringify(answer)}`);
+    return answer.message;
+  }
+
+  /** The link of a new invite, for anybody and for ever unless said otherwise. */
+  async invite(terms: { readonly uses?: number; readonly hours?: number } = {}): Promise<string> {
+    const answer = await this.ask({ cmd: 'invite', uses: 0, hours: 0, ...terms });
     if (answer.event === 'invite') return answer.link;
     if (answer.event !== 'error' || answer.code !== 'NOT_READY') {
       throw new Error(`no invite: ${JSON.stringify(answer)}`);

@@ -1,4 +1,7 @@
 /** Peers of the released version, and today's: they talk in one group, and today's opens what the older one has stored. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { createLogger } from '../../main/log.ts';
@@ -8,7 +11,7 @@ import { OWN_FEATURES } from '../../shared/features.ts';
 import { onSite } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { Cluster, historyFaults } from './cluster.ts';
-import type { PeerProcess } from './peer-process.ts';
+import { cliPath, type PeerProcess } from './peer-process.ts';
 
 const released = {
   program: fileURLToPath(new URL('testdata/released/cli.js', import.meta.url)),
@@ -94,6 +97,40 @@ test('the older version shows a text without its preview, also when it is hidden
   expect(await newer.event('error', ({ ref }) => ref === 'alone')).toMatchObject({
     code: 'BAD_COMMAND',
   });
+});
+
+test('the older version shows the words of a topic, and what it exports of a list can be verified', async () => {
+  group = new Cluster();
+  const newer = await group.startPeer(1);
+  const older = await group.startPeer(2, [], released);
+  const message = await newer.say({
+    cmd: 'list',
+    look: 'task',
+    text: 'Who drives?',
+    topic: 'Trip',
+  });
+  await newer.say({ cmd: 'pick', message });
+  await group.allFinal([await newer.say({ cmd: 'send', text: 'I do', topic: 'Trip' })]);
+  expect(older.texts()).toEqual(['I do']);
+  await says(older, 'thank you');
+  // An export of that version has the fields of these events.
+  await newer.quit();
+  const file = join(group.home, 'export.json');
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, [cliPath, ...args], { encoding: 'utf8' });
+  expect(run('export', file, '--data', group.dataOf(1)).status).toBe(0);
+  const asOlder = readFileSync(file, 'utf8').replaceAll(
+    /^\{"seq":(\d+),.*?(,"after":.*)$/gm,
+    (line, seq: string, rest: string) => {
+      const { event: _, ...fields } = older.final.find((entry) => entry.seq === Number(seq)) ?? {
+        event: null,
+      };
+      return 'seq' in fields ? JSON.stringify(fields).slice(0, -1) + rest : line;
+    },
+  );
+  expect(asOlder).not.toContain('Who drives?');
+  writeFileSync(file, asOlder);
+  expect(run('verify', file)).toMatchObject({ status: 0 });
 });
 
 /** A peer of a later version, in this process: it can read something that no app can read today. */

@@ -8,7 +8,13 @@ import type { DeadEnd, SendOutcome } from '../../shared/model.ts';
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { encodeText, type Text } from '../../shared/record/contents.ts';
-import { DELETION, deletionOf, GROUP_NAME, REFERRING_TEXT } from '../../shared/record/record.ts';
+import {
+  FILING,
+  DELETION,
+  deletionOf,
+  GROUP_NAME,
+  REFERRING_TEXT,
+} from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { ok } from '../../shared/result.ts';
 import { formatInvite } from '../keys/invite.ts';
@@ -24,6 +30,7 @@ import type { Home } from '../home/home.ts';
 import { atHome, lookAt } from '../home/testing/at-home.ts';
 import type { Viewer } from '../home/viewer.ts';
 import { entryAt, FakeNode, ready, statusAt } from '../home/testing/fake-node.ts';
+import { encodeFiling } from '../../shared/record/topic.ts';
 
 const log = createLogger({ level: 'silent' });
 const ada: Identity = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
@@ -88,6 +95,7 @@ function begin(): void {
       correct: (_, one) => void corrections.push(one),
       letIn: (_, title) => void entered.push(title),
       seen: () => undefined,
+      turned: () => undefined,
     },
   }));
 }
@@ -703,6 +711,38 @@ describe('an open group', () => {
     await group?.count();
     expect(group?.view().unread).toEqual({ count: 2, first: 3, calls: 0 });
     expect(unread()).toBe(2);
+  });
+
+  test('a muted topic is neither announced nor counted, and a topic is read by itself', async () => {
+    const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
+    const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
+    node.status = (commit) => ({ ...statusAt(commit), topics });
+    const group = home.get(await openGroup());
+    await group?.muteTopic({ topic: food, isMuted: true });
+    const filed = [trip, food].flatMap((topic, i) => {
+      const filing = entryAt(2 * i + 1, {
+        author: keyOf(2),
+        body: unsigned(FILING, encodeFiling({ topic })),
+      });
+      return [filing, entryAt(2 * i + 2, { author: keyOf(2), after: filing.id })];
+    });
+    node.finalise(filed);
+    await vi.waitFor(() =>
+      expect(group?.card()).toMatchObject({
+        unread: 1,
+        topics: { unread: { [trip]: 1, [food]: 1 } },
+      }),
+    );
+    expect(news.map(({ message }) => message)).toEqual([filed[1]?.id]);
+    await group?.showTopic({ topic: trip });
+    expect(group?.view().conversation).toMatchObject({
+      topic: trip,
+      places: 1,
+      rows: [{ place: 1, seq: 2 }],
+    });
+    group?.markRead({ seq: 4, topic: trip });
+    await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
+    expect(group?.card().unread).toBe(0);
   });
 
   test('whoever has written something is alive, whoever brings it and whenever it was written', async () => {

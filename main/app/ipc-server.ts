@@ -14,10 +14,12 @@ import {
   FILE_REQUESTS,
   GROUP_REQUESTS,
   type GroupAnswers,
+  LIST_REQUESTS,
   REQUEST_NAMES,
   type RequestName,
   REQUESTS,
   SPEECH_REQUESTS,
+  TOPIC_REQUESTS,
   VIEWER_REQUESTS,
 } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -72,6 +74,12 @@ function answer(name: RequestName, args: object, by: Answerers): unknown {
   if (participant === null) return REQUESTS[name].unanswered(t.errors.notOpen);
   if (isIn(SPEECH_REQUESTS, name)) {
     return participant.ask(({ speech }) => Reflect.apply(speech[name], speech, [others]));
+  }
+  if (isIn(LIST_REQUESTS, name)) {
+    return participant.ask(({ lists }) => Reflect.apply(lists[name], lists, [others]));
+  }
+  if (isIn(TOPIC_REQUESTS, name)) {
+    return participant.ask(({ topics }) => Reflect.apply(topics[name], topics, [others]));
   }
   if (isIn(BELONGING_REQUESTS, name)) {
     return participant.ask(({ belonging }) => Reflect.apply(belonging[name], belonging, [others]));

@@ -11,11 +11,11 @@ import { markAsForeign } from '../files/marks.ts';
 import { piecesOf, type WholeFile } from '../files/whole-file.ts';
 import { badCommand } from '../node/own-messages.ts';
 import type { Peer } from '../node/peer.ts';
+import type { Context } from '../node/speech.ts';
 
 /** What is said with a file. */
-interface SaidWithFile {
+interface SaidWithFile extends Context {
   readonly text: string;
-  readonly re?: MessageId;
   /** A photo keeps what tells where it was taken. */
   readonly isUnchanged?: boolean;
 }

@@ -117,8 +117,8 @@ test('nobody says anything about a message that is not there, or changes those o
     ['react', { message: idOf(2), emoji: '👍', isOn: true }, undefined],
     refused(5, none),
     refused(6, none),
-    ['send', 'Yes', 7, idOf(9)],
-    ['send', 'and then', 8, undefined],
+    ['send', 'Yes', 7, { re: idOf(9) }],
+    ['send', 'and then', 8, {}],
     'quit',
   ]);
   expect(machine.settled()).toBeNull();

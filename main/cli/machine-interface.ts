@@ -15,14 +15,17 @@ import { assertNever } from '../../shared/assert.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { USES_MAX } from '../../shared/record/belonging.ts';
 import type { Attachment } from '../../shared/record/attachment.ts';
+import type { List } from '../../shared/record/list.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import { textIn } from '../../shared/record/record.ts';
-import { type Said, saidIn } from '../../shared/record/said.ts';
+import { filingIn, type Said, saidIn } from '../../shared/record/said.ts';
+import { type Filings, topicOf } from '../../shared/record/topic.ts';
 import type { Telling } from '../../shared/seeing/facts.ts';
 import type { Peer } from '../node/peer.ts';
 import { membersOf } from '../node/views.ts';
 import { saveFileTo, sendFileAt } from './files.ts';
 import type { JsonBytes } from './json-bytes.ts';
+import { decideTogether, TOGETHER_COMMANDS, wantedTopic } from './machine-together.ts';
 import type { Output } from './output.ts';
 import { Turns } from './turns.ts';
 import type { SessionActions, ShownEvent, UserInterface } from './user-interface.ts';
@@ -31,7 +34,7 @@ import type { SessionActions, ShownEvent, UserInterface } from './user-interface
 const HALF_CHARACTER = /\p{Surrogate}/u;
 
 const COMMANDS =
-  'send, fetch, save, free, edit, react, preview, delete, hide, name-self, name-group, invite, invites, revoke, code, group-code, remove, admin, go-on, come-along, status, check, history, leave, quit';
+  'send, fetch, save, free, edit, react, preview, delete, hide, list, pick, add-option, close-list, result, move, rename-topic, close-topic, name-self, name-group, invite, invites, revoke, code, group-code, remove, admin, go-on, come-along, status, check, history, leave, quit';
 
 /** Commands that say something about an earlier message, … */
 const SAID_ABOUT: ReadonlySet<unknown> = new Set([
@@ -62,6 +65,8 @@ export class MachineInterface implements UserInterface {
   readonly #verifies: boolean;
   /** A command about an earlier message waits until the log has been asked for that, and the next ones wait with it. */
   readonly #turns = new Turns();
+  /** The topics of messages that are not final yet. */
+  readonly #filings: Filings = {};
 
   /** `verifies`: final messages say whether their authors have signed them, which costs time. */
   constructor(output: Output, session: SessionActions, verifies = false) {
@@ -91,6 +96,7 @@ export class MachineInterface implements UserInterface {
       for (const entry of entries) {
         bytes.ascii('{"event":"final",');
         writeFields(bytes, entry);
+        writeTopic(bytes, this.#filings, entry);
         if (peer !== null && entry.kind === 'message') {
           bytes.ascii(peer.history.isSigned(entry) ? ',"signed":true' : ',"signed":false');
         }
@@ -130,11 +136,18 @@ export class MachineInterface implements UserInterface {
     }
     const peer = this.#session.peer();
     if (peer === null) return null;
+    if (TOGETHER_COMMANDS.includes(command.cmd)) return this.#decide(peer, command, ref);
     const about = command.cmd === 'send' ? command.re : command.message;
     const isAboutMessage = SAID_ABOUT.has(command.cmd) && isMessageId(about);
     if (isAboutMessage) return this.#sayAbout(peer, about, command, ref);
     this.#carryOut(peer, command, ref);
     return null;
+  }
+
+  async #decide(peer: Peer, command: Command, ref: unknown): Promise<void> {
+    const answer = await decideTogether(peer, command, ref);
+    if (!answer.ok) this.showError(answer.error, ref);
+    else if (answer.value !== null) this.#tell('result', answer.value, ref);
   }
 
   /** Carries out a command about an earlier message, if this peer may say that of it. */
@@ -217,17 +230,25 @@ export class MachineInterface implements UserInterface {
 
   #send(
     peer: Peer,
-    { file, re, text = file === undefined ? undefined : '', unchanged = false }: Command,
+    {
+      file,
+      re,
+      text = file === undefined ? undefined : '',
+      topic: named,
+      unchanged = false,
+    }: Command,
     ref: unknown,
   ): void {
+    const topic = typeof named === 'string' ? wantedTopic(peer, named) : undefined;
     if (typeof text !== 'string') this.#refuse('"send" needs a "text"', ref);
     else if (HALF_CHARACTER.test(text)) this.#refuse('"text" is not well-formed Unicode', ref);
     else if (re !== undefined && !isMessageId(re)) {
       this.#refuse('"re" is not the id of a message', ref);
-    } else if (file === undefined) peer.speech.send(text, ref, re);
+    } else if (named !== undefined && topic === undefined) this.#refuse('"topic" is a text', ref);
+    else if (file === undefined) peer.speech.send(text, ref, { re, topic });
     else if (typeof file !== 'string') this.#refuse('"file" is not a path', ref);
     else {
-      const said = { text, isUnchanged: unchanged === true, ...(re !== undefined && { re }) };
+      const said = { text, isUnchanged: unchanged === true, re, topic };
       this.#answer(sendFileAt(peer, file, said, ref), ref);
     }
   }
@@ -355,6 +376,7 @@ async function* historyLine(
   const { from, limit, ref } = asked;
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield (bytes) => bytes.ascii('{"event":"history","entries":[');
+  const filings: Filings = {};
   let next = from;
   while (next <= last) {
     const entries = await peer.history.entries(next, Math.min(HISTORY_PART, last - next + 1));
@@ -363,6 +385,7 @@ async function* historyLine(
       for (const entry of entries) {
         bytes.ascii(entry.seq === from ? '{' : ',{');
         writeFields(bytes, entry);
+        writeTopic(bytes, filings, entry);
         bytes.ascii('}');
       }
     };
@@ -379,6 +402,7 @@ interface Command {
   readonly text?: unknown;
   readonly message?: unknown;
   readonly re?: unknown;
+  readonly topic?: unknown;
   readonly file?: unknown;
   readonly to?: unknown;
   readonly emoji?: unknown;
@@ -516,6 +540,13 @@ export function writeFields(bytes: JsonBytes, entry: Entry): void {
   if (entry.kind === 'voters') bytes.raw(`,"voters":${JSON.stringify(membersOf(entry))}`);
 }
 
+/** Takes each entry in order, and adds the topic to a message that has one. */
+function writeTopic(bytes: JsonBytes, filings: Filings, entry: Entry): void {
+  const topic =
+    entry.kind === 'message' ? topicOf(filings, entry, filingIn(entry.body)) : undefined;
+  if (topic !== undefined) bytes.ascii(`,"topic":"${topic}"`);
+}
+
 /** The text and further fields of a message that is no plain text. */
 function writeSaid(bytes: JsonBytes, said: Said): void {
   const { text = null, ...others } = fieldsOf(said);
@@ -532,11 +563,36 @@ function fileFields(file: Attachment | undefined): object | undefined {
   return { name, size, media, digest };
 }
 
+/** A list as it was made. */
+function listFields(list: List | undefined): object | undefined {
+  if (list === undefined) return undefined;
+  const options = list.options.map(({ label, number, seats }) => ({ number, label, seats }));
+  return { look: list.look, single: list.isSingle, options };
+}
+
 /** What README.md documents. */
 function fieldsOf(said: Said): { readonly text?: string; readonly [name: string]: unknown } {
   switch (said.kind) {
-    case 'text':
-      return { text: said.text, re: said.re, mentions: said.mentions, file: fileFields(said.file) };
+    case 'text': {
+      const { file, list, mentions, re, text } = said;
+      return { text, re, mentions, file: fileFields(file), list: listFields(list) };
+    }
+    case 'pick':
+      return { picks: { message: said.message, option: said.option, on: said.isOn } };
+    case 'option': {
+      const { kind: _, ...addsOption } = said;
+      return { addsOption };
+    }
+    case 'closing':
+      return { closes: { message: said.message, asAdmin: said.asAdmin } };
+    case 'filing':
+      return { nextTopic: said.topic };
+    case 'move':
+      return { moves: { message: said.message, topic: said.topic, asAdmin: said.asAdmin } };
+    case 'topic': {
+      const { kind: _, ...topicAct } = said;
+      return { topicAct };
+    }
     case 'edit': {
       const { kind: _, ...edits } = said;
       return { edits };

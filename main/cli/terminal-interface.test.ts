@@ -105,7 +105,7 @@ beforeEach(() => {
   log = stored;
   const peer = {
     status: () => status,
-    decidedFrom: () => ({ ...NOTHING_DECIDED, hidings: new Set([8]) }),
+    decidedFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
     speech: {
       send: (text: string) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),

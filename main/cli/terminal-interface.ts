@@ -14,18 +14,23 @@ import {
   personOf,
   type SendOutcome,
   type Seq,
+  type TopicId,
   type WaitingMessage,
 } from '../../shared/model.ts';
 import { assertNever } from '../../shared/assert.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { type Said, saidBy, saidIn } from '../../shared/record/said.ts';
+import { LIST, needsAdmin } from '../../shared/record/record.ts';
+import { filingIn, type Said, saidBy, saidIn } from '../../shared/record/said.ts';
+import { type Filings, topicOf } from '../../shared/record/topic.ts';
 import { english } from '../../shared/texts/english.ts';
+import type { ListResult } from '../node/lists.ts';
 import type { Peer } from '../node/peer.ts';
 import { membersOf } from '../node/views.ts';
 import { belong, BELONGING_COMMANDS, BELONGING_HELP } from './belonging.ts';
 import { saveFileTo, sendFileAt } from './files.ts';
 import { findingLines } from './finding-lines.ts';
 import { namesAtTerminal, peerLines, printable, statusLines } from './status-lines.ts';
+import { TerminalTogether, TOGETHER_HELP, wordsTogether } from './terminal-together.ts';
 import type { SessionActions, ShownEvent, UserInterface } from './user-interface.ts';
 
 /** Entries of earlier conversation shown at the start, and by `/history` without a number. */
@@ -54,7 +59,7 @@ export const HELP = `A line is sent as a message. Commands:
   /edit #SEQ TEXT    gives that message of yours another text, for everybody
   /delete #SEQ       deletes that message of yours, for everybody
   /hide #SEQ         hides that message for everybody, if you are an admin; /unhide shows it again
-  /name NAME         what the others call you from now on
+${TOGETHER_HELP}  /name NAME         what the others call you from now on
   /group NAME        what the group is called from now on
   /check             why others are not reached, and whether they reach this computer
 ${BELONGING_HELP}  /go-on             goes on without those who never come back, if too few are left for final
@@ -76,6 +81,9 @@ export class TerminalInterface implements UserInterface {
   readonly #numbers = new Map<MessageId, Seq>();
   /** Where files go as soon as they are here, by their digests. */
   readonly #toSave = new Map<string, { readonly message: MessageId; readonly path: string }>();
+  readonly #together = new TerminalTogether((who) => this.#authorOf(who));
+  /** The topics of messages that are not final yet. */
+  readonly #filings: Filings = {};
   /** The last line about how this peer stands. */
   #told: string | null = null;
 
@@ -127,8 +135,34 @@ export class TerminalInterface implements UserInterface {
       const timer = this.#open.get(entry.id);
       if (timer) clearTimeout(timer);
       this.#open.delete(entry.id);
-      this.#print(this.#describe(entry, peer));
+      this.#printEntry(entry, peer, this.#filings);
+      this.#printOptions(entry, peer);
     }
+  }
+
+  /** A record that only names the topic of the next message has no line: the name stands in that message's. */
+  #printEntry(entry: Entry, peer: Peer, filings: Filings): void {
+    const filing = entry.kind === 'message' ? filingIn(entry.body) : null;
+    const topic = entry.kind === 'message' ? topicOf(filings, entry, filing) : undefined;
+    if (filing !== null) return;
+    const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
+    this.#print(`#${entry.seq} ${label}${this.#describe(entry, peer)}`);
+  }
+
+  /** The options of a list that has just come. */
+  #printOptions(entry: Entry, peer: Peer): void {
+    const said =
+      isList(entry) && peer.history.hiderOf(entry.id) === null ? saidIn(entry.body) : null;
+    if (said?.kind === 'text' && said.list)
+      this.#together.linesOf(said.list).forEach((line) => this.#print(line));
+  }
+
+  #topicName(topic: TopicId): string {
+    const known = this.#session
+      .peer()
+      ?.status()
+      .topics?.find(({ id }) => id === topic);
+    return printable(known?.name ?? 'a new topic');
   }
 
   showError(error: NodeError): void {
@@ -139,7 +173,7 @@ export class TerminalInterface implements UserInterface {
     const peer = this.#session.peer();
     if (peer === null || line.trim() === '') return;
     if (line.startsWith('/')) this.#command(line.trim());
-    else peer.speech.send(line, undefined);
+    else peer.speech.send(line, undefined, { topic: this.#together.topic });
   }
 
   #command(line: string): void {
@@ -161,7 +195,9 @@ export class TerminalInterface implements UserInterface {
       }
       case '/send':
         if (peer !== null) {
-          void this.#tellIfRefused(sendFileAt(peer, argument, { text: '' }, undefined));
+          void this.#tellIfRefused(
+            sendFileAt(peer, argument, { text: '', topic: this.#together.topic }, undefined),
+          );
         }
         return;
       case '/save':
@@ -199,13 +235,20 @@ export class TerminalInterface implements UserInterface {
         this.#session.quit('for-good');
         return;
       default:
-        if (name !== undefined && BELONGING_COMMANDS.has(name)) {
-          if (peer !== null)
-            void belong(peer, name, argument).then((said) => this.#print(printable(said)));
-          return;
-        }
-        this.#print(`!! ${printable(name ?? '')} is no command; /help lists them [BAD_COMMAND]`);
+        if (peer !== null) void this.#otherCommand(peer, name ?? '', argument);
     }
+  }
+
+  /** Carries out a command about members, lists or topics. */
+  async #otherCommand(peer: Peer, name: string, argument: string): Promise<void> {
+    const decided = this.#together.take(peer, name, argument);
+    if (decided !== null) {
+      const answer = await decided;
+      if (answer.ok) answer.value.forEach((line) => this.#print(line));
+      else this.showError(answer.error);
+    } else if (BELONGING_COMMANDS.has(name)) {
+      this.#print(printable(await belong(peer, name, argument)));
+    } else this.#print(`!! ${printable(name)} is no command; /help lists them [BAD_COMMAND]`);
   }
 
   /** Going on leaves members behind. While a quorum is up, the user has to say that this is meant. */
@@ -267,6 +310,10 @@ export class TerminalInterface implements UserInterface {
       this.#print(`!! ${name} takes the number of ${whose} [BAD_COMMAND]`);
     } else if (needsWords && words === '') {
       this.#print(`!! ${name} #${seq} needs something more; /help says what [BAD_COMMAND]`);
+    } else if (name === '/reply') {
+      await this.#tellIfRefused(
+        peer.speech.sendMessage(words, { re: entry.id, topic: this.#together.topic }),
+      );
     } else await this.#tellIfRefused(sayAbout(peer, name, entry.id, words));
   }
 
@@ -291,9 +338,20 @@ export class TerminalInterface implements UserInterface {
     const { commit, members } = peer.status();
     this.#learnMembers(members);
     const from = Math.max(1, commit - count + 1);
-    void peer.history.entries(from, count).then((entries) => {
-      for (const entry of entries) this.#print(this.#describe(entry, peer));
-    });
+    void peer.history.entries(from, count).then((entries) => this.#printPast(entries, peer));
+  }
+
+  /** Lists stand there with their results. */
+  async #printPast(entries: readonly Entry[], peer: Peer): Promise<void> {
+    const results = new Map<MessageId, ListResult | null>();
+    for (const { id } of entries.filter(isList))
+      results.set(id, await peer.lists.resultOf(id, 'final'));
+    const filings: Filings = {};
+    for (const entry of entries) {
+      this.#printEntry(entry, peer, filings);
+      const list = results.get(entry.id)?.list;
+      if (list !== undefined) this.#together.linesOf(list).forEach((line) => this.#print(line));
+    }
   }
 
   #onStatus(status: NodeStatus): void {
@@ -313,7 +371,7 @@ export class TerminalInterface implements UserInterface {
 
   #markLater(message: WaitingMessage): void {
     const { id } = message;
-    if (this.#open.has(id)) return;
+    if (this.#open.has(id) || message.said.kind === 'filing') return;
     const timer = setTimeout(() => {
       this.#open.set(id, null);
       this.#print(`#… ${this.#lineOf(message)} (not final yet)`);
@@ -321,19 +379,20 @@ export class TerminalInterface implements UserInterface {
     this.#open.set(id, timer);
   }
 
+  /** What stands behind the number of an entry. */
   #describe(entry: Entry, peer: Peer): string {
     const { epoch, id, seq } = entry;
     switch (entry.kind) {
       case 'message':
         this.#noteNumber(id, seq);
-        return `#${seq} ${this.#lineOfFinal(entry, peer)}`;
+        return this.#lineOfFinal(entry, peer);
       case 'leader':
-        return `#${seq} -- ${this.#nameOf(epoch.leader)} leads, epoch ${epoch.number}`;
+        return `-- ${this.#nameOf(epoch.leader)} leads, epoch ${epoch.number}`;
       default: {
         const voters = membersOf(entry);
         // A list has the names of an earlier time.
         this.#learnNames(voters.filter(({ key }) => !this.#names.has(key)));
-        return `#${seq} -- voters: ${voters.map((voter) => this.#nameOf(voter.id)).join(', ')}`;
+        return `-- voters: ${voters.map((voter) => this.#nameOf(voter.id)).join(', ')}`;
       }
     }
   }
@@ -343,7 +402,7 @@ export class TerminalInterface implements UserInterface {
     const said = saidBy(entry, peer.history.isSigned);
     const hider = said.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null) return `${this.#authorOf(author)}: (hidden by ${this.#authorOf(hider)})`;
-    const isVoid = said.kind === 'hiding' && !peer.decidedFrom(seq).hidings.has(seq);
+    const isVoid = needsAdmin(entry.body) && !peer.decidedFrom(seq).byAdmins.has(seq);
     return this.#lineOf({ author, said: isVoid ? { kind: 'void' } : said });
   }
 
@@ -391,6 +450,16 @@ export class TerminalInterface implements UserInterface {
         return ` deleted ${this.#numberOf(said.message)}`;
       case 'hiding':
         return ` ${said.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(said.message)}`;
+      case 'pick':
+      case 'option':
+      case 'closing':
+      case 'filing':
+      case 'move':
+      case 'topic':
+        return wordsTogether(said, {
+          numberOf: (id) => this.#numberOf(id),
+          topicName: (id) => this.#topicName(id),
+        });
       case 'erased':
         return ': (deleted)';
       case 'group-name':
@@ -445,19 +514,21 @@ type AboutMessage = '/reply' | '/react' | '/unreact' | '/edit' | '/delete' | '/h
 
 const WITHOUT_WORDS: ReadonlySet<AboutMessage> = new Set(['/delete', '/hide', '/unhide']);
 
+function isList({ body, kind }: Entry): boolean {
+  return kind === 'message' && body[0] === LIST;
+}
+
 function isForAuthors(name: AboutMessage): boolean {
   return name === '/edit' || name === '/delete';
 }
 
 function sayAbout(
   peer: Peer,
-  name: AboutMessage,
+  name: Exclude<AboutMessage, '/reply'>,
   message: MessageId,
   words: string,
 ): Promise<SendOutcome> {
   switch (name) {
-    case '/reply':
-      return peer.speech.sendMessage(words, message);
     case '/edit':
       return peer.speech.editMessage({ message, text: words });
     case '/delete':

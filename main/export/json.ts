@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { JsonBytes } from '../cli/json-bytes.ts';
 import { writeFields } from '../cli/machine-interface.ts';
 import { GROUP_ID_BYTES } from '../keys/identity.ts';
@@ -44,10 +45,18 @@ export function lineOf(entry: Entry): string {
   return bytes.take().toString('utf8');
 }
 
+/** The same as an older version writes it, which can't read this type of record. Null for types that every version reads. */
+export function unreadLineOf(entry: Entry): string | null {
+  if (entry.kind !== 'message' || isOfFirstRelease(entry.body)) return null;
+  const bytes = new JsonBytes();
+  writeEntry(bytes, entry, { ...entry, body: new Uint8Array(0) });
+  return bytes.take().toString('utf8');
+}
+
 /** What a program that drives a peer is told of it, its author's message before it, and the whole record. */
-function writeEntry(bytes: JsonBytes, entry: Entry): void {
+function writeEntry(bytes: JsonBytes, entry: Entry, read = entry): void {
   bytes.ascii('{');
-  writeFields(bytes, entry);
+  writeFields(bytes, read);
   bytes.ascii(
     entry.after === null ? ',"after":null,"body":"' : `,"after":"${entry.after}","body":"`,
   );

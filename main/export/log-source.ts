@@ -2,12 +2,19 @@
  * The source of an export that is made of a log alone. The app has a view of each conversation, and knows its people from
  * the peer that runs; a command has neither, and learns both from the entries.
  */
-import { type MemberEntry, type MemberView, personOf, type Seq } from '../../shared/model.ts';
+import {
+  type MemberEntry,
+  type MemberView,
+  personOf,
+  type Seq,
+  type TopicView,
+} from '../../shared/model.ts';
 import { namesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupState } from '../../shared/record/group-state.ts';
 import { isAct } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
+import { Topics } from '../../shared/record/topics.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../bytes.ts';
@@ -56,21 +63,26 @@ export async function sourceOfLog({ commit, group, readEntries }: Log): Promise<
     view.abandon();
     throw error;
   }
-  const { groupName, names } = people;
+  const { groupName, names, topics } = people;
   const title = groupName === '' ? t.words.newGroup : groupName;
-  return { source: { ...log, title, names, places: view.places }, close: () => view.abandon() };
+  return {
+    source: { ...log, title, names, topics, places: view.places },
+    close: () => view.abandon(),
+  };
 }
 
 /** Who is in a group, and what everybody is called, by the final entries. */
 class People {
   readonly #state: GroupState;
   readonly #roster: Roster;
+  readonly #topics: Topics;
   readonly #members = new Map<string, MemberView>();
 
   constructor({ origin, roots }: Group) {
     const signatures = new Signatures(origin);
     const isProven = (message: Message): boolean => signatures.isProven(message);
     this.#state = new GroupState(isProven);
+    this.#topics = new Topics(isProven);
     const checks = { isProven, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, branchesOf(roots));
   }
@@ -85,6 +97,7 @@ class People {
     } else if (entry.kind === 'message' && isAct(entry.body)) {
       this.#state.noteFinal(entry);
       this.#roster.noteFinal(entry);
+      this.#topics.noteFinal(entry, this.#roster);
       const key = personOf(entry.author);
       // Somebody who has never had a vote is in no list.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
@@ -93,6 +106,10 @@ class People {
 
   decidedFrom(seq: Seq): Decisions {
     return this.#roster.decisionsFrom(seq);
+  }
+
+  get topics(): readonly TopicView[] {
+    return this.#topics.all;
   }
 
   get groupName(): string {

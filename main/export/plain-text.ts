@@ -5,7 +5,7 @@
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { type Piece, rowsOf, type Source } from './source.ts';
-import { harmless, isSaid, momentOf, nameIn, linesBelow, wordsOf } from './words.ts';
+import { harmless, isSaid, momentOf, nameIn, linesBelow, topicIn, wordsOf } from './words.ts';
 
 /** Whatever some program takes for the end of a line. */
 const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
@@ -14,18 +14,20 @@ const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
 export async function* plainTextOf(source: Source): AsyncGenerator<string> {
   yield `${harmless(source.title.replaceAll(BREAKS, ' '))}\n\n`;
   for await (const piece of rowsOf(source)) {
-    yield harmless(piece.rows.map((row) => linesOf(row, piece, source.names)).join(''));
+    yield harmless(piece.rows.map((row) => linesOf(row, piece, source)).join(''));
   }
 }
 
-function linesOf(row: Row, { answered }: Piece, names: Source['names']): string {
+function linesOf(row: Row, { answered }: Piece, { names, topics }: Source): string {
   const { day, time } = momentOf(row.sentAt);
   const start = `#${row.seq} ${day} ${time} `;
   const words = wordsOf(row, names).replaceAll(BREAKS, '\n    ');
   if (!isSaid(row)) return `${start}${words}\n`;
   const text = row.kind === 'text' ? row : null;
   const to = text?.re === undefined ? undefined : answered.get(text.re);
+  const topic = topicIn(row, topics);
   const about = [
+    ...(topic === '' ? [] : [` (${topic})`]),
     ...(to === undefined ? [] : [` ${t.exported.to(`#${to.seq}`).join('')}`]),
     ...(text?.isEdited === true ? [` (${t.exported.edited})`] : []),
     ...(text?.isUnsigned === true ? [` (${t.exported.unsigned})`] : []),

@@ -1,5 +1,5 @@
 /** What an export is made of, read in small pieces, so that a conversation of any length fits into memory. */
-import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
@@ -15,6 +15,8 @@ export interface Source {
   readonly group: string;
   /** What everybody is called now. */
   readonly names: ReadonlyMap<PersonKey, string>;
+  /** Missing where the group has none. */
+  readonly topics?: readonly TopicView[];
   /** Entries up to here are exported, … */
   readonly commit: Seq;
   /** and rows up to there. */

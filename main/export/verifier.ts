@@ -9,7 +9,7 @@ import { err, ok, type Result } from '../../shared/result.ts';
 import { withoutControls } from '../cli/json-bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { chainHash, Signatures } from '../record/proofs.ts';
-import { END, entryIn, groupIn, headOf, lineOf } from './json.ts';
+import { END, entryIn, groupIn, headOf, lineOf, unreadLineOf } from './json.ts';
 
 /** The result of a check. */
 export interface VerifiedConversation {
@@ -85,7 +85,8 @@ export class Verifier {
       return `The chain breaks at #${seq}: something was changed there, or left out before it.`;
     }
     // Older versions left some control characters as they are.
-    if (lineOf(entry) !== withoutControls(text))
+    const line = withoutControls(text);
+    if (lineOf(entry) !== line && unreadLineOf(entry) !== line)
       return `What can be read at #${seq} is not what was recorded.`;
     if (kind !== 'message') return null;
     if (!signatures.isTrue(entry)) return `The content of #${seq} does not belong to its id.`;

@@ -5,7 +5,16 @@ import type { Row } from '../../shared/view/row.ts';
 import { language, locale, t } from '../../shared/texts/texts.ts';
 import { escaped, markedText } from './html.ts';
 import { type Piece, rowsOf, type Source } from './source.ts';
-import { fileIn, harmless, isSaid, momentOf, nameIn, linesBelow, wordsOf } from './words.ts';
+import {
+  fileIn,
+  harmless,
+  isSaid,
+  momentOf,
+  nameIn,
+  linesBelow,
+  topicIn,
+  wordsOf,
+} from './words.ts';
 
 const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 
@@ -47,7 +56,7 @@ export async function* webPageOf(source: Source): AsyncGenerator<string> {
 <style>${STYLE}</style>
 <h1><bdi>${title}</bdi></h1>
 `;
-  const writer = new PageWriter(source.names, momentOf(Date.now()).day);
+  const writer = new PageWriter(source, momentOf(Date.now()).day);
   for await (const piece of rowsOf(source)) {
     yield harmless(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
   }
@@ -57,13 +66,15 @@ export async function* webPageOf(source: Source): AsyncGenerator<string> {
 /** Knows what stands above. */
 class PageWriter {
   readonly #names: Source['names'];
+  readonly #topics: Source['topics'];
   readonly #today: string;
   readonly #days = new Intl.DateTimeFormat(locale(), DAY);
   #day = '';
   #above: Row | null = null;
 
-  constructor(names: Source['names'], today: string) {
+  constructor({ names, topics }: Source, today: string) {
     this.#names = names;
+    this.#topics = topics;
     this.#today = today;
   }
 
@@ -88,18 +99,20 @@ class PageWriter {
   #goesOn(row: Row): boolean {
     const above = this.#above;
     if (above === null || !isSaid(above) || above.author !== row.author) return false;
-    return Math.abs(row.sentAt - above.sentAt) <= TOGETHER_MS;
+    return above.topic === row.topic && Math.abs(row.sentAt - above.sentAt) <= TOGETHER_MS;
   }
 
   #note(row: Row): string {
     return `<p class="note" id="n${row.seq}">${escaped(wordsOf(row, this.#names))}</p>\n`;
   }
 
-  #header({ author, sentAt }: Row, isLate: boolean): string {
+  #header(row: Row, isLate: boolean): string {
+    const { author, sentAt } = row;
+    const topic = topicIn(row, this.#topics);
     const { day, time } = momentOf(sentAt);
     const name = escaped(nameIn(this.#names, author));
     const when = isLate ? t.dates.written(day, time) : time;
-    return `<header><b><bdi>${name}</bdi></b> <time>${when}</time></header>`;
+    return `<header><b><bdi>${name}</bdi></b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escaped(topic)}</span>`}</header>`;
   }
 
   #body(row: Row, answered: Piece['answered']): string {

@@ -1,9 +1,9 @@
 /** What a row says in an exported conversation, whatever form that has. Pure, but for the time zone. */
-import type { PersonKey } from '../../shared/model.ts';
+import type { PersonKey, TopicView } from '../../shared/model.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { wordsOf as wordsIn } from '../../shared/view/words.ts';
+import { resultLines, wordsOf as wordsIn } from '../../shared/view/words.ts';
 
 /** Others may have written them, and `cat` hands them to the terminal, which obeys. A line's end and a tab are harmless. */
 const COMMANDS = /(?![\n\t])\p{Cc}/gu;
@@ -31,16 +31,23 @@ export function wordsOf(row: Row, names: Names): string {
   return wordsIn(row, (who) => nameIn(names, who), oneLine);
 }
 
-/** What stands below a message: the page behind its link, and each emoji with those who have put it there. */
+/** “in Trip”; empty for a row without a topic. */
+export function topicIn({ topic }: Row, topics: readonly TopicView[] = []): string {
+  const name = topic === undefined ? undefined : topics.find(({ id }) => id === topic)?.name;
+  return name === undefined ? '' : t.topics.exported(oneLine(name));
+}
+
+/** What stands below a message: the result of its list, the page behind its link, and each emoji with those who have put it there. */
 export function linesBelow(row: Row, names: Names): readonly string[] {
   if (row.kind !== 'text') return [];
-  const { linkPreview, reactions = [] } = row;
+  const { linkPreview, list, reactions = [] } = row;
+  const result = list === undefined ? [] : resultLines(list, (who) => nameIn(names, who));
   const page = linkPreview === undefined ? [] : [t.links.preview(oneLine(linkPreview.title))];
   const emoji = reactions.map(({ by, emoji }) => {
     const people = by.map((key) => nameIn(names, key));
     return `${emoji} ${t.and(people)}`;
   });
-  return [...page, ...emoji];
+  return [...result, ...page, ...emoji];
 }
 
 /** Text of an exported file without anything that does more than being read. */

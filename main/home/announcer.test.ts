@@ -182,3 +182,15 @@ test('nobody can take back what somebody else has said', () => {
   announcer.correct('lake', { kind: 'deletion', message: 'kept', author: 'c' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
+
+test('news of a list is announced like a mention, also where only those are', () => {
+  const turn = {
+    message: 'm1',
+    seq: 7,
+    question: 'Who **rides**?',
+    turn: { kind: 'seated', label: 'Car' },
+  } as const;
+  announcer.turned({ ...news, announced: 'calls' }, turn);
+  announcer.turned({ ...news, group: 'club', announced: 'off' }, turn);
+  expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
+});

@@ -3,13 +3,14 @@
  * announced at once, and what follows it within a moment together. What was missed while the app was away or
  * cut off comes in one go, and is announced as one. It must never tell more than the settings allow.
  */
-import type { Announced, GroupRef, Settings } from '../../shared/ipc/contract.ts';
+import type { Announced, GroupRef, ListTurn, Settings } from '../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../shared/model.ts';
 import { isolated, oneLine } from '../../shared/one-line.ts';
 import { fitLength } from '../../shared/text/beginning.ts';
 import { plainOwnText } from '../../shared/text/plain-text.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Correction } from '../../shared/view/changes.ts';
+import { describeTurn } from '../../shared/view/words.ts';
 
 /** A message of somebody else that has just come. */
 export interface News {
@@ -19,7 +20,7 @@ export interface News {
   /** Which messages of this group are announced; null: as the settings say. */
   readonly announced: Announced | null;
   readonly message: MessageId;
-  /** What its author is called. */
+  /** What its author is called; empty for news of a list. */
   readonly author: string;
   readonly by: PersonKey;
   readonly text: string;
@@ -113,6 +114,15 @@ export class Announcer {
     for (const [about, news] of this.#shown) if (isMeant(news)) this.#hide(about);
   }
 
+  /** A list has news for this user. It concerns them like a mention. */
+  turned(
+    list: Pick<News, 'group' | 'title' | 'announced'>,
+    { message, question, turn }: ListTurn,
+  ): void {
+    const text = describeTurn(turn, question);
+    this.hear({ ...list, message, author: '', by: '', text, isCall: true, isMissed: false });
+  }
+
   /** Somebody in the same network waits for a member to let them in. */
   asked(group: GroupRef, title: string, name: string): void {
     const { isFocused, settings, show } = this.#options;
@@ -187,9 +197,7 @@ export class Announcer {
     if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
     const { previews } = this.#options.settings();
     if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
-    return {
-      title,
-      body: `${oneLine(author)}: ${isolated(plainOwnText(fitLength(text, previewLength)).trim())}`,
-    };
+    const words = isolated(plainOwnText(fitLength(text, previewLength)).trim());
+    return { title, body: author === '' ? words : `${oneLine(author)}: ${words}` };
   }
 }

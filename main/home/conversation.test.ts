@@ -37,6 +37,8 @@ test('a message waits on screen until it is final itself, whatever ids a leader 
     counted: () => undefined,
     heard: () => undefined,
     corrected: () => undefined,
+    turned: () => undefined,
+    reading: () => ({ topics: [], readIn: {}, muted: [] }),
     isAdmin: () => false,
     onFailed: ({ message }) => expect.unreachable(message),
   });

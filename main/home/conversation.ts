@@ -3,20 +3,22 @@
  * and what nobody has read here. The rows are the view's; until it has a message among them, that message waits, though
  * it may be final already: so it is on screen all the time.
  */
-import type { ConversationView, RowsChange, Unread } from '../../shared/ipc/contract.ts';
-import type { MessageId, PersonKey, Seq, WaitingMessage } from '../../shared/model.ts';
+import type { ConversationView, ListTurn, RowsChange, Unread } from '../../shared/ipc/contract.ts';
+import type { MessageId, PersonKey, Seq, TopicId, WaitingMessage } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import {
   type Correction,
   foldWaiting,
+  isCorrection,
   rowAfter,
   type WaitingRow,
 } from '../../shared/view/changes.ts';
-import { isGone, type Place, type Row } from '../../shared/view/row.ts';
+import { isGone, type Place, type Row, UNREAD_MAX } from '../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../shared/view/written-at.ts';
 import { lineOf } from '../../shared/view/words.ts';
 import { waitingOf } from '../../shared/record/said.ts';
-import type { ViewChange } from '../view/view-messages.ts';
+import { type Filings, topicOf } from '../../shared/record/topic.ts';
+import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewOptions, Views } from '../view/views.ts';
 
 /** Rows kept: a few screens, so that opening a window needs no second question. */
@@ -47,6 +49,14 @@ export interface Heard extends Line {
   readonly isMissed: boolean;
 }
 
+/** The topics of a group, and what this user has done with them. */
+export interface TopicReading {
+  readonly topics: readonly TopicId[];
+  /** How far topics were read by themselves. */
+  readonly readIn: Readonly<Record<TopicId, Seq>>;
+  readonly muted: readonly TopicId[];
+}
+
 /** What a conversation needs of its group, beside what its view needs. */
 export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly views: Pick<Views, 'open'>;
@@ -65,6 +75,8 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly counted: () => void;
   /** Somebody else has said something that nobody has read. Told once, when it appears. */
   readonly heard: (heard: Heard) => void;
+  readonly turned: (turn: ListTurn) => void;
+  readonly reading: () => TopicReading;
   readonly isAdmin: (who: PersonKey) => boolean;
   /** Somebody else has changed or deleted a message, or an admin has hidden one. */
   readonly corrected: (correction: Correction) => void;
@@ -72,6 +84,11 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
 
 /** Counts the numberings of rows in this app, so that no two are confused. */
 let numberings = 0;
+
+function newNumbering(): number {
+  numberings += 1;
+  return numberings;
+}
 
 /** The conversation of one open group. */
 export class Conversation {
@@ -81,6 +98,10 @@ export class Conversation {
   /** Numbers of messages that are final, but have no row yet. */
   readonly #settling = new Map<MessageId, Seq>();
   #now = NOTHING_SAID;
+  /** The topic that the window shows; null while it shows everything. */
+  #topic: ConversationView | null = null;
+  /** The topics of messages that have not come yet. */
+  readonly #filings: Filings = {};
   /** See {@link RowsChange.missedTo}. */
   #missedTo: Seq = 0;
   #newest: Row | null = null;
@@ -91,6 +112,9 @@ export class Conversation {
   #readWaiting: ReadonlySet<MessageId> = new Set();
   #hasLooked: boolean;
   #unread: Unread = { count: 0, first: null, calls: 0 };
+  /** The same in the topic that is shown, and the counts of all topics. */
+  #unreadInTopic: Unread | null = null;
+  #unreadIn: Readonly<Record<TopicId, number>> = {};
   /** The waiting messages that call the reader. */
   readonly #calls = new Set<MessageId>();
   /** Messages that were deleted while this is open, and who has done it. It counts only if they are the author. */
@@ -116,7 +140,7 @@ export class Conversation {
    */
   async begin(waiting: readonly WaitingMessage[]): Promise<void> {
     const { commit } = this.#options;
-    for (const message of waiting) this.#waiting.set(message.id, this.#rightly(message));
+    for (const message of waiting) this.#waiting.set(message.id, this.#arrived(message));
     this.#view.final(commit);
     while (this.#now.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
@@ -133,7 +157,7 @@ export class Conversation {
       // A leader whose program lies can give its other entries the ids of messages that wait.
       if (entry.kind !== 'message') continue;
       if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
-      else if (entry.seq > joined) this.#hear(this.#rightly(waitingOf(entry, null, () => true)));
+      else if (entry.seq > joined) this.#hear(this.#arrived(waitingOf(entry, null, () => true)));
     }
     const last = entries.at(-1);
     if (last === undefined) return;
@@ -145,11 +169,19 @@ export class Conversation {
   addWaiting(heard: WaitingMessage): WaitingMessage | null {
     const known = this.#waiting.get(heard.id);
     if (known !== undefined && known.n === heard.n) return null;
-    const message = this.#rightly(heard);
+    const message =
+      known === undefined ? this.#arrived(heard) : { ...known, ...this.#rightly(heard) };
     this.#waiting.set(message.id, message);
     if (known === undefined) this.#hear(message);
     this.#countSoon();
     return message;
+  }
+
+  /** Takes a message when it is seen first, and gives it its topic. */
+  #arrived(message: WaitingMessage): WaitingMessage {
+    const { said } = message;
+    const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
+    return { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
   }
 
   /** With the time at which it was written by a right clock. */
@@ -162,26 +194,49 @@ export class Conversation {
     return this.#now;
   }
 
+  /** The same as the window shows it: everything, or one topic. */
+  get shown(): ConversationView {
+    return this.#topic ?? this.#now;
+  }
+
+  /** From now on the window gets only the rows of this topic, or with null all. Resolves when it has been told. */
+  async show(topic: TopicId | null): Promise<void> {
+    if (topic !== null || this.#topic !== null) await this.#view.ask({ kind: 'show', topic });
+  }
+
   /** First the messages with a provisional place, in that order, then the rest by age. */
   get waiting(): readonly WaitingMessage[] {
     const place = ({ n }: WaitingMessage): number => n ?? Number.MAX_SAFE_INTEGER;
     return [...this.#waiting.values()].sort((a, b) => place(a) - place(b) || a.sentAt - b.sentAt);
   }
 
-  /** Final messages that nobody has seen; null before anybody has looked at this group here. */
+  /** Final messages among the shown ones that nobody has seen; null before anybody has looked at this group here. */
   get unread(): Unread | null {
-    return this.#hasLooked ? this.#unread : null;
+    return this.#hasLooked ? (this.#unreadInTopic ?? this.#unread) : null;
   }
 
   /** How many messages of others nobody has seen, final or not, and how many of these call the reader. */
   get unreadCount(): Pick<Unread, 'count' | 'calls'> {
-    const { self } = this.#options;
-    const waiting = foldWaiting(this.waiting).rows.filter(
-      (row) => !isGone(row) && row.author !== self && !this.#readWaiting.has(row.id),
-    );
+    const { muted } = this.#options.reading();
+    const waiting = this.#unreadWaiting.filter(({ topic = '' }) => !muted.includes(topic));
     const calls = waiting.filter(({ id }) => this.#calls.has(id));
     const { count, calls: finalCalls } = this.#unread;
     return { count: count + waiting.length, calls: finalCalls + calls.length };
+  }
+
+  /** How many messages of others nobody has seen in each topic that has any, final or not. */
+  get unreadIn(): Readonly<Record<TopicId, number>> {
+    const counts = { ...this.#unreadIn };
+    for (const { topic } of this.#unreadWaiting)
+      if (topic !== undefined) counts[topic] = (counts[topic] ?? 0) + 1;
+    return counts;
+  }
+
+  get #unreadWaiting(): readonly WaitingRow[] {
+    const { self } = this.#options;
+    return foldWaiting(this.waiting).rows.filter(
+      (row) => !isGone(row) && row.author !== self && !this.#readWaiting.has(row.id),
+    );
   }
 
   /** The newest text, as it reads now; null without any. */
@@ -206,14 +261,31 @@ export class Conversation {
     this.#countSoon();
   }
 
+  /** Somebody has seen the messages that wait in a topic. The group keeps how far they have read its final ones. */
+  markReadIn(topic: TopicId): void {
+    const read = this.waiting.filter((message) => message.topic === topic).map(({ id }) => id);
+    // Those that were read earlier may be final by now, in a topic that nobody has looked at since.
+    this.#readWaiting = new Set([...[...this.#readWaiting].slice(-UNREAD_MAX), ...read]);
+    this.#countSoon();
+  }
+
   /** Resolves when {@link unread} is right. */
   async count(): Promise<void> {
-    this.#unread = await this.#view.ask({
-      kind: 'unread',
-      after: Math.max(this.#readTo, this.#findJoined()),
+    const { ask } = this.#view;
+    const { topics, ...reading } = this.#options.reading();
+    const after = Math.max(this.#readTo, this.#findJoined());
+    const question = {
+      after,
       self: this.#options.self,
       except: [...this.#readWaiting],
-    });
+      ...reading,
+    };
+    const topic = this.#topic?.topic;
+    [this.#unread, this.#unreadInTopic, this.#unreadIn] = await Promise.all([
+      ask({ kind: 'unread', ...question }),
+      topic === undefined ? null : ask({ kind: 'unread', ...question, topic }),
+      topics.length === 0 ? {} : ask({ kind: 'unread-in', ...question, topics }),
+    ]);
     if (this.#closing === null) this.#options.counted();
   }
 
@@ -236,7 +308,7 @@ export class Conversation {
     if (message.author === this.#options.self) return;
     const { changes, rows } = foldWaiting([message]);
     for (const change of [...changes.values()].flat()) {
-      if (change.kind === 'reaction' || change.kind === 'link-preview') continue;
+      if (!isCorrection(change)) continue;
       if (change.kind === 'hiding') {
         // What is final comes here without a look at who may do that.
         if (!this.#options.isAdmin(change.author)) continue;
@@ -258,7 +330,8 @@ export class Conversation {
     // The message that it answers may stand far up.
     if (!isCall && re !== undefined) isCall = (await this.#authorOf(re)) === self;
     const isTakenBack = this.#deleted.get(message) === author || this.#hidden.has(message);
-    if (this.#closing !== null || isTakenBack) return;
+    const isMuted = !isCall && this.#options.reading().muted.includes(row.topic ?? '');
+    if (this.#closing !== null || isTakenBack || isMuted) return;
     if (isCall && this.#waiting.has(message)) {
       this.#calls.add(message);
       this.#options.counted();
@@ -272,22 +345,35 @@ export class Conversation {
     return known?.author ?? null;
   }
 
-  #onChange({ end, isFresh, newest, places, rows, seq, skipped }: ViewChange): void {
+  #onChange({ end, isFresh, newest, places, rows, seq, shown, skipped, turns }: ViewChange): void {
     const settled = [...this.#settling].flatMap(([id, at]) => (at <= seq ? [id] : []));
     for (const id of settled) {
       this.#settling.delete(id);
       this.#waiting.delete(id);
       this.#calls.delete(id);
     }
-    if (isFresh) numberings += 1;
-    const numbering = isFresh ? numberings : this.#now.numbering;
+    // A window that comes back from a topic has none of these rows.
+    const isNew = isFresh || (shown === null && this.#topic !== null);
+    const numbering = isNew ? newNumbering() : this.#now.numbering;
     const known = isFresh ? rows : [...this.#now.rows, ...rows];
     this.#now = { numbering, seq, places, end, rows: lastRows(known, places) };
     this.#newest = newest;
-    const missedTo = this.#missedTo;
-    this.#options.changed({ numbering, seq, places, end, rows, settled, skipped, missedTo });
+    if (shown === null) this.#topic = null;
+    const told = shown === null ? { ...this.#now, rows, skipped } : this.#onTopicChange(shown, seq);
+    this.#options.changed({ ...told, settled, missedTo: this.#missedTo });
+    for (const turn of turns) this.#options.turned(turn);
     this.#countSoon();
     this.#onRead();
+  }
+
+  /** Gives what the window is told of it. */
+  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'settled'> {
+    const { isFresh, isShifted, places, rows, skipped, topic } = change;
+    const before = isFresh ? null : this.#topic;
+    const known = before === null || isShifted ? rows : [...before.rows, ...rows];
+    const numbering = before?.numbering ?? newNumbering();
+    this.#topic = { numbering, topic, seq, places, end: null, rows: lastRows(known, places) };
+    return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
   }
 
   #countSoon(): void {

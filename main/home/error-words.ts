@@ -52,6 +52,8 @@ export function refusalWords({ code, message }: NodeError): string {
     return t.errors.textTooLong;
   if (code !== 'BAD_COMMAND') return t.errors.perhapsNotSent;
   if (message.startsWith('without them')) return t.errors.isNeeded;
+  if (message.startsWith('another topic')) return t.topics.taken;
+  if (message.startsWith('that topic is closed')) return t.topics.isClosed;
   return nameWords(message) ?? t.errors.notPossible;
 }
 

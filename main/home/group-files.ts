@@ -50,7 +50,7 @@ export class GroupFiles implements FileAnswers {
     return null;
   }
 
-  sendFile({ re, text, ...facts }: Asked<'sendFile'>): Promise<Answer<'sendFile'>> {
+  sendFile({ re, text, topic, ...facts }: Asked<'sendFile'>): Promise<Answer<'sendFile'>> {
     return taken(async () => {
       const intake = this.#intake;
       this.#intake = null;
@@ -58,7 +58,7 @@ export class GroupFiles implements FileAnswers {
       const { size } = intake;
       const file = { ...facts, size, digest: await intake.end() };
       const { speech } = await this.#node.present();
-      return inWords(await speech.sendFile(file, { text, ...(re !== null && { re }) }));
+      return inWords(await speech.sendFile(file, { text, re: re ?? undefined, topic }));
     });
   }
 

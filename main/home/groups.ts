@@ -29,8 +29,8 @@ import {
   type NewIdentity,
   type Settings,
 } from '../../shared/ipc/contract.ts';
-import { aim, announced, friends, group, settings } from '../../shared/ipc/checks.ts';
-import type { PeerId, PeerKey, Seq } from '../../shared/model.ts';
+import { aim, announced, friends, group, settings, topic } from '../../shared/ipc/checks.ts';
+import type { PeerId, PeerKey, Seq, TopicId } from '../../shared/model.ts';
 import { makePrivateFolder } from '../folders.ts';
 import { patientlyNow } from '../patience.ts';
 import type { Logger } from '../log.ts';
@@ -55,6 +55,10 @@ export interface GroupRecord {
   readonly activeAt: number;
   /** The last number that a person has seen here; null until somebody looks. */
   readonly readTo: Seq | null;
+  /** The same for topics that somebody has read by themselves, beyond that number. */
+  readonly readIn?: Readonly<Record<TopicId, Seq>> | undefined;
+  /** Topics that this user has muted. */
+  readonly muted?: readonly TopicId[] | undefined;
   /** Which of its messages the system announces; null: as the settings say. */
   readonly announced: Announced | null;
   /** Whom its invitations have to reach; missing before somebody has said it. */
@@ -93,6 +97,7 @@ export type GroupNote = Partial<
     | 'openedAt'
     | 'activeAt'
     | 'readTo'
+    | 'readIn'
     | 'people'
     | 'compared'
     | 'clocks'
@@ -152,6 +157,9 @@ const groupSchema = v.object({
   openedAt: number,
   activeAt: number,
   readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  // Older versions did not write these two.
+  readIn: v.optional(v.record(topic, number)),
+  muted: v.optional(v.array(topic)),
   announced: v.nullable(announced),
   // Older versions did not write it.
   friends: v.optional(friends),
@@ -308,6 +316,13 @@ export class Groups {
   announce(ref: GroupRef, announced: Announced | null): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, announced });
+  }
+
+  muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
+    const known = this.group(ref);
+    const others = known?.muted?.filter((id) => id !== topic) ?? [];
+    if (known !== null)
+      this.rememberGroup({ ...known, muted: isMuted ? [...others, topic] : others });
   }
 
   /** Notes where the people are whom somebody invites to a group. */

@@ -10,6 +10,7 @@ import type {
   GroupEvent,
   GroupRef,
   Identity,
+  ListTurn,
   Phase,
   Snapshot,
   PresenceView,
@@ -18,7 +19,9 @@ import type {
   Asked,
   BelongingAnswers,
   GroupAnswers,
+  ListAnswers,
   SpeechAnswers,
+  TopicAnswers,
 } from '../../shared/ipc/requests.ts';
 import {
   isLost,
@@ -30,6 +33,7 @@ import {
   type PeerKey,
   personOf,
   type Seq,
+  type TopicId,
 } from '../../shared/model.ts';
 import type { Presence } from '../../shared/protocol/presence.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -45,12 +49,13 @@ import type { History } from '../node/history.ts';
 import type { Leaving, openPeer, Peer } from '../node/peer.ts';
 import type { Speech } from '../node/speech.ts';
 import type { Views } from '../view/views.ts';
-import type { Announcer } from './announcer.ts';
+import type { Announcer, News } from './announcer.ts';
 import {
   Conversation,
   type ConversationOptions,
   type Heard,
   NOTHING_SAID,
+  type TopicReading,
 } from './conversation.ts';
 import { likeliestOf, warningWords } from './error-words.ts';
 import { formErrorFor } from './form-errors.ts';
@@ -81,6 +86,8 @@ export type Node = Pick<
   'clocks' | 'decidedFrom' | 'show' | 'status' | 'testWays' | 'watch' | 'leave' | 'close'
 > & {
   readonly speech: Pick<Speech, 'sendFile' | 'sendMessage'> & SpeechAnswers;
+  readonly lists: ListAnswers;
+  readonly topics: TopicAnswers;
   readonly belonging: Pick<Belonging, 'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'> &
     BelongingAnswers;
   readonly history: Pick<History, 'packedEntries' | 'waiting'>;
@@ -111,7 +118,7 @@ export interface OpenGroupOptions {
   /** Where people get Lockstep; null if this build names no place. */
   readonly site: string | null;
   /** Hears of unread messages and of what becomes of them, and of groups that have let this user in. */
-  readonly announcer: Pick<Announcer, 'correct' | 'hear' | 'letIn' | 'seen'>;
+  readonly announcer: Pick<Announcer, 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
   /** Tells whoever looks at this group. */
   readonly tell: (event: GroupEvent) => void;
   /** The group's card may have changed. */
@@ -280,6 +287,9 @@ export class OpenGroup implements GroupAnswers {
       newest: newestOf(this.#conversation?.newest ?? null, status),
       unread: count,
       calls,
+      ...(status?.topics && {
+        topics: { unread: this.#conversation?.unreadIn ?? {}, muted: record?.muted ?? [] },
+      }),
       announced: record?.announced ?? null,
       friends: record?.friends ?? null,
       joinedAt: record?.joinedAt ?? Number.MAX_SAFE_INTEGER,
@@ -298,7 +308,7 @@ export class OpenGroup implements GroupAnswers {
     return {
       phase: this.#phase,
       status: isOpen ? this.#status : null,
-      conversation: conversation?.now ?? NOTHING_SAID,
+      conversation: conversation?.shown ?? NOTHING_SAID,
       waiting: conversation?.waiting ?? [],
       presence: this.#presence,
       compared: this.#record()?.compared ?? [],
@@ -389,9 +399,13 @@ export class OpenGroup implements GroupAnswers {
     return null;
   }
 
-  markRead({ seq }: Asked<'markRead'>): null {
+  markRead({ seq, topic }: Asked<'markRead'>): null {
     // While a group is opened again, the window shows it as it was, with numbers that may mean other messages now.
     if (this.#attempt?.isShown === false) return null;
+    if (topic !== undefined) {
+      void this.#markReadIn(topic, seq);
+      return null;
+    }
     this.#conversation?.markRead(seq);
     const readTo = Math.max(seq, this.#record()?.readTo ?? 0);
     this.#options.groups.note(this.ref, { readTo });
@@ -399,6 +413,34 @@ export class OpenGroup implements GroupAnswers {
     this.#options.announcer.seen(this.ref);
     this.#options.changed();
     return null;
+  }
+
+  /** Somebody who has read all topics one by one has read the group. */
+  async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
+    const conversation = this.#conversation;
+    if (conversation === null) return;
+    this.#options.groups.note(this.ref, { readIn: { ...this.#record()?.readIn, [topic]: seq } });
+    conversation.markReadIn(topic);
+    await conversation.count();
+    const isAllRead =
+      conversation.unreadCount.count + Object.keys(conversation.unreadIn).length === 0;
+    if (isAllRead && conversation === this.#conversation) this.markRead({ seq });
+  }
+
+  async showTopic({ topic }: Asked<'showTopic'>): Promise<null> {
+    await this.#conversation?.show(topic);
+    return null;
+  }
+
+  async muteTopic({ isMuted, topic }: Asked<'muteTopic'>): Promise<null> {
+    this.#options.groups.muteTopic(this.ref, topic, isMuted);
+    await this.count();
+    return null;
+  }
+
+  #reading(): TopicReading {
+    const { muted = [], readIn = {} } = this.#record() ?? {};
+    return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
   }
 
   /**
@@ -552,11 +594,16 @@ export class OpenGroup implements GroupAnswers {
     const said = newestOf(line, this.#status);
     const record = this.#record();
     if (said === null || record === null) return;
-    const { announced, title } = record;
     this.#options.announcer.hear({
-      ...{ group: this.ref, title: title === '' ? t.words.newGroup : title, announced },
+      ...announcedAs(record),
       ...{ message, author: said.author, by: line.author, text: said.text, isCall, isMissed },
     });
+  }
+
+  #onTurn(turn: ListTurn): void {
+    const record = this.#record();
+    if (record !== null) this.#options.announcer.turned(announcedAs(record), turn);
+    this.#options.tell({ kind: 'list-turned', payload: turn });
   }
 
   #onNews(): void {
@@ -569,7 +616,9 @@ export class OpenGroup implements GroupAnswers {
 
   #onStatus(status: NodeStatus): void {
     const { changed, groups, tell } = this.#options;
+    const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
+    if (hasOtherTopics) void this.count();
     this.#isBehind = isBehind(status);
     this.presences.meet(status.peers, heardByOthers(status));
     if (status.diverged) groups.noteDiverged(this.ref);
@@ -721,8 +770,12 @@ export class OpenGroup implements GroupAnswers {
 
   /** The group has gone on after this number: what has the numbers behind it now is news. */
   #forgetReading(after: Seq): void {
-    const { readTo = null } = this.#record() ?? {};
+    const { readIn = {}, readTo = null } = this.#record() ?? {};
     if (readTo !== null && readTo > after) this.#options.groups.note(this.ref, { readTo: after });
+    const kept = Object.entries(readIn).map(
+      ([topic, seq]) => [topic, Math.min(seq, after)] as const,
+    );
+    if (kept.length > 0) this.#options.groups.note(this.ref, { readIn: Object.fromEntries(kept) });
   }
 
   /** Whoever wrote something while this app was closed may not be here now. So wrong clocks are remembered. */
@@ -762,6 +815,8 @@ export class OpenGroup implements GroupAnswers {
       },
       counted: changed,
       heard: (words) => this.#hear(words),
+      turned: (turn) => this.#onTurn(turn),
+      reading: () => this.#reading(),
       isAdmin: (who) =>
         peer.status().members.some(({ admin, key }) => admin === true && key === who),
       corrected: (correction) => announcer.correct(this.ref, correction),
@@ -787,6 +842,15 @@ export class OpenGroup implements GroupAnswers {
     await within(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
     if (this.#record() === null) await removeFolder(groups.folderOf(this.ref), log);
   }
+}
+
+/** What the announcer needs to know of a group. */
+function announcedAs({
+  announced,
+  ref,
+  title,
+}: GroupRecord): Pick<News, 'announced' | 'group' | 'title'> {
+  return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
 }
 
 function selfIn({ key, members }: NodeStatus): MemberEntry | null {

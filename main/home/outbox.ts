@@ -59,7 +59,9 @@ function join(first: PageEvent, second: PageEvent): PageEvent | null {
   if (first.group !== second.group || before.numbering !== now.numbering) return null;
   // The second may have rows of messages that the first has counted.
   if (before.skipped !== null || now.skipped !== null) return null;
+  // The rows of the first have other places now.
+  if (now.isShifted === true) return null;
   const rows = [...before.rows, ...now.rows];
   const settled = [...before.settled, ...now.settled];
-  return { ...second, payload: { ...now, rows, settled } };
+  return { ...second, payload: { ...before, ...now, rows, settled } };
 }

@@ -88,8 +88,12 @@ export class Participant implements ParticipantAnswers {
     return compared;
   }
 
-  loadRows({ from, limit }: Asked<'loadRows'>): Promise<Answer<'loadRows'>> {
-    return this.#options.conversation.ask({ kind: 'rows', from, limit });
+  loadRows(asked: Asked<'loadRows'>): Promise<Answer<'loadRows'>> {
+    return this.#options.conversation.ask({ kind: 'rows', ...asked });
+  }
+
+  getLists({ limit }: Asked<'getLists'>): Promise<Answer<'getLists'>> {
+    return this.#options.conversation.ask({ kind: 'lists', limit });
   }
 
   findMessages({ messages }: Asked<'findMessages'>): Promise<Answer<'findMessages'>> {
@@ -109,11 +113,12 @@ export class Participant implements ParticipantAnswers {
 
   search(question: Asked<'search'>): Promise<Answer<'search'>> {
     const { conversation, node } = this.#options;
-    return conversation.ask({ kind: 'search', ...question, names: namesOf(node.status().members) });
+    const { members, topics = [] } = node.status();
+    return conversation.ask({ kind: 'search', ...question, names: namesOf(members), topics });
   }
 
-  findPlace({ seq }: Asked<'findPlace'>): Promise<Answer<'findPlace'>> {
-    return this.#options.conversation.ask({ kind: 'place', seq });
+  findPlace(asked: Asked<'findPlace'>): Promise<Answer<'findPlace'>> {
+    return this.#options.conversation.ask({ kind: 'place', ...asked });
   }
 
   /** The final messages, for an export under this title. */
@@ -123,9 +128,17 @@ export class Participant implements ParticipantAnswers {
     if (!(await conversation.ask(all)).isComplete) {
       return err({ code: 'NOT_READY', message: t.errors.notRead, fatal: false });
     }
-    const { commit, members } = node.status();
+    const { commit, members, topics = [] } = node.status();
     return ok({
-      ...{ title, group, commit, onRead, names: namesOf(members), places: conversation.now.places },
+      ...{
+        title,
+        group,
+        commit,
+        onRead,
+        topics,
+        names: namesOf(members),
+        places: conversation.now.places,
+      },
       readEntries: async (from) => (await node.present()).history.packedEntries(from),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),

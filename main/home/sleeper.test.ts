@@ -14,7 +14,7 @@ import { createLogger } from '../log.ts';
 import type { PeerOptions } from '../node/peer.ts';
 import type { Node, RestingNode } from './open-group.ts';
 import { Sleeper } from './sleeper.ts';
-import { NO_FILES, quietDoor } from './testing/fake-node.ts';
+import { NO_FILES, quietDoor, together } from './testing/fake-node.ts';
 
 const options: PeerOptions = {
   data: '/nowhere',
@@ -91,6 +91,7 @@ async function openNode(
         story.push(`${number} sends ${text}`);
         return Promise.resolve(ok(text));
       },
+      sendList: () => ok('id'),
       forwardText: () => ok('id'),
       editMessage: () => ok('id'),
       addLinkPreview: () => ok('id'),
@@ -100,6 +101,7 @@ async function openNode(
       nameGroup: () => ok('id'),
       nameSelf: () => ok('id'),
     },
+    ...together(() => Promise.resolve(ok('id'))),
     belonging: quietDoor(() => 'lockstep://x'),
     history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), waiting: () => [] },
     files: NO_FILES,

@@ -157,10 +157,17 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   }
 
   /** Until the disk has the message, the text is kept as a draft. */
-  async sendMessage({ group: ref, re, text }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
+  async sendMessage({
+    group: ref,
+    re,
+    text,
+    topic,
+  }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
     const participant = this.#options.home.get(ref)?.participant ?? null;
     if (participant === null) return REQUESTS.sendMessage.unanswered(t.errors.notOpen);
-    const sent = participant.ask(({ speech }) => speech.sendMessage(text, re ?? undefined));
+    const sent = participant.ask(({ speech }) =>
+      speech.sendMessage(text, { re: re ?? undefined, topic }),
+    );
     return this.#draftOf(ref).keepUntil(sent, text);
   }
 
@@ -299,8 +306,10 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   }
 
   /** Shows a group, and in it this message. */
-  showMessage(ref: GroupRef, message: MessageId): void {
+  async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.select(ref);
+    // It may belong to another topic than the one that was on screen.
+    await this.#options.home.get(ref)?.showTopic({ topic: null });
     this.hear(ref, { kind: 'message-wanted', payload: message });
   }
 

@@ -138,6 +138,7 @@ export class Door {
     | 'entrants'
     | 'hiderOf'
     | 'invites'
+    | 'isFinalAdmin'
     | 'isFinalMember'
     | 'isMember'
     | 'mayDismiss'

@@ -7,7 +7,7 @@ import {
   type WaitingMessage,
 } from '../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../shared/protocol/types.ts';
-import { HIDING, isErased } from '../../shared/record/record.ts';
+import { isErased, needsAdmin, PICK } from '../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group.ts';
 import type { EntryRange } from '../storage/log-store.ts';
 import type { Parts } from './parts.ts';
@@ -32,11 +32,13 @@ export class History {
   readonly isSigned = (message: Message): boolean =>
     this.#peer.signatures()?.isProven(message) === true;
 
-  /** Whether a message that is not final has an effect already. Only admins can hide something. */
+  /** Whether a message that is not final has an effect already. Some acts are for admins, and only members pick. */
   readonly hasEffect = (message: Message): boolean => {
     if (!this.isSigned(message)) return false;
-    const admins = this.#peer.door()?.roster.admins;
-    return message.body[0] !== HIDING || admins?.has(personOf(message.author)) === true;
+    const { author, body } = message;
+    const roster = this.#peer.door()?.roster;
+    if (body[0] === PICK) return roster?.isMember(author) === true;
+    return !needsAdmin(body) || roster?.admins.has(personOf(author)) === true;
   };
 
   /** The admin who has hidden a final message; null if it can be read. */
@@ -99,9 +101,13 @@ export class History {
     return group === null ? null : encodeRoots(group.roots);
   }
 
-  /** Stored entries of one kind up to a number, piece by piece. */
-  async *all(only: NonNullable<EntryRange['only']>, to: Seq): AsyncGenerator<readonly Entry[]> {
-    let from = 1;
+  /** Stored entries of one kind between two numbers, piece by piece. */
+  async *all(
+    only: NonNullable<EntryRange['only']>,
+    to: Seq,
+    first: Seq = 1,
+  ): AsyncGenerator<readonly Entry[]> {
+    let from = first;
     for (;;) {
       const range = { from, to, only, bytesMax: READ_BYTES };
       const entries = await this.#peer.store.readEntries(range);

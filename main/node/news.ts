@@ -56,6 +56,7 @@ export class News {
       groupId: hexOf(ownGroup.group?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => people.describe(member, status.peers)),
       groupName: people.groupName,
+      ...(people.topics.length > 0 && { topics: people.topics }),
       anywhere: ownLinks.anywhere,
       farLinks: ownLinks.links?.farLinks() ?? [],
     };

@@ -6,7 +6,7 @@
  */
 import type { MessageId, NodeError, SendOutcome, WaitingMessage } from '../../shared/model.ts';
 import type { Message } from '../../shared/protocol/types.ts';
-import { err, ok } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
 import type { Submission, Wish } from '../record/record-writer.ts';
 import { wallNow } from './clock.ts';
 import { waitingOf } from '../../shared/record/said.ts';
@@ -19,8 +19,13 @@ export const NOT_READY: NodeError = {
 };
 
 /** The answer to something that this user cannot say, with the reason. */
+export function refused(message: string): Result<never, NodeError> {
+  return err({ code: 'BAD_COMMAND', message, fatal: false });
+}
+
+/** The same for a caller that waits. */
 export function badCommand(message: string): Promise<SendOutcome> {
-  return Promise.resolve(err({ code: 'BAD_COMMAND', message, fatal: false }));
+  return Promise.resolve(refused(message));
 }
 
 /** The caller that asked for a message. */

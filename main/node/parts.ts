@@ -16,10 +16,12 @@ import { OwnFacts } from './folder-facts.ts';
 import { Files } from './files.ts';
 import { History } from './history.ts';
 import { Life } from './life.ts';
+import { Lists } from './lists.ts';
 import { News } from './news.ts';
 import { OwnGroup } from './own-group.ts';
 import { OwnLinks } from './own-links.ts';
 import { OwnMessages } from './own-messages.ts';
+import { OwnTopics } from './own-topics.ts';
 import type { CheckedOptions, PeerOptions } from './peer-options.ts';
 import { People } from './people.ts';
 import { Refusals } from './refusals.ts';
@@ -53,6 +55,8 @@ export class Parts {
   readonly refusals: Refusals;
   readonly ways: Ways;
   readonly speech: Speech;
+  readonly lists: Lists;
+  readonly topics: OwnTopics;
   readonly belonging: Belonging;
   readonly history: History;
   readonly files: Files;
@@ -84,6 +88,8 @@ export class Parts {
     this.refusals = new Refusals(this);
     this.ways = new Ways(this);
     this.speech = new Speech(this);
+    this.lists = new Lists(this);
+    this.topics = new OwnTopics(this);
     this.belonging = new Belonging(this);
     this.history = new History(this);
     this.files = new Files(this);
@@ -113,6 +119,9 @@ export class Parts {
     this.core.isBoundTo(this.identity.publicKey, this.facts.now.selfId);
   /** This peer has had a vote, and the holder of this key never had one. */
   readonly isNewcomer = (key: PeerKey): boolean => this.isBound() && !this.core.isBound(key);
+  /** This peer's user is an admin, also by acts that are not final. */
+  readonly isAdmin = (): boolean =>
+    this.door()?.roster.admins.has(this.identity.publicKey) === true;
   readonly isSigned = (message: Message): boolean => this.history.isSigned(message);
   readonly hasEffect = (message: Message): boolean => this.history.hasEffect(message);
   readonly isErased = (message: MessageId): Promise<boolean> => this.history.isErased(message);

@@ -8,7 +8,7 @@
  *   tickets.ts is how this peer comes in itself.
  * - incoming.ts checks the messages of others.
  * - speech.ts is what the user says, belonging.ts what the user does about members and invites, and history.ts what
- *   everybody has said.
+ *   everybody has said. lists.ts and own-topics.ts are what the user does with lists and topics.
  * - people.ts knows the members; refusals.ts and ways.ts find out why others are not reached.
  */
 import type { Finding } from '../../shared/findings.ts';
@@ -26,6 +26,8 @@ import { factsFor, presentId } from './folder-facts.ts';
 import { goOn } from './going-on.ts';
 import type { History } from './history.ts';
 import type { Leaving } from './life.ts';
+import type { Lists } from './lists.ts';
+import type { OwnTopics } from './own-topics.ts';
 import { Parts } from './parts.ts';
 import { checkOptions, type PeerOptions } from './peer-options.ts';
 import { type PeerWitness, Recorder } from './recorder.ts';
@@ -86,6 +88,9 @@ function notGone(why: string): NodeError {
 export class Peer {
   /** What this peer's user says. */
   readonly speech: Speech;
+  /** What this peer's user does with lists, and with topics. */
+  readonly lists: Lists;
+  readonly topics: OwnTopics;
   /** What this peer's user does about members and invites. */
   readonly belonging: Belonging;
   /** What everybody has said. */
@@ -98,6 +103,8 @@ export class Peer {
   constructor(parts: Parts) {
     this.#parts = parts;
     this.speech = parts.speech;
+    this.lists = parts.lists;
+    this.topics = parts.topics;
     this.belonging = parts.belonging;
     this.history = parts.history;
     this.files = parts.files;

@@ -11,12 +11,14 @@ import type {
   PeerKey,
   PeerView,
   ReplicaStatus,
+  TopicView,
 } from '../../shared/model.ts';
 import type { LinkedPeer } from '../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { encodeFeatures } from '../../shared/record/contents.ts';
 import { GroupState } from '../../shared/record/group-state.ts';
 import { FEATURES, isAct } from '../../shared/record/record.ts';
+import { Topics } from '../../shared/record/topics.ts';
 import type { LinkRefused, Refusal } from '../links/links.ts';
 import { commonNow } from './clock.ts';
 import { decodeEvidence, WAIT } from './door.ts';
@@ -47,6 +49,7 @@ export class People {
   readonly #self: PeerKey;
   /** What the group and its people are called. */
   readonly #state: GroupState;
+  readonly #topics: Topics;
   /** The keys of the linked peers, by their ids. */
   readonly #linked = new Map<PeerId, PeerKey>();
   /** Whom the linked members hear, by the id of who says so. */
@@ -72,6 +75,12 @@ export class People {
     this.#self = peer.identity.publicKey;
     this.#greetedWith.set(this.#self, readingIn(peer.options.features ?? OWN_FEATURES));
     this.#state = new GroupState(peer.isSigned);
+    this.#topics = new Topics(peer.isSigned);
+  }
+
+  /** The topics that members have opened, the oldest first. */
+  get topics(): readonly TopicView[] {
+    return this.#topics.all;
   }
 
   /** What the group is called; empty while nobody has named it. */
@@ -164,6 +173,7 @@ export class People {
       return this.#state.noteVoters(entry.seq, membersOf(entry));
     }
     if (entry.kind !== 'message' || !isAct(entry.body)) return false;
+    if (door !== null && this.#topics.noteFinal(entry, door.roster)) return true;
     const isNamed = this.#state.noteFinal(entry);
     const isAboutPeople = door?.noteFinal(entry) === true;
     if (isAboutPeople) this.#noteFailure(entry);
@@ -184,8 +194,10 @@ export class People {
   /** Takes a message that will become final; true if it may have changed something. */
   noteWaiting(message: Message): boolean {
     if (!isAct(message.body)) return false;
+    const door = this.#peer.door();
+    if (door !== null && this.#topics.noteWaiting(message, door.roster)) return true;
     const isNamed = this.#state.noteWaiting(message);
-    return this.#peer.door()?.noteWaiting(message) === true || isNamed;
+    return door?.noteWaiting(message) === true || isNamed;
   }
 
   /**

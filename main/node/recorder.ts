@@ -126,6 +126,8 @@ function wordsIn(body: Uint8Array): string {
     case 'deletion':
     case 'hiding':
       return '✕';
+    case 'pick':
+      return `${said.isOn ? '☑' : '☐'} ${said.option}`;
     case 'departure':
       return '👋';
     case 'invite':

@@ -1,4 +1,4 @@
-/** Makes messages of what the user of a peer says: texts, edits, previews of links, reactions, deletions, hidings and names. */
+/** Makes messages of what the user of a peer says: texts, lists, edits, previews of links, reactions, deletions, hidings and names. */
 import { FEATURE, membersWithout } from '../../shared/features.ts';
 import type { Hiding, MessageId, NodeError, Reaction, SendOutcome } from '../../shared/model.ts';
 import { BODY_BYTES_MAX, TEXT_BYTES_MAX } from '../../shared/model.ts';
@@ -11,6 +11,7 @@ import {
   encodeFile,
   encodeHiding,
   encodeLinkPreview,
+  encodeList,
   encodeReaction,
   encodeText,
   isEmoji,
@@ -18,6 +19,7 @@ import {
   type Text,
 } from '../../shared/record/contents.ts';
 import { type AddedPreview, hasAddress, isLinkPreview } from '../../shared/record/link-preview.ts';
+import { type NewList, wrongList } from '../../shared/record/list.ts';
 import {
   deletedBy,
   DELETION,
@@ -27,7 +29,9 @@ import {
   GROUP_NAME,
   HIDING,
   LINK_PREVIEW,
+  LIST,
   MEMBER_NAME,
+  OPTION,
   REACTION,
   RECORD_OVERHEAD_MAX,
   REFERRING_TEXT,
@@ -36,19 +40,30 @@ import {
 import { saidIn } from '../../shared/record/said.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Wish } from '../record/record-writer.ts';
-import { badCommand } from './own-messages.ts';
+import { badCommand, refused } from './own-messages.ts';
+import type { WantedTopic } from './own-topics.ts';
 import type { Parts } from './parts.ts';
 import { wrongName } from './peer-options.ts';
 
 type Needs = Pick<
   Parts,
-  'door' | 'facts' | 'files' | 'identity' | 'isErased' | 'own' | 'status' | 'tell'
+  'facts' | 'files' | 'isAdmin' | 'isErased' | 'own' | 'status' | 'tell' | 'topics'
 >;
 
+/** Where a new message stands. */
+export interface Context {
+  /** The message that it answers. */
+  readonly re?: MessageId | undefined;
+  readonly topic?: WantedTopic | undefined;
+}
+
 /** What is said with a file. */
-interface FileWords extends Pick<Text, 're' | 'text'> {
+interface FileWords extends Context {
+  readonly text: string;
   readonly callsNobody?: boolean;
 }
+
+type Content = Result<Pick<Wish, 'type' | 'content'>, NodeError>;
 
 interface Named {
   readonly name: string;
@@ -61,7 +76,7 @@ interface OwnPreview {
 
 export class Speech {
   readonly #peer: Needs;
-  /** The user's edits by the message that they are about: they are deleted with it. */
+  /** The user's edits and added options by the message that they are about: they are deleted with it. */
   readonly #edits = new Map<MessageId, MessageId[]>();
   /** The previews that the user has added, in the same way. They also go when their addresses leave the text. */
   readonly #previews = new Map<MessageId, OwnPreview[]>();
@@ -73,20 +88,44 @@ export class Speech {
   }
 
   /**
-   * Sends a message, as an answer to `re` if that is given: answered by `accepted` with `ref`, or by an `error` with
-   * `ref`. Names behind an `@` mention those who bear them now.
+   * Sends a message: answered by `accepted` with `ref`, or by an `error` with `ref`. Names behind an `@` mention those who bear them now.
    */
-  send(text: string, ref: unknown, re?: MessageId): void {
-    const said = this.#saying(text, re);
+  send(text: string, ref: unknown, { re, topic }: Context = {}): void {
+    const said = this.#filed(this.#saying(text, re), topic);
     if (said.ok) this.#peer.own.say(said.value, { ref, settle: null });
     else this.#peer.tell({ kind: 'error', error: said.error, ref });
   }
 
   /** The same; resolves once the disk has the message, or with the reason why it was refused. */
-  sendMessage(text: string, re?: MessageId): Promise<SendOutcome> {
-    const said = this.#saying(text, re);
-    if (!said.ok) return Promise.resolve(said);
-    return this.#peer.own.act(said.value.type, said.value.content);
+  sendMessage(text: string, { re, topic }: Context = {}): Promise<SendOutcome> {
+    return this.#say(this.#filed(this.#saying(text, re), topic));
+  }
+
+  /** Sends a list; the text is its question. Resolves like {@link sendMessage}. */
+  sendList(
+    { text, topic, ...list }: NewList & Pick<Context, 'topic'> & { readonly text: string },
+    ref?: unknown,
+  ): Promise<SendOutcome> {
+    return this.#say(this.#filed(this.#withList(text, list), topic), ref);
+  }
+
+  #withList(text: string, list: NewList): Content {
+    const [said, wrong] = [this.#textAlone(text), wrongList(list)];
+    if (!said.ok) return said;
+    if (wrong !== null) return refused(wrong);
+    return fitting(LIST, encodeList(said.value, list), 'these options');
+  }
+
+  /** Says the record that puts a message into its topic, unless the message is refused. */
+  #filed(said: Content, topic: Context['topic']): Content {
+    const filed = said.ok ? this.#peer.topics.file(topic) : said;
+    return filed.ok ? said : filed;
+  }
+
+  #say(said: Content, ref?: unknown): Promise<SendOutcome> {
+    return said.ok
+      ? this.#peer.own.act(said.value.type, said.value.content, ref)
+      : Promise.resolve(said);
   }
 
   /**
@@ -94,23 +133,18 @@ export class Speech {
    * here. Resolves like {@link sendMessage}.
    */
   async sendFile(file: Attachment, words: FileWords, ref?: unknown): Promise<SendOutcome> {
-    const content = this.#withFile(file, words);
-    if (content.ok) return this.#peer.own.act(FILE, content.value, ref);
-    await this.#peer.files.dropUnsent(file.digest);
-    return content;
+    const said = this.#filed(this.#withFile(file, words), words.topic);
+    if (!said.ok) await this.#peer.files.dropUnsent(file.digest);
+    return this.#say(said, ref);
   }
 
-  #withFile(
-    file: Attachment,
-    { callsNobody = false, re, text }: FileWords,
-  ): Result<Uint8Array, NodeError> {
+  #withFile(file: Attachment, { callsNobody = false, re, text }: FileWords): Content {
     const said = this.#textIn(text, callsNobody);
     if (!said.ok) return said;
     if (!isFileName(file.name)) return refused('a file can’t have this name');
     if (!isPreview(file.preview)) return refused('a preview is a small WebP picture');
     const content = encodeFile({ ...said.value, file, ...(re !== undefined && { re }) });
-    const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
-    return isTooLong ? refused('the text is too long to go with a file') : ok(content);
+    return fitting(FILE, content, 'a file');
   }
 
   /** Sends a text from another group: names behind an `@` call nobody here. Resolves like {@link sendMessage}. */
@@ -163,7 +197,7 @@ export class Speech {
   }
 
   /**
-   * Deletes one of this user's messages with all of its edits and previews: once that is final, they are gone from every
+   * Deletes one of this user's messages with all of its edits, previews and added options: once that is final, they are gone from every
    * member's disk.
    * Resolves like {@link sendMessage}; the `accepted` event has the `ref`.
    */
@@ -186,10 +220,14 @@ export class Speech {
    * it. Resolves like {@link deleteMessage}.
    */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
-    const { door, identity, own } = this.#peer;
-    const isAdmin = door()?.roster.admins.has(identity.publicKey) === true;
-    if (!isAdmin) return badCommand('only admins can hide what somebody has said');
+    const { isAdmin, own } = this.#peer;
+    if (!isAdmin()) return badCommand('only admins can hide what somebody has said');
     return own.act(HIDING, encodeHiding({ isHidden, message }), ref);
+  }
+
+  /** Whether this user has deleted a message whose record may not be erased yet. */
+  hasDeleted(message: MessageId): boolean {
+    return this.#deleted.has(message);
   }
 
   /** Deletes the previews of a message whose addresses are not in its new text. */
@@ -220,8 +258,9 @@ export class Speech {
   note({ body, id }: Pick<Message, 'id' | 'body'>): void {
     const deleted = deletedBy(body);
     if (deleted !== null) this.#deleted.add(deleted);
-    const said = body[0] === EDIT || body[0] === LINK_PREVIEW ? saidIn(body) : null;
-    if (said?.kind === 'edit') {
+    const isAdded = body[0] === EDIT || body[0] === LINK_PREVIEW || body[0] === OPTION;
+    const said = isAdded ? saidIn(body) : null;
+    if (said?.kind === 'edit' || said?.kind === 'option') {
       this.#edits.set(said.message, [...(this.#edits.get(said.message) ?? []), id]);
     } else if (said?.kind === 'link-preview') {
       const { address } = said.preview;
@@ -231,7 +270,7 @@ export class Speech {
   }
 
   /** Type and content of a message. One that refers to nothing is a plain text, which takes less. */
-  #saying(text: string, re?: MessageId): Result<Pick<Wish, 'type' | 'content'>, NodeError> {
+  #saying(text: string, re?: MessageId): Content {
     const said = this.#textAlone(text);
     if (!said.ok) return said;
     if (re === undefined && said.value.mentions === undefined) {
@@ -260,6 +299,8 @@ export class Speech {
   }
 }
 
-function refused(message: string): Result<never, NodeError> {
-  return err({ code: 'BAD_COMMAND', message, fatal: false });
+/** A record of a text and what goes with it, if both have room in one. */
+function fitting(type: number, content: Uint8Array, beside: string): Content {
+  const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
+  return isTooLong ? refused(`the text is too long to go with ${beside}`) : ok({ type, content });
 }

@@ -74,7 +74,7 @@ function founds({ checked, facts, group }: Parts): boolean {
   });
 }
 
-/** Notes the acts, lists of voters, own edits and previews that are stored. Later ones are noted when they come. */
+/** Notes the acts, lists of voters, own edits, previews and added options that are stored. Later ones are noted when they come. */
 async function readPast(peer: Parts, { mark, pending, tail }: DurableState): Promise<void> {
   const { files, history, identity, ownGroup, people, speech, store } = peer;
   const [first] = mark === 0 ? [] : await store.readEntries({ from: 1, to: 1, bytesMax: 1 });

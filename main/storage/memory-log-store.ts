@@ -7,7 +7,15 @@ import { decodeVoters, groupHash } from '../../shared/protocol/codec.ts';
 import { framedBytes } from '../../shared/protocol/entry-codec.ts';
 import type { KnownPeer, Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, Epoch, Message, MessageId, PeerKey } from '../../shared/protocol/types.ts';
-import { EDIT, FILE, isAct, LINK_PREVIEW } from '../../shared/record/record.ts';
+import {
+  CLOSING,
+  EDIT,
+  FILE,
+  isAct,
+  LINK_PREVIEW,
+  OPTION,
+  PICK,
+} from '../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import type {
   EntryRange,
@@ -115,6 +123,7 @@ function slice(log: readonly Entry[], { from, to, only, bytesMax }: EntryRange):
     if (only === 'voters' && entry.kind !== 'voters') continue;
     if (only === 'acts' && !(entry.kind === 'message' && isAct(entry.body))) continue;
     if (only === 'files' && !(entry.kind === 'message' && entry.body[0] === FILE)) continue;
+    if (only === 'lists' && !isOfList(entry)) continue;
     if (typeof only === 'object' && !isMeant(entry, only)) continue;
     bytes += framedBytes(entry.body);
     if (bytes > bytesMax && entries.length > 0) break;
@@ -123,13 +132,17 @@ function slice(log: readonly Entry[], { from, to, only, bytesMax }: EntryRange):
   return entries;
 }
 
+function isOfList({ body, kind }: Entry): boolean {
+  return kind === 'message' && [PICK, OPTION, CLOSING].includes(body[0] ?? 0);
+}
+
 function isMeant(
   { author, body, id, kind }: Entry,
   only: Extract<EntryRange['only'], object>,
 ): boolean {
   if (kind !== 'message') return false;
   if ('message' in only) return id === only.message;
-  return author === only.editsBy && (body[0] === EDIT || body[0] === LINK_PREVIEW);
+  return author === only.editsBy && [EDIT, LINK_PREVIEW, OPTION].includes(body[0] ?? 0);
 }
 
 function apply(folder: MemoryFolder, op: WriteOp): void {

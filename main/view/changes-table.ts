@@ -63,7 +63,7 @@ export class ChangesTable {
 
   /** Notes what an entry has just brought. */
   add(
-    change: Exclude<MessageChange, { readonly kind: 'deletion' | 'hiding' }>,
+    change: Extract<MessageChange, { readonly kind: 'edit' | 'link-preview' | 'reaction' }>,
     { body, id, sentAt, seq }: Entry,
   ): void {
     const [message, author] = [idBytes(change.message), keyBytes(change.author)];

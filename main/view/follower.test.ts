@@ -344,7 +344,7 @@ test('what an admin hides is in no row and no search until it is shown again, al
     ben.edits(rude, 'Sorry'),
     ben.deletes(rude),
   );
-  const decided = { ...NOTHING_DECIDED, hidings: new Set([2, 5, 6, 7]) };
+  const decided = { ...NOTHING_DECIDED, byAdmins: new Set([2, 5, 6, 7]) };
   let length = 6;
   const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, decided);
   await reader.read(length);

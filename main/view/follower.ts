@@ -4,11 +4,12 @@
  * behind first shows the newest messages alone, from memory, until it has read all that came before.
  */
 import { AssertionError, assertNever } from '../../shared/assert.ts';
-import type { Unread } from '../../shared/ipc/contract.ts';
+import type { ListTurn, Unread } from '../../shared/ipc/contract.ts';
 import type { NodeError, PersonKey, Seq } from '../../shared/model.ts';
 import { viewAfter } from '../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
+import { TopicLens } from './topic-lens.ts';
 import { removeView, ViewDatabase } from './view-database.ts';
 import type { Answers, LogPart, Question, UnreadQuestion, ViewChange } from './view-messages.ts';
 
@@ -67,6 +68,8 @@ export class Follower {
   #told: Place = 0;
   /** Its messages up to here were told or counted. */
   #counted: Place = 0;
+  /** Null while no topic is shown. */
+  #lens: TopicLens | null = null;
   #hasBegun = false;
   #hasRebuilt = false;
   #turn: NodeJS.Immediate | null = null;
@@ -100,7 +103,10 @@ export class Follower {
         this.#rebuild('it is of another history');
         return;
       }
-      if (view.seq > before) this.#show(view, changed);
+      // Nobody needs news of what was final before this start.
+      const since = Math.max(before, this.#finalBefore);
+      const turns = view.seq > since ? view.turnsFor(this.#source.self, changed, since) : [];
+      if (view.seq > before) this.#show(view, changed, turns);
       // If the log has no more entries now, the next `final` asks again.
       if (view.seq > before || view.seq >= (this.#final ?? 0)) this.#goOn();
     });
@@ -162,13 +168,13 @@ export class Follower {
   }
 
   /** After a view has read something. */
-  #show(view: ViewDatabase, changed: readonly Place[]): void {
+  #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[]): void {
     const newest = this.#newest;
     if (newest === null) {
-      this.#tell(view, changed);
+      this.#tell(view, changed, turns);
     } else if (view === newest) {
       newest.index(Infinity);
-      this.#tell(newest, changed);
+      this.#tell(newest, changed, turns);
     } else if (view.seq >= newest.seq) {
       newest.close();
       this.#newest = null;
@@ -177,7 +183,7 @@ export class Follower {
   }
 
   /** While more is on its way, new rows are only counted. */
-  #tell(view: ViewDatabase, changed: readonly Place[]): void {
+  #tell(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[] = []): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
@@ -189,17 +195,30 @@ export class Follower {
     this.#counted = places;
     const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
     const rows = [...old, ...view.rows(from, TOLD_MAX)];
-    this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest: view.newest() });
+    const [newest, shown] = [view.newest(), this.#lens?.changeOf(view, changed) ?? null];
+    this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
   }
 
   #look(view: ViewDatabase, question: Question): Answers[Question['kind']] {
     switch (question.kind) {
-      case 'rows':
-        return view.rows(question.from, question.limit);
-      case 'place':
-        return view.placeOf(question.seq);
+      case 'rows': {
+        const { from, limit, topic } = question;
+        return topic === undefined ? view.rows(from, limit) : view.rowsIn(topic, from, limit);
+      }
+      case 'place': {
+        const place = view.placeOf(question.seq);
+        return question.topic === undefined ? place : view.countIn(question.topic, place) + 1;
+      }
       case 'unread':
         return view === this.#newest ? this.#unreadSince(question, view) : view.unread(question);
+      case 'unread-in':
+        return view.unreadIn(question.topics, question);
+      case 'show':
+        this.#lens = question.topic === null ? null : new TopicLens(question.topic, TOLD_MAX);
+        this.#tell(this.#shown ?? view, []);
+        return null;
+      case 'lists':
+        return view.openLists(question.limit);
       case 'find':
         return view.find(question.ids);
       case 'details':
@@ -266,7 +285,11 @@ export function nothingFor({ kind }: Question): Answers[Question['kind']] {
   switch (kind) {
     case 'rows':
     case 'find':
+    case 'lists':
       return [];
+    case 'unread-in':
+      return {};
+    case 'show':
     case 'details':
       return null;
     case 'place':

@@ -1,10 +1,10 @@
 /** A row as its table has it, and back. */
-import type { MessageId, PeerKey } from '../../shared/model.ts';
+import type { MessageId, PeerKey, TopicId } from '../../shared/model.ts';
 import { KEY_BYTES, readKey, writeKey } from '../../shared/protocol/key.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../../shared/protocol/uuid.ts';
-import type { Attachment } from '../../shared/record/attachment.ts';
-import { FILE, textIn } from '../../shared/record/record.ts';
+import type { Text } from '../../shared/record/contents.ts';
+import { FILE, LIST, textIn } from '../../shared/record/record.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import { saidIn } from '../../shared/record/said.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
@@ -26,9 +26,10 @@ export type RowRecord = [
   isSigned: number | null,
   /** The rest of the row as JSON; null for most. */
   more: string | null,
+  topic: TopicId | null,
 ];
 
-export const COLUMNS = 'place, seq, id, kind, author, sent_at, after, body, is_signed, more';
+export const COLUMNS = 'place, seq, id, kind, author, sent_at, after, body, is_signed, more, topic';
 
 /** Kinds of rows, by the number that is stored. First come those that can be unread, then the other messages. */
 const KINDS = [
@@ -53,7 +54,7 @@ export const ERASED = KINDS.indexOf('erased');
 
 /** Fields of every row. Each has a column, or is stored only where it says more than that. */
 const IN_COLUMNS: ReadonlySet<string> = new Set([
-  ...['author', 'id', 'kind', 'place', 'protocol', 'sentAt', 'seq'],
+  ...['author', 'id', 'kind', 'place', 'protocol', 'sentAt', 'seq', 'topic'],
 ]);
 
 /** The record of a row that an entry has just made. `writtenAt`: when its author wrote it, by the clock of this computer. */
@@ -68,10 +69,17 @@ export function recordOf(row: Row, entry: Entry, writtenAt: number): RowRecord {
   };
   if (row.kind === 'text') {
     const after = entry.after === null ? null : idBytes(entry.after);
-    return [...base, after, entry.body, null, jsonOf(more)];
+    return [...base, after, entry.body, null, jsonOf(more), row.topic ?? null];
   }
   const rest = Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name));
-  return [...base, null, null, null, jsonOf({ ...more, ...Object.fromEntries(rest) })];
+  return [
+    ...base,
+    null,
+    null,
+    null,
+    jsonOf({ ...more, ...Object.fromEntries(rest) }),
+    row.topic ?? null,
+  ];
 }
 
 /** Null for an object without fields: most rows have no more than their columns. */
@@ -81,7 +89,7 @@ function jsonOf(fields: object): string | null {
 
 /** The row of a record. */
 export function rowOf(record: RowRecord): Row {
-  const [place, seq, id, kind, author, sentAt, , body, , more] = record;
+  const [place, seq, id, kind, author, sentAt, , body, , more, topic] = record;
   const base = {
     place,
     seq,
@@ -90,6 +98,7 @@ export function rowOf(record: RowRecord): Row {
     sentAt,
     protocol: null,
     ...(more === null ? {} : (JSON.parse(more) as object)),
+    ...(topic !== null && { topic }),
     kind: KINDS[kind],
   };
   return (kind === TEXT_ROW && body !== null ? { ...base, ...saidIn(body) } : base) as Row;
@@ -104,10 +113,10 @@ export function textOf(body: Uint8Array): string {
   return said.kind === 'text' || said.kind === 'edit' ? said.text : '';
 }
 
-/** The file that a message brings. */
-export function fileOf(body: Uint8Array): Attachment | undefined {
-  const said = body[0] === FILE ? saidIn(body) : null;
-  return said?.kind === 'text' ? said.file : undefined;
+/** The file or the list that a message brings. */
+export function thingsOf(body: Uint8Array): Pick<Text, 'file' | 'list'> {
+  const said = body[0] === FILE || body[0] === LIST ? saidIn(body) : null;
+  return said?.kind === 'text' ? said : {};
 }
 
 /** The preview in a record that adds one to a link. */

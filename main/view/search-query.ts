@@ -2,6 +2,7 @@
 import { type PersonKey, type Seq, TIME_MAX } from '../../shared/model.ts';
 import {
   isCalled,
+  isEmptySearch,
   partOf,
   plainWords,
   type SearchText,
@@ -36,8 +37,7 @@ export function queryFor(
     from.some((beginning) => isCalled(name, beginning)) ? [key] : [],
   );
   if (from.length > 0 && authors.length === 0) return null;
-  if (words.length + authors.length + has.length === 0 && before === null && after === null)
-    return null;
+  if (isEmptySearch(wanted)) return null;
   const limit = Math.ceil(WORDS_MAX / words.length);
   const phrases = words.map((word) => phraseFor(word, (part) => findWords(part, limit)));
   const match = [

@@ -7,8 +7,14 @@ import SqliteDatabase from 'better-sqlite3';
 import type { Database } from 'better-sqlite3';
 import { closeSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Found, MessageDetails, Skipped, Unread } from '../../shared/ipc/contract.ts';
-import type { MessageId, PeerKey, Seq } from '../../shared/model.ts';
+import type {
+  Found,
+  ListTurn,
+  MessageDetails,
+  Skipped,
+  Unread,
+} from '../../shared/ipc/contract.ts';
+import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { hasAddress } from '../../shared/record/link-preview.ts';
 import { isAct, isChange } from '../../shared/record/record.ts';
@@ -20,14 +26,29 @@ import {
   NOTHING_DECIDED,
   type ViewState,
 } from '../../shared/view/fold.ts';
-import { type Place, type ProtocolRun, type Row, UNREAD_MAX } from '../../shared/view/row.ts';
-import { findableIn, findIn, parseSearch, plainWords } from '../../shared/view/search-text.ts';
+import {
+  leaverIn,
+  type Place,
+  type ProtocolRun,
+  type Row,
+  TOPIC_UNREAD_MAX,
+} from '../../shared/view/row.ts';
+import {
+  findableIn,
+  findIn,
+  parseSearch,
+  plainWords,
+  thingIn,
+  topicsMeant,
+} from '../../shared/view/search-text.ts';
+import { turnFor } from '../../shared/view/seats.ts';
 import { type Clocks, writtenAt } from '../../shared/view/written-at.ts';
 import { hexOf } from '../bytes.ts';
 import { patientlyNow } from '../patience.ts';
 import { Signatures } from '../record/proofs.ts';
 import { CHANGES_LAYOUT, ChangesTable, LAST_BODIES } from './changes-table.ts';
 import { HIDDEN_LAYOUT, HiddenTable } from './hidden-table.ts';
+import { ADDED_LABELS, LISTS_LAYOUT, ListsTable } from './lists-table.ts';
 import {
   COLUMNS,
   ERASED,
@@ -39,10 +60,12 @@ import {
   recordOf,
   type RowRecord,
   rowOf,
-  fileOf,
   textOf,
+  thingsOf,
 } from './row-record.ts';
 import { pointIn, queryFor } from './search-query.ts';
+import { TOPICS_LAYOUT, TopicsTable } from './topics-table.ts';
+import { UnreadRows } from './unread.ts';
 import type { SearchQuestion, UnreadQuestion } from './view-messages.ts';
 import { VOCABULARY_LAYOUT, VocabularyTable } from './vocabulary-table.ts';
 
@@ -50,7 +73,7 @@ import { VOCABULARY_LAYOUT, VocabularyTable } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** The version of the layout and of the fold. A view with another number is made anew. */
-const VERSION = 11;
+const VERSION = 12;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -72,6 +95,8 @@ const MARKS_MAX = 150;
 
 const DAY_MS = 24 * 3_600_000;
 
+const NO_PLACES: readonly Place[] = [];
+
 const LAYOUT = `
 CREATE TABLE rows (
   place     INTEGER PRIMARY KEY,
@@ -84,6 +109,7 @@ CREATE TABLE rows (
   body      BLOB,
   is_signed INTEGER,
   more      TEXT,
+  topic     TEXT,
   final_at  INTEGER
 ) STRICT;
 CREATE VIRTUAL TABLE words USING fts5 (
@@ -96,6 +122,8 @@ CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER
 CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NULL) STRICT;
 ${CHANGES_LAYOUT}
 ${HIDDEN_LAYOUT}
+${LISTS_LAYOUT}
+${TOPICS_LAYOUT}
 ${VOCABULARY_LAYOUT}
 PRAGMA user_version = ${VERSION};
 `;
@@ -126,6 +154,9 @@ export class ViewDatabase {
   readonly #signatures: Signatures;
   readonly #changes: ChangesTable;
   readonly #hidden: HiddenTable;
+  readonly #lists: ListsTable;
+  readonly #topics: TopicsTable;
+  readonly #unread: UnreadRows;
   readonly #vocabulary: VocabularyTable;
   #state: StoredState;
   /** Rows written in the open transaction. */
@@ -139,6 +170,9 @@ export class ViewDatabase {
     this.#run = prepare(db);
     this.#changes = new ChangesTable(db);
     this.#hidden = new HiddenTable(db);
+    this.#lists = new ListsTable(db);
+    this.#topics = new TopicsTable(db);
+    this.#unread = new UnreadRows(db, (seq) => this.placeOf(seq));
     this.#vocabulary = new VocabularyTable(db);
     this.#state = state;
     this.#signatures = new Signatures(Buffer.from(state.group, 'hex'));
@@ -217,12 +251,10 @@ export class ViewDatabase {
       const seq = change.kind === 'added' ? change.row.seq : change.seq;
       const entry = news[seq - view.seq - 1] as Entry;
       if (change.kind === 'added') {
-        const isNew = seq > seen.after;
-        const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
-        this.#run.add.run([...recordOf(change.row, entry, sentAt), isNew ? seen.at : null]);
+        for (const place of this.#add(change.row, entry, seen)) changed.add(place);
       } else {
         const place = this.#change(change, entry);
-        if (place !== null && place <= view.places) changed.add(place);
+        if (place !== null) changed.add(place);
       }
     }
     this.#hidden.applyAfter(view.places);
@@ -230,7 +262,7 @@ export class ViewDatabase {
     this.#noteDays(changes);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#wrote(changes.length);
-    return [...changed];
+    return [...changed].filter((place) => place <= view.places);
   }
 
   /** Puts the words of the next rows into the index, of `limit` at most. False if there are none. */
@@ -283,16 +315,68 @@ export class ViewDatabase {
     return first === null ? null : { count, first };
   }
 
-  /** Messages of others that nobody has read. */
-  unread({ after, except, self }: UnreadQuestion): Unread {
-    const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
-    const which = [keyBytes(self), ids] as const;
-    const found = this.#run.unread.get(after, ...which);
-    const [count, first, last] = found as [number, Place | null, Place | null];
-    if (first === null) return { count, first, calls: 0 };
-    const referring = this.#run.referring.all(first, last, ...which) as RowRecord[];
-    const calls = referring.filter((record) => this.#isCall(this.#read(record), self)).length;
-    return { count, first, calls };
+  /** Messages of others that nobody has read. In a topic, the first one is told by its position there. */
+  unread(question: UnreadQuestion): Unread {
+    const { self, topic } = question;
+    const found = this.#unread.find(question);
+    const [place = null] = found[0] ?? [];
+    const first = place === null || topic === undefined ? place : this.countIn(topic, place) + 1;
+    const referring = found.flatMap(([at, refers]) => (refers === 1 ? this.rows(at, 1) : []));
+    return {
+      count: found.length,
+      first,
+      calls: referring.filter((row) => this.#isCall(row, self)).length,
+    };
+  }
+
+  /** How many messages nobody has read in each of these topics, up to {@link TOPIC_UNREAD_MAX}; without those that have none. */
+  unreadIn(topics: readonly TopicId[], question: UnreadQuestion): Record<TopicId, number> {
+    const counts = topics.map(
+      (topic) =>
+        [topic, this.#unread.find({ ...question, topic }, TOPIC_UNREAD_MAX).length] as const,
+    );
+    return Object.fromEntries(counts.filter(([, count]) => count > 0));
+  }
+
+  /** The rows of a topic from a position on, `limit` at most. Each has its position in the place of its place. */
+  rowsIn(topic: TopicId, from: Place, limit: number): Row[] {
+    const rows = this.#topics
+      .placesFrom(topic, from, limit)
+      .flatMap((place) => this.rows(place, 1));
+    return rows.map((row, i) => ({ ...row, place: from + i, protocol: null }));
+  }
+
+  /** How many rows of a topic stand before a place, or in the whole conversation. */
+  countIn(topic: TopicId, before: Place = this.places + 1): number {
+    return this.#topics.countBefore(topic, before);
+  }
+
+  /** Changes whenever rows of this topic may have got other positions. */
+  shiftsIn(topic: TopicId): number {
+    return this.#topics.shiftsIn(topic);
+  }
+
+  /** The newest lists that are not closed, the newest first. */
+  openLists(limit: number): Row[] {
+    const open: Row[] = [];
+    for (const place of this.#lists.places()) {
+      const [row] = this.rows(place, 1);
+      if (row?.kind === 'text' && row.list?.isClosed === false) open.push(row);
+      if (open.length === limit) break;
+    }
+    return open;
+  }
+
+  /** What somebody has to be told of the lists at these places, which have changed since a number. */
+  turnsFor(self: PersonKey, places: readonly Place[], since: Seq): ListTurn[] {
+    return places.flatMap((place) => {
+      const record = this.#run.list.get(place) as RowRecord | undefined;
+      if (record === undefined) return [];
+      const [before, now] = [this.#read(record, since), this.#read(record)];
+      if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
+      const turn = turnFor(self, now.author, { before: before.list, now: now.list });
+      return turn === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, turn }];
+    });
   }
 
   /** Rows of messages by their ids; nothing for those that are not final. */
@@ -310,7 +394,7 @@ export class ViewDatabase {
   }
 
   /** The newest messages with what was typed, newest first; of a number or a day the one row that it leads to. */
-  search({ before, limit, names = new Map(), typed }: SearchQuestion): Found {
+  search({ before, limit, names = new Map(), topics = [], typed }: SearchQuestion): Found {
     const point = pointIn(typed);
     if (point !== null) {
       const place = point.kind === 'number' ? this.placeOf(point.seq) : this.#placeFrom(point.time);
@@ -325,9 +409,12 @@ export class ViewDatabase {
     if (query === null) return { hits: [], isComplete };
     const { match, since, until } = query;
     const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [Place, Place];
+    const meant = topicsMeant(wanted, topics);
+    const within = { topics: meant && JSON.stringify(meant) };
     const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
     const { withWords, written } = this.#run;
-    const found = match === '' ? written.all(where) : withWords.all([match, ...where]);
+    const found =
+      match === '' ? written.all(where, within) : withWords.all([match, ...where], within);
     const hits = (found as RowRecord[]).map((record) => {
       const row = this.#read(record);
       return {
@@ -356,11 +443,13 @@ export class ViewDatabase {
     this.#db.close();
   }
 
-  #read(record: RowRecord): Row {
+  /** A row as it is now; a list as it was at the number `upTo`. */
+  #read(record: RowRecord, upTo = this.seq): Row {
     const row = this.#readSigned(record);
     if (row.kind === 'hidden') return { ...row, by: this.#hidden.hiderOf(record[2]) ?? '' };
     if (row.kind !== 'text') return row;
-    return rowAfter(row, this.#changes.of(row.id, record[4]));
+    const changes = this.#changes.of(row.id, record[4]);
+    return rowAfter(row, row.list ? [...changes, ...this.#lists.of(row, upTo)] : changes);
   }
 
   /** Looks who has signed a text, once. */
@@ -385,33 +474,76 @@ export class ViewDatabase {
     return row.re !== undefined && this.find([row.re])[0]?.author === self;
   }
 
+  /** Stores a new row. Gives the places of older rows that are others now. */
+  #add(row: Row, entry: Entry, seen: Seen): readonly Place[] {
+    const isNew = row.seq > seen.after;
+    const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
+    this.#run.add.run([...recordOf(row, entry, sentAt), isNew ? seen.at : null]);
+    if (row.topic !== undefined && entry.after !== null)
+      this.#topics.add(row, row.topic, entry.after);
+    const leaver = leaverIn(row);
+    return leaver === null ? NO_PLACES : this.#lists.noteGone(leaver, row.seq);
+  }
+
   /** Gives the place of the row that is another one now; null if there is none. */
   #change(change: MessageChange, entry: Entry): Place | null {
     const message = idBytes(change.message);
-    if (change.kind === 'deletion') return this.#erase(message, keyBytes(change.author));
-    // A reaction changes no words.
-    if (change.kind !== 'reaction') this.#noteReworded(message);
-    if (change.kind === 'hiding') this.#hidden.note(change);
-    else this.#changes.add(change, entry);
+    switch (change.kind) {
+      case 'deletion':
+        return this.#erase(message, keyBytes(change.author));
+      case 'move':
+        return this.#move(change, entry);
+      case 'hiding':
+        this.#noteReworded(message);
+        this.#hidden.note(change);
+        break;
+      case 'pick':
+      case 'option':
+      case 'closing':
+        if (change.kind === 'option') this.#noteReworded(message);
+        this.#lists.add(change, entry);
+        break;
+      case 'edit':
+      case 'link-preview':
+      case 'reaction':
+        if (change.kind !== 'reaction') this.#noteReworded(message);
+        this.#changes.add(change, entry);
+    }
     return this.#placeOfMessage(message);
+  }
+
+  /** A move that comes before its message counts for nothing. */
+  #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
+    const record = this.#run.find.get(idBytes(move.message)) as RowRecord | undefined;
+    if (record === undefined || record[3] > ERASED) return null;
+    const row = rowOf(record);
+    this.#topics.move(row, move, entry);
+    return row.place;
+  }
+
+  /** Takes away a change; only one that this author has made. */
+  #eraseChange(id: Uint8Array, author: Uint8Array): Place | null {
+    for (const table of [this.#changes, this.#lists]) {
+      const message = table.messageOf(id, author);
+      if (message === null) continue;
+      this.#hasErased = true;
+      this.#noteReworded(message);
+      table.remove(id);
+      return this.#placeOfMessage(message);
+    }
+    return this.#topics.remove(id, author);
   }
 
   /** Takes away a message with all of its changes, or a change; only what its author may delete. */
   #erase(id: Uint8Array, author: Uint8Array): Place | null {
     const record = this.#run.find.get(id) as RowRecord | undefined;
-    if (record === undefined) {
-      const message = this.#changes.messageOf(id, author);
-      if (message === null) return null;
-      this.#hasErased = true;
-      this.#noteReworded(message);
-      this.#changes.remove(id);
-      return this.#placeOfMessage(message);
-    }
+    if (record === undefined) return this.#eraseChange(id, author);
     const [place, , , kind, by, , , , , more] = record;
     if (kind >= ERASED || !author.every((byte, i) => byte === by[i])) return null;
     this.#hasErased = true;
     this.#noteReworded(id);
     this.#changes.removeAllOf(id);
+    this.#lists.removeAllOf(id);
     this.#hidden.remove(id);
     this.#run.erase.run(ERASED, more, place);
     return place;
@@ -527,16 +659,18 @@ type TextRecord = [
   body: Uint8Array,
   edit: Uint8Array | null,
   preview: Uint8Array | null,
+  addedLabels: string | null,
 ];
 
 /** The row of a text in the index. To remove a text from the index, SQLite needs the same row again. */
 function wordsToIndex(record: TextRecord): [Place, string, string, string] {
-  const [place, author, body, edit, preview] = record;
-  const [file, linkPreview] = [fileOf(body), preview === null ? undefined : previewOf(preview)];
+  const [place, author, body, edit, preview, labels] = record;
+  const [things, linkPreview] = [thingsOf(body), preview === null ? undefined : previewOf(preview)];
   const text = textOf(edit ?? body);
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
-  const now = { text, ...(file !== undefined && { file }), ...(isShown && { linkPreview }) };
-  return [place, plainWords(findableIn(now)), hexOf(author), file?.media ?? ''];
+  const words = findableIn({ ...things, text, ...(isShown && { linkPreview }) });
+  const all = labels === null ? words : `${words}\n${labels}`;
+  return [place, plainWords(all), hexOf(author), thingIn(things) ?? ''];
 }
 
 /** Days since 1970. */
@@ -545,7 +679,10 @@ function dayOf(time: number): number {
 }
 
 /** Texts as they read now. */
-const TEXTS = `SELECT place, author, body, ${LAST_BODIES} FROM rows WHERE kind = 0`;
+const TEXTS = `SELECT place, author, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
+
+/** Rows of the topics that a search names, or all rows if it names none. */
+const IN_TOPICS = '(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))';
 
 function prepare(db: Database) {
   const rowsWhere = (rest: string) => db.prepare(`SELECT ${COLUMNS} FROM rows WHERE ${rest}`).raw();
@@ -554,10 +691,11 @@ function prepare(db: Database) {
     commit: db.prepare('COMMIT'),
     saveState: db.prepare('REPLACE INTO state (only, value) VALUES (1, ?)'),
     add: db.prepare(
-      `INSERT INTO rows (${COLUMNS}, final_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      `INSERT INTO rows (${COLUMNS}, final_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ),
     read: rowsWhere('place BETWEEN ? AND ? ORDER BY place'),
     find: rowsWhere('id = ?'),
+    list: rowsWhere(`place = ? AND substr(body, 1, 1) = x'04'`),
     newest: rowsWhere('kind = 0 ORDER BY place DESC LIMIT 1'),
     erase: db.prepare(
       `UPDATE rows SET kind = ?, after = NULL, body = NULL, is_signed = NULL, more = ? WHERE place = ?`,
@@ -573,7 +711,8 @@ function prepare(db: Database) {
       )
       .raw(),
     written: rowsWhere(
-      'kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? ORDER BY place DESC LIMIT ?',
+      `kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IN_TOPICS}
+       ORDER BY place DESC LIMIT ?`,
     ),
     noteSigned: db.prepare('UPDATE rows SET is_signed = ? WHERE place = ?'),
     placeOf: db.prepare('SELECT place FROM rows WHERE seq >= ? ORDER BY seq LIMIT 1').pluck(),
@@ -590,20 +729,6 @@ function prepare(db: Database) {
          WHERE place > ? AND place < ? AND kind < ${HIDDEN} AND author <> ?`,
       )
       .raw(),
-    unread: db
-      .prepare(
-        `SELECT count(*), min(place), max(place) FROM (
-           SELECT place FROM rows
-           WHERE seq > ? AND kind < ${HIDDEN} AND author <> ?
-             AND id NOT IN (SELECT unhex(value) FROM json_each(?))
-           ORDER BY seq LIMIT ${UNREAD_MAX})`,
-      )
-      .raw(),
-    // Those of them that may mention or answer somebody.
-    referring: rowsWhere(
-      `place BETWEEN ? AND ? AND kind = 0 AND substr(body, 1, 1) = x'02' AND author <> ?
-       AND id NOT IN (SELECT unhex(value) FROM json_each(?))`,
-    ),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN}`).pluck(),
     ...prepareIndex(db),
   };
@@ -616,7 +741,7 @@ function prepareIndex(db: Database) {
     withWords: db
       .prepare(
         `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid
-         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ?
+         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IN_TOPICS}
          ORDER BY words.rowid DESC LIMIT ?`,
       )
       .raw(),

@@ -1,6 +1,19 @@
 /** Messages between the main thread and the view thread. Both are this program, so nobody checks them. */
-import type { Found, MessageDetails, Skipped, Unread } from '../../shared/ipc/contract.ts';
-import type { MessageId, NodeError, PersonKey, Seq } from '../../shared/model.ts';
+import type {
+  Found,
+  ListTurn,
+  MessageDetails,
+  Skipped,
+  Unread,
+} from '../../shared/ipc/contract.ts';
+import type {
+  MessageId,
+  NodeError,
+  PersonKey,
+  Seq,
+  TopicId,
+  TopicView,
+} from '../../shared/model.ts';
 import type { Decisions } from '../../shared/record/roster.ts';
 import type { Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
@@ -65,6 +78,17 @@ export interface ViewChange {
   readonly skipped: Skipped | null;
   /** The newest text; null without any. */
   readonly newest: Row | null;
+  /** News of lists for this app's user. */
+  readonly turns: readonly ListTurn[];
+  /** The same change in the topic that is shown; null while none is. */
+  readonly shown: TopicChange | null;
+}
+
+/** How a topic has changed. Its rows have their positions in the topic as their places. */
+export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'places' | 'rows' | 'skipped'> {
+  readonly topic: TopicId;
+  /** A message was moved in or out: older rows may have other places now. */
+  readonly isShifted: boolean;
 }
 
 /** Each question, and its answer. */
@@ -72,17 +96,31 @@ export interface Answers {
   readonly rows: readonly Row[];
   readonly place: Place;
   readonly unread: Unread;
+  readonly 'unread-in': Readonly<Record<TopicId, number>>;
+  readonly show: null;
+  readonly lists: readonly Row[];
   readonly find: readonly Row[];
   readonly details: MessageDetails | null;
   readonly search: Found;
 }
 
 export type Question =
-  /** Rows from a place on. */
-  | { readonly kind: 'rows'; readonly from: Place; readonly limit: number }
+  /** Rows from a place on. With a topic, here and below, places are those within it. */
+  | {
+      readonly kind: 'rows';
+      readonly from: Place;
+      readonly limit: number;
+      readonly topic?: TopicId | undefined;
+    }
   /** The first row that an entry from this number on has made; the place after the last row if there is none. */
-  | { readonly kind: 'place'; readonly seq: Seq }
+  | { readonly kind: 'place'; readonly seq: Seq; readonly topic?: TopicId | undefined }
   | ({ readonly kind: 'unread' } & UnreadQuestion)
+  /** How many messages nobody has read in each of these topics. */
+  | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuestion)
+  /** From now on changes tell of this topic, too, or of none. The first one comes before the answer. */
+  | { readonly kind: 'show'; readonly topic: TopicId | null }
+  /** The newest lists that are not closed. */
+  | { readonly kind: 'lists'; readonly limit: number }
   /** Rows of messages, without those that are not final. */
   | { readonly kind: 'find'; readonly ids: readonly MessageId[] }
   /** Null for a message that is not final. */
@@ -97,6 +135,8 @@ export interface SearchQuestion {
   readonly limit: number;
   /** What the window calls people. Others are found by the names that the log has for them. */
   readonly names?: ReadonlyMap<PersonKey, string>;
+  /** The topics of the group. */
+  readonly topics?: readonly TopicView[];
 }
 
 /** Which messages nobody has read. */
@@ -107,4 +147,10 @@ export interface UnreadQuestion {
   readonly self: PersonKey;
   /** but for these. */
   readonly except: readonly MessageId[];
+  /** How far topics were read by themselves. */
+  readonly readIn?: Readonly<Record<TopicId, Seq>>;
+  /** These don't count for the whole conversation. */
+  readonly muted?: readonly TopicId[];
+  /** Only the messages of this topic. */
+  readonly topic?: TopicId;
 }

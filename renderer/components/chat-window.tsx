@@ -6,6 +6,7 @@ import { describeSituation, patienceWith } from '../store/situation.ts';
 import { personOf } from '../../shared/model.ts';
 import { removerIn } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { isInClosedTopic } from '../store/topics.ts';
 import { AlwaysOnLine } from './always-on-line.tsx';
 import { ChoiceBar } from './choice-bar.tsx';
 import { Composer } from './composer.tsx';
@@ -15,6 +16,7 @@ import { MessageList } from './message-list.tsx';
 import { Notices } from './notices.tsx';
 import { NowPlaying } from './now-playing.tsx';
 import { SearchPanel } from './search-panel.tsx';
+import { TopicBar } from './topic-bar.tsx';
 import { useHeldBack } from './use-held-back.ts';
 import type { Sides } from './use-sides.ts';
 import './chat-window.css';
@@ -28,6 +30,7 @@ export function ChatWindow(props: {
   const { run } = useActions();
   const isSearching = useChat((state) => state.searching !== null);
   const isChoosing = useChat((state) => state.choice !== null);
+  const isClosed = useChat(isInClosedTopic);
   const status = useChat((state) => state.status);
   const isRemoved = removerIn(status) !== null;
   const { language, protocol } = useChat((state) => state.app.settings);
@@ -42,6 +45,7 @@ export function ChatWindow(props: {
       <div className="window-centre" onPointerDown={closeOver} onFocus={closeOver}>
         <HeaderBar situation={situation} sides={sides} />
         {isSearching && <SearchPanel above={details.over} />}
+        <TopicBar />
         <Notices situation={situation} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
@@ -53,6 +57,7 @@ export function ChatWindow(props: {
             onInvite={() => run('invite')}
           />
           {isChoosing && <ChoiceBar />}
+          {isClosed && !isChoosing && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>
               <AlwaysOnLine situation={situation} />

@@ -10,9 +10,11 @@ import { keysOf } from '../../shared/commands.ts';
 import type { Aim } from '../../shared/ipc/contract.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { type PersonKey, TEXT_BYTES_MAX } from '../../shared/model.ts';
+import { oneLine } from '../../shared/one-line.ts';
 import type { Completion } from '../store/completions.ts';
 import { colourIn, describeNamesake, describeWriters, groupTitle } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { isInClosedTopic, shownTopic } from '../store/topics.ts';
 import { isOnlyAddress, pastedFilesIn } from '../store/transferred-files.ts';
 import { Avatar } from './avatar.tsx';
 import { EmojiButton } from './emoji-button.tsx';
@@ -23,6 +25,7 @@ import { OfferedLinkPreview } from './link-preview.tsx';
 import { OfferedLine } from './offered-line.tsx';
 import { putText } from './put-text.ts';
 import { Quote } from './quote.tsx';
+import { TogetherButton } from './together-button.tsx';
 import { type Leaving, NEARLY_FULL, useCompose } from './use-compose.ts';
 import { useCompletion } from './use-completion.ts';
 import { useHeldBack } from './use-held-back.ts';
@@ -47,25 +50,26 @@ export function Composer({ hint }: { readonly hint: string }) {
   const { aim, text } = compose;
   const [recording, setRecording] = useState<'held' | 'pressed' | null>(null);
   const isRecording = recording !== null;
-  const isChoosing = useChat((state) => state.choice !== null);
+  const isAside = useChat((state) => state.choice !== null || isInClosedTopic(state));
+  const topic = useChat(({ conversation }) => conversation.topic);
 
   useStrayTyping(field);
 
   // While a text is edited, each key makes a new aim. The message in it stays the same.
   const aimed = aim?.kind === 'edit' ? aim.message : aim;
   useEffect(() => {
-    if (isChoosing) return;
+    if (isAside) return;
     field.current?.focus();
     // A draft, and a text that is edited, go on where they end.
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, [aimed, isChoosing, isRecording]);
+  }, [aimed, isAside, isRecording, topic]);
 
   return (
     <form
       className="composer"
       aria-label={t.composer.title}
       // Nobody may be recorded out of sight.
-      hidden={isChoosing && !isRecording}
+      hidden={isAside && !isRecording}
       onSubmit={(event) => {
         event.preventDefault();
         compose.send();
@@ -86,6 +90,7 @@ export function Composer({ hint }: { readonly hint: string }) {
       )}
       <div className="composer-box" data-invalid={compose.error !== null} hidden={isRecording}>
         <FileButton />
+        <TogetherButton />
         <Field field={field} id={id} compose={compose} completion={completion} />
         <EmojiButton field={field} />
         {text === '' && waiting.length === 0 && aim?.kind !== 'edit' ? (
@@ -109,7 +114,7 @@ function Field(props: {
   readonly completion: ReturnType<typeof useCompletion>;
 }) {
   const { completion, compose, field, id } = props;
-  const group = useChat(groupTitle);
+  const group = useChat((state) => oneLine(shownTopic(state)?.name ?? '') || groupTitle(state));
   const onKeyDown = useKeys(compose, completion.takeKey);
   const onPaste = usePaste();
   return (

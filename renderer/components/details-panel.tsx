@@ -1,10 +1,11 @@
 /**
- * The right side. “People” is for everybody; “Under the hood” is for people who want to see the protocol at work.
- * Both are always there, so that changing between them keeps what they hold.
+ * The right side. “People” and “Lists” are for everybody; “Under the hood” is for people who want to see the protocol at work.
+ * The first and the last are always there, so that changing between them keeps what they hold.
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../shared/texts/texts.ts';
 import type { Situation } from '../store/situation.ts';
+import { OpenLists } from './open-lists.tsx';
 import { People } from './people.tsx';
 import { UnderTheHood } from './under-the-hood.tsx';
 import { useBorrowedFocus } from './use-borrowed-focus.ts';
@@ -28,12 +29,18 @@ export function DetailsPanel(props: {
           <Tabs.Tab className="tab" value="people">
             {t.people.title}
           </Tabs.Tab>
+          <Tabs.Tab className="tab" value="lists">
+            {t.lists.title}
+          </Tabs.Tab>
           <Tabs.Tab className="tab" value="hood">
             {t.hood.title}
           </Tabs.Tab>
         </Tabs.List>
         <Tabs.Panel className="details-body" value="people" keepMounted>
           <People situation={props.situation} />
+        </Tabs.Panel>
+        <Tabs.Panel className="details-body" value="lists">
+          <OpenLists />
         </Tabs.Panel>
         <Tabs.Panel className="details-body" value="hood" keepMounted>
           <UnderTheHood />

@@ -12,7 +12,6 @@ import {
   PenLine,
   UserPen,
 } from 'lucide-react';
-import { useRef } from 'react';
 import type { Announced, GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import type { Dialog as OpenedDialog } from '../store/chat-state.ts';
 import { companyIn, isOnlyAdmin, removerIn } from '../store/selectors.ts';
@@ -20,6 +19,7 @@ import { useActions, useChat } from '../store/store-context.tsx';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { Dialog } from './dialog.tsx';
+import { MenuButton } from './menu-button.tsx';
 import { NameDialog } from './name-dialog.tsx';
 import './menu.css';
 
@@ -28,23 +28,10 @@ type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>
 
 /** The button that opens the menu of a group. */
 export function GroupMenu({ group }: { readonly group: GroupCard }) {
-  // The menu stays in the part of the page that it belongs to.
-  const home = useRef<HTMLSpanElement>(null);
   return (
-    <span ref={home}>
-      <Menu.Root modal={false}>
-        <Menu.Trigger className="icon-button" aria-label={t.words.more} title={t.words.more}>
-          <Ellipsis size={18} aria-hidden />
-        </Menu.Trigger>
-        <Menu.Portal container={home}>
-          <Menu.Positioner className="menu-place" positionMethod="fixed" align="end" sideOffset={4}>
-            <Menu.Popup className="menu">
-              <GroupMenuItems group={group} />
-            </Menu.Popup>
-          </Menu.Positioner>
-        </Menu.Portal>
-      </Menu.Root>
-    </span>
+    <MenuButton label={t.words.more} icon={<Ellipsis size={18} aria-hidden />}>
+      <GroupMenuItems group={group} />
+    </MenuButton>
   );
 }
 

@@ -17,12 +17,14 @@ import { AttachedFile } from './attachment.tsx';
 import { Avatar } from './avatar.tsx';
 import { ChoiceBox } from './choice-box.tsx';
 import { LinkCard } from './link-preview.tsx';
+import { ListCard } from './list-card.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { placeOf, useMessagePopups } from './message-popups.tsx';
 import { Quote } from './quote.tsx';
 import { Reactions } from './reactions.tsx';
 import { RowNumber, type Tick } from './row-number.tsx';
 import { Sentence } from './sentence.tsx';
+import { TopicLabel } from './topic-parts.tsx';
 import './album.css';
 
 type MessageLineProps = MessageRow &
@@ -102,19 +104,27 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       ) : (
         first && <Avatar name={name} colour={props.colour} size="large" />
       )}
-      {first && (
-        <header className="row-head">
-          <bdi className="row-author">{name}</bdi>
-          <time className="row-time" dateTime={isoTime(sentAt)} title={formatFull(sentAt)}>
-            {time}
-          </time>
-        </header>
-      )}
+      {first && <MessageHead {...props} time={time} isActive={isActive} />}
       <MessageBody {...props} isActive={isActive} />
       {isActive && isText(props) && <MessageActions message={props} />}
     </article>
   );
 });
+
+function MessageHead(
+  props: MessageLineProps & { readonly time: string; readonly isActive: boolean },
+) {
+  const { isActive, name, sentAt, time, topic } = props;
+  return (
+    <header className="row-head">
+      <bdi className="row-author">{name}</bdi>
+      <time className="row-time" dateTime={isoTime(sentAt)} title={formatFull(sentAt)}>
+        {time}
+      </time>
+      {topic !== undefined && <TopicLabel topic={topic} isReachable={isActive} />}
+    </header>
+  );
+}
 
 /** For album.css. */
 function placeIn({ column, columns }: Tile): CSSProperties {
@@ -163,7 +173,7 @@ function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message:
 
 function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boolean }) {
   const { id, isActive, name, said } = props;
-  const { file, isEdited, isUnsigned, linkPreview, mentions, re, reactions, text } = said;
+  const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = said;
   const { open } = useMessagePopups();
   return (
     <div className="row-body">
@@ -178,6 +188,9 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           unfolded={props.unfolded}
           onToggle={() => props.onToggle(id)}
         />
+      )}
+      {list !== undefined && (
+        <ListCard message={props} list={list} self={props.self} isReachable={isActive} />
       )}
       {linkPreview !== undefined && <LinkCard preview={linkPreview} isReachable={isActive} />}
       {isEdited && (

@@ -62,7 +62,6 @@ export function MessageList(props: MessageListProps) {
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { freshFrom, returning, unseen } = useChat((state) => state.attention);
-  const isKnown = useChat((state) => state.status !== null);
   const isAlone = useChat(({ status }) => status !== null && isAloneIn(status));
   const { setLooking } = useActions();
   const focused = useFocused();
@@ -74,6 +73,7 @@ function NumberedList(props: MessageListProps) {
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.self);
   const isOpening = rowCount(conversation) === 0;
+  const opening = isAlone ? t.conversation.nobodyHere : t.conversation.opening;
 
   const { atEnd, jumping, showsEnd } = list;
   // Until the list stands still, its rows may turn out to be higher than the screen.
@@ -117,7 +117,7 @@ function NumberedList(props: MessageListProps) {
       </div>
       {isOpening && (
         <p className="list-loading" role="status">
-          {isKnown && isAlone ? t.conversation.nobodyHere : t.conversation.opening}
+          {conversation.topic === undefined ? opening : t.topics.empty}
         </p>
       )}
       {!list.atEnd && (

@@ -25,10 +25,11 @@ import { canBeOpened } from '../../shared/files/names.ts';
 import type { MessageId } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { isGone } from '../../shared/view/row.ts';
+import { textWithResult } from '../../shared/view/words.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import { editOf, forwardOf, isChangeable, isHideable, messageWith } from '../store/references.ts';
 import type { TextRow } from '../store/rows.ts';
-import { canSpeak, otherGroups } from '../store/selectors.ts';
+import { authorIn, canSpeak, otherGroups } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { EmojiChoice } from './emoji-choice.tsx';
@@ -36,6 +37,7 @@ import { HidingDialog } from './hiding-dialog.tsx';
 import { FreeItem, LastCopyDialog } from './freeing.tsx';
 import { MessageDetails } from './message-details.tsx';
 import { useReturnFocus } from './return-focus.ts';
+import { MoveMenu } from './topic-parts.tsx';
 import { type AttachmentProps, isWhole } from './transfer.tsx';
 import './menu.css';
 
@@ -226,8 +228,14 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           {t.message.forward}
         </Menu.Item>
       )}
+      <MoveMenu message={message} />
       {said.text !== '' && (
-        <Menu.Item className="menu-item" onClick={() => void copyText({ text: said.text })}>
+        <Menu.Item
+          className="menu-item"
+          onClick={() =>
+            void copyText({ text: textWithResult(said, (who) => authorIn(status, who)) })
+          }
+        >
           <Copy size={16} aria-hidden />
           {t.message.copyText}
         </Menu.Item>

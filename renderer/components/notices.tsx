@@ -1,6 +1,7 @@
 /** Lines under the header: a loud one when the history differs, and the newest error until dismissed. */
-import { OctagonAlert, TriangleAlert, X } from 'lucide-react';
+import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
 import { t } from '../../shared/texts/texts.ts';
+import { describeTurn } from '../../shared/view/words.ts';
 import { companyIn, knownIn } from '../store/selectors.ts';
 import type { Situation } from '../store/situation.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
@@ -57,6 +58,38 @@ export function Notices({ situation }: { readonly situation: Situation | null })
           </button>
         </div>
       )}
+      <TurnNotice />
     </>
+  );
+}
+
+/** A list may stand far up when its last seat is taken, or when this user moves up. */
+function TurnNotice() {
+  const { dismissTurn, goTo } = useActions();
+  const news = useChat((state) => state.turn);
+  if (news === null) return null;
+
+  function show(seq: number): void {
+    dismissTurn();
+    goTo(seq);
+  }
+
+  return (
+    <div className="notice notice-news" role="status">
+      <ListChecks size={16} aria-hidden />
+      <p>{describeTurn(news.turn, news.question)}</p>
+      <button type="button" className="button" onClick={() => show(news.seq)}>
+        {t.lists.show}
+      </button>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.header.dismiss}
+        title={t.header.dismiss}
+        onClick={dismissTurn}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </div>
   );
 }

@@ -11,11 +11,14 @@ import { Gallery } from './gallery.tsx';
 import { GoOnDialog } from './go-on-dialog.tsx';
 import { GroupDialog } from './group-menu.tsx';
 import { InviteDialog } from './invite-dialog.tsx';
+import { ListDialog } from './list-dialog.tsx';
+import { ListForm } from './list-form.tsx';
 import { ManyFilesDialog } from './many-files-dialog.tsx';
 import { Palette } from './palette.tsx';
 import { PersonDialog } from './person-dialog.tsx';
 import { SettingsDialog } from './settings-dialog.tsx';
 import { ShortcutsDialog } from './shortcuts-dialog.tsx';
+import { NewTopicDialog, RenameTopicDialog } from './topic-parts.tsx';
 import { UpdateDialog } from './update-dialog.tsx';
 import { ConversationViewer } from './viewer.tsx';
 import { WaysDialog } from './ways-dialog.tsx';
@@ -61,6 +64,19 @@ export function OpenDialog() {
       return <ForwardDialog {...dialog} onClose={close} />;
     case 'many-files':
       return <ManyFilesDialog {...dialog} onClose={close} />;
+    case 'poll':
+    case 'task':
+    case 'list':
+    case 'queue':
+      return <ListForm key={dialog.kind} look={dialog.kind} onClose={close} />;
+    case 'add-option':
+    case 'close-list':
+    case 'list-result':
+      return <ListDialog {...dialog} onClose={close} />;
+    case 'topic':
+      return <NewTopicDialog onClose={close} />;
+    case 'rename-topic':
+      return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
     case 'name-group':
     case 'name-self':
     case 'export':

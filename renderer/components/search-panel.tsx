@@ -18,9 +18,11 @@ import { typedDay } from '../text/month.ts';
 import { Calendar } from './calendar.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { useBorrowedFocus } from './use-borrowed-focus.ts';
-import { saidBy, useSearch } from './use-search.ts';
+import { saidBy, saidIn, useSearch } from './use-search.ts';
 import type { Search } from './use-search.ts';
 import { OfferedLine } from './offered-line.tsx';
+import { describeList } from '../store/standing.ts';
+import { shownTopic, topicsIn } from '../store/topics.ts';
 import './search-panel.css';
 
 export function SearchPanel(props: {
@@ -170,6 +172,9 @@ function HitLine(props: {
         </span>
       </span>
       <HitText hit={hit} />
+      {hit.row.kind === 'text' && hit.row.list && (
+        <span className="hit-head">{describeList(hit.row.list)}</span>
+      )}
     </OfferedLine>
   );
 }
@@ -201,9 +206,11 @@ function Hints(props: {
     return authorIn(status, other?.key ?? status?.key ?? '');
   });
   const person = { typed: saidBy(somebody), finds: t.search.wroteBy(somebody) };
+  const topic = useChat((state) => (shownTopic(state) ?? topicsIn(state)[0])?.name);
+  const topics = topic === undefined ? [] : [{ typed: saidIn(topic), finds: t.topics.finds }];
   return (
     <ul className="search-hints">
-      {[person, ...Object.values(t.search.hints)].map(({ finds, typed }) => (
+      {[person, ...topics, ...Object.values(t.search.hints)].map(({ finds, typed }) => (
         <li key={typed}>
           <button type="button" onClick={() => choose(typed)}>
             <span className="search-hint">{typed}</span>

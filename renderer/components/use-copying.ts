@@ -7,7 +7,7 @@ import type { RefObject } from 'react';
 import { COPIED_LENGTH_MAX } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Asks } from '../store/asks.ts';
-import type { Conversation } from '../store/conversation.ts';
+import { type Conversation, within } from '../store/conversation.ts';
 import { rowCount, rowsBetween, rowShown } from '../store/rows.ts';
 import type { ShownRow, Span } from '../store/rows.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
@@ -72,7 +72,7 @@ async function load(
   while (from + rows.length <= final) {
     const next = from + rows.length;
     const limit = Math.min(LOADED_AT_ONCE, final - next + 1);
-    const loaded = await loadRows({ from: next, limit });
+    const loaded = await loadRows({ from: next, limit, ...within(conversation) });
     for (const row of loaded) if (row.kind === 'text') length += row.text.length;
     if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;
     rows.push(...loaded.map((row) => rowShown(conversation, row)));

@@ -32,8 +32,17 @@ interface Result extends Found {
 
 /** What is typed to find everything that somebody wrote. */
 export function saidBy(name: string): string {
+  return t.search.from(asOneWord(name));
+}
+
+/** The same for everything in a topic. */
+export function saidIn(topic: string): string {
+  return t.topics.search(asOneWord(topic));
+}
+
+function asOneWord(name: string): string {
   const plain = name.replaceAll('"', '');
-  return t.search.from(/\s/.test(plain) ? `"${plain}"` : plain);
+  return /\s/.test(plain) ? `"${plain}"` : plain;
 }
 
 export function useSearch() {

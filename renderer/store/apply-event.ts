@@ -82,6 +82,7 @@ export type ChatEvent =
     }
   | { readonly kind: 'people-compared'; readonly compared: readonly PersonKey[] }
   | { readonly kind: 'notice-dismissed' }
+  | { readonly kind: 'turn-dismissed' }
   | { readonly kind: 'own-files-changed'; readonly files: readonly OwnFile[] };
 
 const NOTHING_SEEN: Attention = {
@@ -117,6 +118,7 @@ const NO_GROUP = {
   destination: null,
   searching: null,
   lookedFor: '',
+  turn: null,
   notice: null,
 } as const satisfies Partial<ChatState>;
 
@@ -170,6 +172,9 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, ownFiles: event.files };
     case 'error-reported':
       return { ...state, notice: event.payload };
+    case 'list-turned':
+    case 'turn-dismissed':
+      return { ...state, turn: event.kind === 'list-turned' ? event.payload : null };
     case 'message-wanted':
       return applyWanted(state, event.payload);
     case 'snapshot-loaded':
@@ -310,7 +315,8 @@ function applySnapshot(
   // The composer and the search stay, and with them what is being written and looked for.
   const isSame = state.app.selected === app.selected;
   const searching = isSame ? state.searching : null;
-  const kept = { dialog, searching, aim: (isSame ? state.aim : null) ?? aim };
+  const lookedFor = searching === null ? '' : state.lookedFor;
+  const kept = { dialog, searching, lookedFor, aim: (isSame ? state.aim : null) ?? aim };
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
   return { ...NO_GROUP, ...shown, ...kept, ...outside, draft, notice };
 }

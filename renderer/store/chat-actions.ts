@@ -44,5 +44,6 @@ export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFi
   readonly showRange: (from: Place, to: Place) => void;
   readonly setLooking: (looking: boolean) => void;
   readonly dismissNotice: () => void;
+  readonly dismissTurn: () => void;
   readonly retry: () => void;
 }

@@ -2,9 +2,24 @@
  * Everything that the page knows: the app with its groups, and the conversation of the selected one. Types only;
  * apply-event.ts makes and changes it.
  */
-import type { Aim, AppView, GroupRef, Phase, PresenceView } from '../../shared/ipc/contract.ts';
-import type { FileState, MessageId, NodeError, NodeStatus, PersonKey } from '../../shared/model.ts';
+import type {
+  Aim,
+  AppView,
+  GroupRef,
+  ListTurn,
+  Phase,
+  PresenceView,
+} from '../../shared/ipc/contract.ts';
+import type {
+  FileState,
+  MessageId,
+  NodeError,
+  NodeStatus,
+  PersonKey,
+  TopicId,
+} from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
+import type { Look } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { Conversation } from './conversation.ts';
 import type { OwnFile } from './own-files.ts';
@@ -30,6 +45,10 @@ export type Destination =
 export type Dialog =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'code' | 'update' | 'ways' }
   | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' }
+  /** The form for a new list, and the one for a new topic. */
+  | { readonly kind: Look | 'topic' }
+  | { readonly kind: 'rename-topic'; readonly topic: TopicId }
+  | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
   /** The picture that came with this message. */
   | { readonly kind: 'picture'; readonly message: MessageId }
@@ -119,6 +138,8 @@ export interface ChatState {
   readonly lookedFor: string;
   /** Null while nothing lies over the window. */
   readonly dialog: Dialog | null;
+  /** Newest news of a list for this user, until it is dismissed. */
+  readonly turn: ListTurn | null;
   /** Newest error that does not end the node, until it is dismissed. */
   readonly notice: NodeError | null;
 }

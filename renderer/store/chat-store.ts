@@ -6,7 +6,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Aim, AppView, GroupRef, PageEvent, Snapshot } from '../../shared/ipc/contract.ts';
-import type { LockstepBridge } from '../../shared/ipc/requests.ts';
+import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
 import { speak } from '../../shared/texts/texts.ts';
@@ -18,9 +18,10 @@ import type { ChatState } from './chat-state.ts';
 import { createChoice } from './choice.ts';
 import { createRunner } from './commands.ts';
 import { OwnFiles } from './own-files.ts';
-import { PAGE_SIZE, finalRowAt, isPageComplete, pageOf } from './conversation.ts';
+import { PAGE_SIZE, finalRowAt, isPageComplete, pageOf, within } from './conversation.ts';
 import { editOf, lastOwn, messageWith } from './references.ts';
 import { createSentFiles } from './sent-files.ts';
+import { topicFor } from './topics.ts';
 
 /** Messages that one request may ask for. */
 const ASKED_AT_ONCE = 100;
@@ -103,8 +104,10 @@ function createActions(
   | 'announceGroup'
   | 'chooseSettings'
   | 'dismissNotice'
+  | 'dismissTurn'
   | 'noteCompared'
   | 'openDialog'
+  | 'sendMessage'
   | 'setLooking'
 > {
   return {
@@ -123,6 +126,8 @@ function createActions(
       apply({ kind: 'settings-chosen', settings });
       void asks.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
+    sendMessage: (args) => asks.sendMessage({ ...args, ...topicFor(store.getState(), args.re) }),
+    dismissTurn: () => apply({ kind: 'turn-dismissed' }),
     setLooking: (looking) => apply({ kind: 'attention-changed', looking }),
     openDialog: (dialog) => apply({ kind: 'dialog-opened', dialog }),
     dismissNotice: () => apply({ kind: 'notice-dismissed' }),
@@ -143,7 +148,10 @@ function createWays(
     if (group === null) return;
     wishes += 1;
     const mine = wishes;
-    const place = await bridge.findPlace({ group, seq });
+    const { topic } = store.getState().conversation;
+    if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
+      await showEverything(bridge, store, group);
+    const place = await bridge.findPlace({ group, seq, ...within(store.getState().conversation) });
     // Somebody may have wished for something else meanwhile.
     if (mine !== wishes || group !== selected()) return;
     const last = store.getState().conversation.places;
@@ -174,6 +182,38 @@ function createWays(
     endSearch: () => apply({ kind: 'search-wanted', searching: null }),
     markFound: (typed) => apply({ kind: 'search-typed', typed }),
   };
+}
+
+async function isInTopic(
+  bridge: LockstepBridge,
+  asked: Required<Args<'findPlace'>>,
+): Promise<boolean> {
+  const { group, seq, topic } = asked;
+  const [row] = await bridge.loadRows({
+    group,
+    topic,
+    from: await bridge.findPlace(asked),
+    limit: 1,
+  });
+  return row?.seq === seq;
+}
+
+/** Resolves when no topic is on screen any more. */
+async function showEverything(
+  bridge: LockstepBridge,
+  store: StoreApi<ChatState>,
+  group: GroupRef,
+): Promise<void> {
+  await bridge.showTopic({ group, topic: null });
+  await new Promise<void>((resolve) => {
+    const look = ({ app, conversation }: ChatState): void => {
+      if (app.selected === group && conversation.topic !== undefined) return;
+      stop();
+      resolve();
+    };
+    const stop = store.subscribe(look);
+    look(store.getState());
+  });
 }
 
 /** What one message has to do with another. */
@@ -363,7 +403,12 @@ function createPageLoader(
     asked.add(page);
     try {
       const from = page * PAGE_SIZE + 1;
-      const rows = await bridge.loadRows({ group, from, limit: PAGE_SIZE });
+      const rows = await bridge.loadRows({
+        group,
+        from,
+        limit: PAGE_SIZE,
+        ...within(store.getState().conversation),
+      });
       if (!isShown(of)) return;
       const { conversation } = store.getState();
       // If rows that are here already counted as a change, pages that main can't complete would be asked for without end.
@@ -440,12 +485,16 @@ function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () 
     if (status === null || conversation.seq === 0) return;
     // What was missed is read when its end is on screen.
     if (!attention.looking || attention.seen < conversation.places) return;
-    const wasLooking = before.attention.looking && before.app.selected === app.selected;
+    const isSame =
+      before.app.selected === app.selected && before.conversation.topic === conversation.topic;
+    const wasLooking = before.attention.looking && isSame;
     const isOld =
       before.attention.seen === attention.seen &&
       before.conversation.waiting.length >= conversation.waiting.length;
     if (wasLooking && isOld) return;
-    ignoreFailure(bridge.markRead({ group: app.selected, seq: conversation.seq }));
+    ignoreFailure(
+      bridge.markRead({ group: app.selected, seq: conversation.seq, ...within(conversation) }),
+    );
   });
 }
 

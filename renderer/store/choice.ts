@@ -5,6 +5,7 @@ import { t } from '../../shared/texts/texts.ts';
 import type { ChatEvent } from './apply-event.ts';
 import type { Asks } from './asks.ts';
 import type { ChatState, Choice } from './chat-state.ts';
+import { within } from './conversation.ts';
 import { messageWith, placeOf } from './references.ts';
 import { isText, rowsBetween, type TextRow } from './rows.ts';
 
@@ -66,7 +67,10 @@ export function createChoice(
       return;
     }
     if (rowsBetween(conversation, { from, to }) === null) {
-      apply({ kind: 'rows-loaded', rows: await loadRows({ from, limit: to - from + 1 }) });
+      apply({
+        kind: 'rows-loaded',
+        rows: await loadRows({ from, limit: to - from + 1, ...within(conversation) }),
+      });
       if (store.getState().choice !== choice) return;
     }
     const rows = rowsBetween(store.getState().conversation, { from, to }) ?? [];

@@ -6,7 +6,8 @@ import type { AppView, GroupRef, Settings } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
 import type { ChatActions } from './chat-actions.ts';
 import { forwardOf, newestMessage } from './references.ts';
-import { countedIn, isQuiet, otherGroups, removerIn } from './selectors.ts';
+import { canSpeak, countedIn, isQuiet, otherGroups, removerIn } from './selectors.ts';
+import { shownTopic } from './topics.ts';
 
 /** What commands are made of. */
 type Means = Pick<
@@ -26,6 +27,15 @@ export function isPossible(state: ChatState, command: Command): boolean {
     case 'name-group':
     case 'name-self':
       return phase.kind === 'open' && removerIn(state.status) === null;
+    case 'poll':
+    case 'task':
+    case 'list':
+    case 'queue':
+      return (
+        phase.kind === 'open' && canSpeak(state.status) && shownTopic(state)?.isClosed !== true
+      );
+    case 'topic':
+      return phase.kind === 'open' && canSpeak(state.status);
     case 'ways':
       return phase.kind === 'open' || phase.kind === 'joining';
     case 'forward':

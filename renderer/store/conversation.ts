@@ -5,7 +5,7 @@
  * again when somebody scrolls there.
  */
 import type { ConversationView, RowsChange } from '../../shared/ipc/contract.ts';
-import type { MessageId, WaitingMessage } from '../../shared/model.ts';
+import type { MessageId, TopicId, WaitingMessage } from '../../shared/model.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import { foldWaiting, type Waiting } from '../../shared/view/changes.ts';
 
@@ -24,7 +24,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   readonly newestIn: ReadonlyMap<number, number>;
   /** Messages without a final place: the ordered ones by their place, then the others as they came. */
   readonly waiting: readonly WaitingMessage[];
-  /** The same as people see them. */
+  /** The same as people see them; in a topic only its own. */
   readonly onTop: Waiting;
   /** Where the reader is, for deciding which pages to keep. */
   readonly viewport: Place;
@@ -51,6 +51,11 @@ export function conversationIn(
   return withRows(holding(empty, waiting), rows);
 }
 
+/** What a request for rows has to say, so that it gets the places of this conversation. */
+export function within({ topic }: Pick<Conversation, 'topic'>): { readonly topic?: TopicId } {
+  return topic === undefined ? {} : { topic };
+}
+
 /** The page that holds a place. */
 export function pageOf(place: Place): number {
   return Math.floor((place - 1) / PAGE_SIZE);
@@ -75,12 +80,13 @@ export function isPageComplete({ pages, places }: Conversation, page: number): b
 /** Takes what has become of the final part; what was settled there waits no longer. */
 export function withChange(
   conversation: Conversation,
-  { end, numbering, places, rows, seq, settled }: RowsChange,
+  { end, isShifted, numbering, places, rows, seq, settled }: RowsChange,
 ): Conversation {
   const final = new Set(settled);
   const waiting = conversation.waiting.filter(({ id }) => !final.has(id));
   const isSame = waiting.length === conversation.waiting.length;
-  const changed = { ...conversation, numbering, seq, places, end };
+  const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
+  const changed = { ...conversation, numbering, seq, places, end, pages, newestIn };
   return withRows(isSame ? changed : holding(changed, waiting), rows);
 }
 
@@ -123,7 +129,10 @@ export function withViewport(conversation: Conversation, place: Place): Conversa
 }
 
 function holding(conversation: Conversation, waiting: readonly WaitingMessage[]): Conversation {
-  return { ...conversation, waiting, onTop: foldWaiting(waiting) };
+  const { changes, rows } = foldWaiting(waiting);
+  const { topic } = conversation;
+  const shown = topic === undefined ? rows : rows.filter((row) => row.topic === topic);
+  return { ...conversation, waiting, onTop: { changes, rows: shown } };
 }
 
 /** Stable: messages without a place keep the order in which they came. */

@@ -6,7 +6,15 @@
 import type { Hit } from '../../shared/ipc/contract.ts';
 import type { Seq } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
-import { findableIn, findIn, isCalled, parseSearch } from '../../shared/view/search-text.ts';
+import {
+  findableIn,
+  findIn,
+  isCalled,
+  isEmptySearch,
+  parseSearch,
+  thingIn,
+  topicsMeant,
+} from '../../shared/view/search-text.ts';
 import type { Mark, SearchText } from '../../shared/view/search-text.ts';
 import type { WaitingRow } from '../../shared/view/changes.ts';
 import type { ChatState } from './chat-state.ts';
@@ -37,16 +45,16 @@ export function findNew(
   searched: Seq,
 ): readonly NewHit[] {
   const wanted = parseSearch(typed);
-  const { after, before, from, has, words } = wanted;
-  const isEmpty =
-    words.length + from.length + has.length === 0 && after === null && before === null;
-  if (isEmpty || POINT.test(typed)) return [];
+  const { from, has } = wanted;
+  if (isEmptySearch(wanted) || POINT.test(typed)) return [];
+  const topics = topicsMeant(wanted, status?.topics ?? []);
   const isFrom = (author: string): boolean =>
     from.length === 0 || from.some((beginning) => isCalled(authorIn(status, author), beginning));
   const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];
   return rows.flatMap((row): readonly NewHit[] => {
     if (row.kind !== 'text' || !isFrom(row.author) || !isWithin(row.sentAt, wanted)) return [];
-    if (has.length > 0 && !has.some((media) => media === row.file?.media)) return [];
+    if (has.length > 0 && !has.some((thing) => thing === thingIn(row))) return [];
+    if (topics !== null && !topics.includes(row.topic ?? '')) return [];
     const { hasAll, marks } = findIn(findableIn(row), wanted);
     return hasAll ? [{ row, marks }] : [];
   });

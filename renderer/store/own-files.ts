@@ -5,7 +5,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { FILE_BYTES_MAX, PIECE_BYTES } from '../../shared/files/pieces.ts';
-import type { MessageId, NodeError } from '../../shared/model.ts';
+import type { MessageId, NodeError, TopicId } from '../../shared/model.ts';
 import type { Result } from '../../shared/result.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -13,6 +13,7 @@ import type { ChatEvent } from './apply-event.ts';
 import type { Asks } from './asks.ts';
 import type { ChatState } from './chat-state.ts';
 import { asFile, bodyOf, type FileFacts, factsOf } from './file-facts.ts';
+import { topicFor } from './topics.ts';
 
 export interface OwnFile {
   readonly id: number;
@@ -43,6 +44,8 @@ interface Words {
   readonly text: string;
   /** The message that it answers. */
   readonly re: MessageId | null;
+  /** All of the files go into this topic. */
+  readonly topic?: TopicId;
 }
 
 export interface OwnFileActions {
@@ -153,7 +156,10 @@ export class OwnFiles {
 
   #sendInTurn(group: GroupRef, files: readonly OwnFile[], words: Words): Promise<string> {
     for (const { id } of files) this.#put(id, { taken: 0 });
-    const sent = this.#turn.then(() => this.#sendAll(group, files, words));
+    // Another topic may be on screen by the time that it is their turn.
+    const state = this.#store.getState();
+    const where = state.app.selected === group ? topicFor(state, words.re) : {};
+    const sent = this.#turn.then(() => this.#sendAll(group, files, { ...words, ...where }));
     this.#turn = sent;
     return sent;
   }
@@ -198,7 +204,7 @@ export class OwnFiles {
         return left.text;
       }
       this.#detach(file.id);
-      left = { text: '', re: null };
+      left = { ...words, text: '', re: null };
     }
     if (left.text === '') return '';
     const said = await this.#asks.sendMessage({ group, ...left });

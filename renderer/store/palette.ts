@@ -77,7 +77,13 @@ export function commandsFor(
 ): readonly Extract<Offer, { readonly kind: 'command' }>[] {
   return COMMANDS.filter((command) => command !== 'palette' && isPossible(state, command))
     .map((command) => ({ kind: 'command', words: t.commands[command], command }) as const)
-    .filter(meaning(typed));
+    .filter((offer) => meaning(typed)(offer) || isNamed(offer.command, typed))
+    .toSorted((a, b) => Number(isNamed(b.command, typed)) - Number(isNamed(a.command, typed)));
+}
+
+/** `/poll` means the same in every language. */
+function isNamed(command: Command, typed: string): boolean {
+  return command === typed.trim().toLowerCase();
 }
 
 function searchIn(state: ChatState, typed: string): readonly Offer[] {

@@ -7,6 +7,7 @@ import type { MessageId, NodeStatus } from '../../shared/model.ts';
 import { isVoice } from '../../shared/record/attachment.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
+import { textWithResult } from '../../shared/view/words.ts';
 import type { ChatState, Dialog, Forwarded } from './chat-state.ts';
 import type { Conversation, Page } from './conversation.ts';
 import {
@@ -130,10 +131,9 @@ export function forwardOf(messages: readonly TextRow[], status: NodeStatus | nul
  * Somebody else's words are a quote in the other group, and its first line names them. So apps that know nothing of
  * forwarding show it, too.
  */
-function forwardedOf(
-  { author, id, said: { file, linkPreview, text } }: TextRow,
-  status: NodeStatus | null,
-): Forwarded {
+function forwardedOf({ author, id, said }: TextRow, status: NodeStatus | null): Forwarded {
+  const { file, linkPreview } = said;
+  const text = textWithResult(said, (who) => authorIn(status, who));
   const isOwn = isSelf(status, author) || text === '';
   const quote = `${t.forwarding.wrote(authorIn(status, author))}\n${text}`;
   return {

@@ -2,10 +2,11 @@
  * The rows of the list, final and waiting, as components draw them. Pure, and cheap enough to be asked for the rows on
  * screen at every render: nothing here walks the conversation.
  */
-import type { MessageId, NodeStatus, PersonKey, Seq } from '../../shared/model.ts';
+import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import type { MessageWhat, Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 import { rowAfter, type WaitingRow } from '../../shared/view/changes.ts';
 import { wordsOf } from '../../shared/view/words.ts';
+import type { List } from '../../shared/record/list.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { ChatState } from './chat-state.ts';
@@ -30,6 +31,9 @@ export interface MessageRow {
   readonly author: PersonKey;
   /** How it reads now. The same object as long as nothing changes, so that a row is not drawn again for nothing. */
   readonly said: MessageWhat;
+  /** Its list by the final steps alone; missing unless it is a final list. */
+  readonly settled?: List | undefined;
+  readonly topic?: TopicId | undefined;
   readonly sentAt: number;
   /** What happened in the protocol since the row above. */
   readonly protocol: ProtocolRun | null;
@@ -118,8 +122,10 @@ export function rowShown({ onTop }: Conversation, stored: Row): MessageRow | Not
     case 'text':
     case 'erased':
     case 'hidden':
-    case 'unknown':
-      return messageIn(row, { state: 'final', seq, protocol });
+    case 'unknown': {
+      const settled = stored.kind === 'text' ? stored.list : undefined;
+      return messageIn(row, { state: 'final', seq, protocol, ...(settled && { settled }) });
+    }
     default:
       return { kind: 'note', id, seq, sentAt, protocol, about: row };
   }
@@ -127,10 +133,18 @@ export function rowShown({ onTop }: Conversation, stored: Row): MessageRow | Not
 
 function messageIn(
   said: WaitingRow | Extract<Row, Pick<MessageWhat, 'kind'>>,
-  standing: Pick<MessageRow, 'state' | 'seq' | 'protocol'>,
+  standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'settled'>,
 ): MessageRow {
-  const { author, id, sentAt } = said;
-  return { kind: 'message', id, author, sentAt, said, ...standing };
+  const { author, id, sentAt, topic } = said;
+  return {
+    kind: 'message',
+    id,
+    author,
+    sentAt,
+    said,
+    ...(topic !== undefined && { topic }),
+    ...standing,
+  };
 }
 
 /**
@@ -176,6 +190,7 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
     row.kind === 'message' &&
     above?.kind === 'message' &&
     row.author === above.author &&
+    row.topic === above.topic &&
     Math.abs(row.sentAt - above.sentAt) <= GROUP_MS_MAX
   );
 }

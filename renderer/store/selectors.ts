@@ -281,8 +281,12 @@ export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef
 }
 
 /** Messages of a group that nobody has looked at. */
-export function unreadIn({ app, attention }: ChatState, { ref, unread }: GroupCard): number {
-  return ref === app.selected ? attention.unseen : unread;
+export function unreadIn(
+  { app, attention, conversation }: ChatState,
+  { ref, unread }: GroupCard,
+): number {
+  // While the window shows one topic, it does not see what comes in the others.
+  return ref === app.selected && conversation.topic === undefined ? attention.unseen : unread;
 }
 
 /** Whether a group says less than all, whatever the settings say. */

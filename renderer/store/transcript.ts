@@ -2,7 +2,7 @@
 import type { NodeStatus } from '../../shared/model.ts';
 import { plainText } from '../../shared/text/plain-text.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { lineOf } from '../../shared/view/words.ts';
+import { lineOf, resultLines } from '../../shared/view/words.ts';
 import { dayOf, formatDay, formatTime } from '../text/dates.ts';
 import type { MessageRow, ShownRow } from './rows.ts';
 import { authorIn } from './selectors.ts';
@@ -34,5 +34,8 @@ export function transcriptOf(
 
 function textOf({ said }: MessageRow, status: NodeStatus | null): string {
   if (said.kind === 'hidden') return t.rows.hidden(authorIn(status, said.by));
-  return said.kind === 'text' ? plainText(lineOf(said)) : t.rows[said.kind];
+  if (said.kind !== 'text') return t.rows[said.kind];
+  const result =
+    said.list === undefined ? [] : resultLines(said.list, (who) => authorIn(status, who));
+  return [plainText(lineOf(said)), ...result].join('\n');
 }

@@ -150,6 +150,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     sendMessage: ({ re, text }) => send(text, re),
     loadRows: ({ from, limit }) => load(from, limit),
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
+    getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
     getDetails: () => answers.details,
     search: () => answers.found,
     // Every number of the samples has a row.

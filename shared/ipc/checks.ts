@@ -3,8 +3,9 @@
  * has kept. An unknown field is an error: nothing rides along.
  */
 import * as v from 'valibot';
-import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY } from '../model.ts';
+import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
 import { MEDIA, PIXELS_MAX, PREVIEW_BYTES_MAX } from '../record/attachment.ts';
+import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
 import { LANGUAGE_CHOICES } from '../texts/texts.ts';
 import { FILE_ROOMS, TEXT_SIZES } from './contract.ts';
 
@@ -52,6 +53,13 @@ export const group = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 
 /** The id of a message. */
 export const message = v.pipe(v.string(), v.regex(MESSAGE_ID));
+
+export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
+
+/** The number of an option in a list. */
+export const option = integer(1, OPTIONS_MAX);
+
+export const newOption = { label: line, seats: integer(0, SEATS_MAX) };
 
 /** A member's, or an invite's. */
 export const key = v.pipe(v.string(), v.regex(PEER_KEY));

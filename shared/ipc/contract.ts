@@ -13,11 +13,13 @@ import type {
   PeerKey,
   PersonKey,
   Seq,
+  TopicId,
   WaitingMessage,
 } from '../model.ts';
 import type { LanguageChoice } from '../texts/texts.ts';
 import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { Mark } from '../view/search-text.ts';
+import type { Turn } from '../view/seats.ts';
 
 /** Which group of this app: the name of its data folder. It stays whatever happens to ids and names. */
 export type GroupRef = string;
@@ -106,10 +108,29 @@ export interface GroupCard {
   /** Which of its messages the system announces; null: as the settings say. */
   readonly announced: Announced | null;
   readonly hasDraft: boolean;
+  /** Missing while the group has no topics. */
+  readonly topics?: TopicsHere;
   /** Whom its invitations have to reach; null before somebody has said it. */
   readonly friends: Friends | null;
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
+}
+
+/** The topics of a group, as this user reads them. */
+export interface TopicsHere {
+  /** Unread messages, for those topics that have any. */
+  readonly unread: Readonly<Record<TopicId, number>>;
+  /** Their messages don't count for the group, and are announced only if they call the reader. */
+  readonly muted: readonly TopicId[];
+}
+
+/** News of a list for this app's user. */
+export interface ListTurn {
+  /** The list, and its number. */
+  readonly message: MessageId;
+  readonly seq: Seq;
+  readonly question: string;
+  readonly turn: Turn;
 }
 
 /** The last thing that was said in a group. */
@@ -223,6 +244,8 @@ export type Phase =
 export interface ConversationView {
   /** Places mean something within one numbering only. A new one comes with a snapshot of its own. */
   readonly numbering: number;
+  /** It has only the rows of this topic, with places of their own. Missing where it has everything. */
+  readonly topic?: TopicId;
   /** Entries up to this number are in it. */
   readonly seq: Seq;
   /** The place of the last row; 0 without any. */
@@ -420,6 +443,8 @@ export interface RowsChange extends ConversationView {
   readonly skipped: Skipped | null;
   /** Entries up to this number had become final among the others before this peer was in step with them again. */
   readonly missedTo: Seq;
+  /** A message was moved into the topic or out of it: all rows that are not among these have to be loaded again. */
+  readonly isShifted?: boolean;
 }
 
 /** Messages that came with so many others that only their number is told. */
@@ -440,6 +465,7 @@ interface GroupEvents {
   'presence-changed': PresenceView;
   /** More of a file has come, or it is gone. */
   'file-changed': FileState;
+  'list-turned': ListTurn;
   'error-reported': NodeError;
   /** Somebody wants to see this message: they have clicked on its notification. */
   'message-wanted': MessageId;

@@ -8,6 +8,7 @@
 import * as v from 'valibot';
 import { PIECE_BYTES } from '../files/pieces.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
+import { LOOKS, OPTIONS_MAX } from '../record/list.ts';
 import type { Finding } from '../findings.ts';
 import {
   type FileState,
@@ -19,6 +20,7 @@ import {
   type NodeError,
   type PeerKey,
   TIME_MAX,
+  type TopicId,
 } from '../model.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { Place, Row } from '../view/row.ts';
@@ -37,9 +39,12 @@ import {
   linkPreview,
   listOf,
   message,
+  newOption,
+  option,
   place,
   settings,
   text,
+  topic,
 } from './checks.ts';
 import type {
   AppView,
@@ -115,8 +120,11 @@ export const GROUP_REQUESTS = {
   testWays: inGroup({}, orNone<Finding>),
   /** Goes on without members who never come back, or comes along with somebody who has done so. The group is opened anew. */
   goOn: inGroup({ how: v.picklist(['alone', 'along']) }, formOutcome<null>),
-  /** Somebody has seen everything up to this number, and all that waits. */
-  markRead: inGroup({ seq: place }, done),
+  /** Somebody has seen everything up to this number, and all that waits; with a topic, only its messages. */
+  markRead: inGroup({ seq: place, topic: v.optional(topic) }, done),
+  /** The conversation has only the rows of this topic from now on, or with null all of them. */
+  showTopic: inGroup({ topic: v.nullable(topic) }, done),
+  muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
 /** What this user says in an open group: main/node/speech.ts answers. */
@@ -127,6 +135,17 @@ export const SPEECH_REQUESTS = {
   nameSelf: inGroup({ name: line }, outcome<MessageId>),
   /** Says here what was said in another group. The names in it call nobody. */
   forwardText: inGroup({ text }, outcome<MessageId>),
+  /** Sends a list; the text is its question. */
+  sendList: inGroup(
+    {
+      text,
+      look: v.picklist(LOOKS),
+      isSingle: v.boolean(),
+      options: listOf(v.strictObject(newOption), OPTIONS_MAX),
+      topic: v.optional(topic),
+    },
+    outcome<MessageId>,
+  ),
   /** Gives one of this user's messages another text, for everybody. */
   editMessage: inGroup({ message, text }, outcome<MessageId>),
   /** Adds a preview for a link to one of this user's messages. */
@@ -137,6 +156,27 @@ export const SPEECH_REQUESTS = {
   deleteMessage: inGroup({ message }, outcome<MessageId>),
   /** Hides a message for everybody, or shows it again; admins can. */
   hideMessage: inGroup({ message, isHidden: v.boolean() }, outcome<MessageId>),
+};
+
+/** What this user does with a list in an open group: main/node/lists.ts answers. */
+export const LIST_REQUESTS = {
+  /** Puts this user on an option, or takes them off. */
+  pick: inGroup({ message, option, isOn: v.boolean() }, outcome<MessageId>),
+  /** Gives one of this user's lists one more option. */
+  addOption: inGroup({ message, ...newOption }, outcome<MessageId>),
+  /** Closes a list for everybody; its author and admins can. */
+  closeList: inGroup({ message }, outcome<MessageId>),
+};
+
+/** What this user does with the topics of an open group: main/node/own-topics.ts answers. */
+export const TOPIC_REQUESTS = {
+  /** The topic with this name. If the group has none, this opens it. */
+  openTopic: inGroup({ name: line }, outcome<TopicId>),
+  /** Admins can do these two, and the member who has opened the topic. */
+  renameTopic: inGroup({ topic, name: line }, outcome<MessageId>),
+  closeTopic: inGroup({ topic, isClosed: v.boolean() }, outcome<MessageId>),
+  /** Moves a message to a topic, or with null out of all; its author and admins can. */
+  moveMessage: inGroup({ message, topic: v.nullable(topic) }, outcome<MessageId>),
 };
 
 /** What this user does about who belongs to an open group: main/node/belonging.ts answers. */
@@ -169,8 +209,10 @@ export const PARTICIPANT_REQUESTS = {
    * are; null if the group's code is another one by now.
    */
   noteCompared: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
-  /** Final rows from a place on. */
-  loadRows: inGroup({ from: place, limit: integer(1, 500) }, orNone<Row>),
+  /** Final rows from a place on; with a topic, its rows by their places in it. */
+  loadRows: inGroup({ from: place, limit: integer(1, 500), topic: v.optional(topic) }, orNone<Row>),
+  /** The newest final lists that are not closed, the newest first. */
+  getLists: inGroup({ limit: integer(1, 100) }, orNone<Row>),
   /** Rows of messages; nothing for those that are not final. */
   findMessages: inGroup({ messages: listOf(message, 100) }, orNone<Row>),
   /** Null for a message that is not final. */
@@ -184,7 +226,7 @@ export const PARTICIPANT_REQUESTS = {
     (): Found => ({ hits: [], isComplete: true }),
   ),
   /** The place of what has this number, else of what comes next: not every number has a row. */
-  findPlace: inGroup({ seq: place }, (): Place => 1),
+  findPlace: inGroup({ seq: place, topic: v.optional(topic) }, (): Place => 1),
 };
 
 /** Files that this user sends in an open group, and those that came: main/home/group-files.ts answers. */
@@ -196,7 +238,10 @@ export const FILE_REQUESTS = {
   /** Nobody wants to send it any more. */
   dropFile: inGroup({}, done),
   /** Says something with the file that was taken in, as an answer to the message `re` if that is not null. */
-  sendFile: inGroup({ ...fileFacts, text, re: v.nullable(message) }, outcome<MessageId>),
+  sendFile: inGroup(
+    { ...fileFacts, text, re: v.nullable(message), topic: v.optional(topic) },
+    outcome<MessageId>,
+  ),
   /** How much of a message's file is here; null if it has none. */
   getFile: inGroup({ message }, orNull<FileState>),
   /** Fetches a message's file from whoever has it, or stops with that. */
@@ -218,7 +263,10 @@ export const VIEWER_REQUESTS = {
   /** Null for a group that this app is no longer in. */
   getSnapshot: inGroup({}, always<Snapshot | null>),
   /** Says something, as an answer to the message `re` if that is not null. */
-  sendMessage: inGroup({ text, re: v.nullable(message) }, outcome<MessageId>),
+  sendMessage: inGroup(
+    { text, re: v.nullable(message), topic: v.optional(topic) },
+    outcome<MessageId>,
+  ),
   /** Says in another group what was sent in one, with its file. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   saveDraft: inGroup({ text }, done),
@@ -290,6 +338,8 @@ export const COMPUTER_REQUESTS = {
 export const REQUESTS = {
   ...GROUP_REQUESTS,
   ...SPEECH_REQUESTS,
+  ...LIST_REQUESTS,
+  ...TOPIC_REQUESTS,
   ...BELONGING_REQUESTS,
   ...PARTICIPANT_REQUESTS,
   ...FILE_REQUESTS,
@@ -323,6 +373,8 @@ type AnswersInGroup<Table> = {
 
 export type GroupAnswers = AnswersInGroup<typeof GROUP_REQUESTS>;
 export type SpeechAnswers = AnswersInGroup<typeof SPEECH_REQUESTS>;
+export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;
+export type TopicAnswers = AnswersInGroup<typeof TOPIC_REQUESTS>;
 export type BelongingAnswers = AnswersInGroup<typeof BELONGING_REQUESTS>;
 export type FileAnswers = AnswersInGroup<typeof FILE_REQUESTS>;
 export type ParticipantAnswers = AnswersInGroup<typeof PARTICIPANT_REQUESTS>;

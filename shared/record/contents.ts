@@ -3,6 +3,7 @@
  *
  *     a text that refers    answers? 1 · (message 16) · mentions · text
  *     a file                answers? 1 · (message 16) · attachment · mentions · text
+ *     a list                list · mentions · text
  *     an edit               message 16 · mentions · text
  *     a reaction            message 16 · is on 1 · emoji
  *     a preview of a link   message 16 · preview
@@ -15,7 +16,14 @@
  * decoding means to forbid all but one, and a schema has to say once more what may stand there.
  */
 import type { Features } from '../features.ts';
-import type { Edit, Hiding, Mention, MessageId, Reaction } from '../model.ts';
+import {
+  type Edit,
+  type Hiding,
+  type Mention,
+  type MessageId,
+  NAME_BYTES_MAX,
+  type Reaction,
+} from '../model.ts';
 import { MENTION_BYTES_MAX, MENTIONS_MAX } from '../names.ts';
 import { ByteReader } from '../protocol/byte-reader.ts';
 import { ByteWriter } from '../protocol/byte-writer.ts';
@@ -23,12 +31,15 @@ import { KEY_BYTES } from '../protocol/key.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
 import { type Attachment, readAttachment, writeAttachment } from './attachment.ts';
 import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
+import { type List, type NewList, readList, writeList } from './list.ts';
 
-/** A text, with the message and the people that it refers to, and perhaps with a file. */
+/** A text, with the message and the people that it refers to, and perhaps with a file or a list. */
 export interface Text {
   /** Can be empty if there is a file. */
   readonly text: string;
   readonly file?: Attachment;
+  /** The text is its question. */
+  readonly list?: List;
   /** The message that it answers. */
   readonly re?: MessageId;
   readonly mentions?: readonly Mention[];
@@ -82,6 +93,25 @@ export function decodeFile(content: Uint8Array): Text | null {
   const file = readAttachment(r);
   const words = readText(r);
   return words === null ? null : { ...words, file, ...(re !== null && { re }) };
+}
+
+/** The content of a list. */
+export function encodeList(
+  { mentions = [], text }: Pick<Text, 'mentions' | 'text'>,
+  list: NewList,
+): Uint8Array {
+  writer.reset();
+  writeList(writer, list);
+  writeText(text, mentions);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeList(content: Uint8Array): Text | null {
+  const r = new ByteReader(content);
+  const list = readList(r);
+  const words = readText(r);
+  return words === null ? null : { ...words, list };
 }
 
 export function encodeEdit({ mentions = [], message, text }: Edit): Uint8Array {
@@ -157,6 +187,12 @@ export function decodeHiding(content: Uint8Array): Hiding | null {
   const hiding = { message: r.uuid(), isHidden: r.flag() };
   r.end();
   return r.error === null ? hiding : null;
+}
+
+/** A name of at most {@link NAME_BYTES_MAX} bytes, with something to read and no control characters; null for others. */
+export function nameIn(content: Uint8Array): string | null {
+  const name = content.length > NAME_BYTES_MAX ? null : decodeUtf8(content);
+  return name === null || name.trim() === '' || /\p{Cc}/u.test(name) ? null : name;
 }
 
 const signs = new Intl.Segmenter();

@@ -25,6 +25,8 @@ export const TEXT = 1;
 export const REFERRING_TEXT = 2;
 /** A file, with or without a text (attachment.ts). */
 export const FILE = 3;
+/** A question with options that people can pick (list.ts). */
+export const LIST = 4;
 /**
  * Types from here to 63 are *changes* of an earlier message. They have no line of their own, also in a version that does
  * not know them. This one gives a message of the same author another text.
@@ -34,6 +36,16 @@ export const EDIT = 32;
 export const REACTION = 33;
 /** A preview for a link in a text of the same author (link-preview.ts). */
 export const LINK_PREVIEW = 34;
+/** Its author puts themselves on an option of a list, or takes themselves off. */
+export const PICK = 35;
+/** One more option for a list of the same author. */
+export const OPTION = 36;
+/** Closes a list of the same author. */
+export const CLOSING = 37;
+/** The author's next record belongs to a topic (topic.ts). */
+export const FILING = 38;
+/** Moves a message of the same author to another topic. */
+export const MOVE = 39;
 /**
  * Types from here to 127 are *acts*: every peer takes note of them, whether it has a screen or not. They stay,
  * because later members have to know them, too. This one's content is the id of an earlier record of the same author,
@@ -63,6 +75,12 @@ export const FEATURES = 73;
  * every app refuses a record that is erased without that author's deletion.
  */
 export const HIDING = 74;
+/** An admin closes somebody else's list. */
+export const ADMIN_CLOSING = 75;
+/** An admin moves somebody else's message to another topic. */
+export const ADMIN_MOVE = 76;
+/** Opens a topic, renames it, closes it, or opens it again. */
+export const TOPIC = 77;
 /** This bit of a type says that the content is gone. */
 export const ERASED = 0x80;
 /** Bytes of a digest. */
@@ -198,6 +216,20 @@ export function isErased(bytes: Uint8Array): boolean {
 export function isAct(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
   return type >= DELETION && type < ERASED;
+}
+
+/** True for a record of a type that every version can read. */
+export function isOfFirstRelease(bytes: Uint8Array): boolean {
+  const type = bytes[0] ?? 0;
+  return (
+    [TEXT, REFERRING_TEXT, EDIT, REACTION].includes(type) ||
+    (type >= DELETION && type <= APPOINTMENT)
+  );
+}
+
+/** True for an act that counts only if its author is an admin. */
+export function needsAdmin(bytes: Uint8Array): boolean {
+  return bytes[0] === HIDING || bytes[0] === ADMIN_CLOSING || bytes[0] === ADMIN_MOVE;
 }
 
 /** True for a record that changes an earlier message, also if its content is gone. */

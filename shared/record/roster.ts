@@ -23,7 +23,7 @@ import {
   inviteBytes,
   type MadeInvite,
 } from './belonging.ts';
-import { ADMISSION, APPOINTMENT, HIDING, INVITE, REMOVAL } from './record.ts';
+import { ADMISSION, APPOINTMENT, INVITE, needsAdmin, REMOVAL } from './record.ts';
 import { type Said, saidIn } from './said.ts';
 
 /** A member, as the log has it. */
@@ -50,8 +50,10 @@ export interface Decisions {
   readonly branches: readonly GoneOn[];
   /** The messages that have removed somebody. Other removals came too late, or their authors were no admins. */
   readonly removals: readonly MessageId[];
-  /** The numbers with which admins have hidden something, or shown it again. Others can't. */
-  readonly hidings: ReadonlySet<Seq>;
+  /** The numbers of acts that only admins may do, where the author was one. */
+  readonly byAdmins: ReadonlySet<Seq>;
+  /** Everybody whom the log has let in: from which number on, and with which number they were removed, or Infinity. */
+  readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;
 }
 
 /** Why an invite does not let somebody in. */
@@ -230,8 +232,10 @@ export class Roster {
   /** The state if they become final in this order; null until somebody asks. */
   #expected: Belonging | null = null;
   readonly #branches: Branches;
-  /** See {@link Decisions.hidings}; in their order. */
-  readonly #hidings: Seq[] = [];
+  /** See {@link Decisions.byAdmins}; in their order. */
+  readonly #byAdmins: Seq[] = [];
+  /** See {@link Decisions.members}. */
+  readonly #members = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
   /** The messages that are hidden, and by whom. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
@@ -239,6 +243,7 @@ export class Roster {
   constructor(founder: PeerKey, checks: RosterChecks, branches: readonly GoneOn[] = []) {
     this.#checks = checks;
     this.#branches = new Branches(branches);
+    this.#members.set(personOf(founder), [1, Infinity]);
     this.#final = new Belonging({
       entrants: new Map([[founder, { admission: null, seq: 1, voucher: null }]]),
       ranks: Admins.of(founder, this.#branches),
@@ -250,23 +255,37 @@ export class Roster {
 
   /** Takes a message that has become final, in the order of the log; true if that may have changed something. */
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
-    if (message.body[0] === HIDING) this.#noteHiding(message);
+    if (needsAdmin(message.body)) this.#noteAdminAct(message);
     if (!this.#isAbout(message)) return false;
     this.#applyTo(this.#final, message, message.seq);
+    this.#noteMember(message);
     this.#waiting.delete(message.id);
     this.#expected = null;
     return true;
   }
 
-  #noteHiding(message: Message & { readonly seq: Seq }): void {
-    const { author, body, seq } = message;
+  #noteMember({ body, id, seq }: Message & { readonly seq: Seq }): void {
     const said = saidIn(body);
-    const by = personOf(author);
-    const mayHide = this.#final.isMember(author) && this.#final.ranks.isAdmin(by, seq);
-    if (said.kind !== 'hiding' || !mayHide || !this.#checks.isProven(message)) return;
-    this.#hidings.push(seq);
+    if (said.kind !== 'admission' && said.kind !== 'removal') return;
+    const who = personOf(said.who);
+    const [from] = this.#members.get(who) ?? [seq];
+    if (this.#final.removed.get(who)?.id === id) this.#members.set(who, [from, seq]);
+    else if (this.#final.isMember(said.who)) this.#members.set(who, [from, Infinity]);
+  }
+
+  /** Whether a member is an admin at this number, which is the last final one. */
+  isFinalAdmin(who: PeerKey, seq: Seq): boolean {
+    return this.#final.isMember(who) && this.#final.ranks.isAdmin(personOf(who), seq);
+  }
+
+  #noteAdminAct(message: Message & { readonly seq: Seq }): void {
+    const { author, body, seq } = message;
+    if (!this.isFinalAdmin(author, seq) || !this.#checks.isProven(message)) return;
+    this.#byAdmins.push(seq);
+    const said = saidIn(body);
+    if (said.kind !== 'hiding') return;
     if (!said.isHidden) this.#hidden.delete(said.message);
-    else if (!this.#hidden.has(said.message)) this.#hidden.set(said.message, by);
+    else if (!this.#hidden.has(said.message)) this.#hidden.set(said.message, personOf(author));
   }
 
   /** The admin who has hidden a message; null if it can be read. */
@@ -319,11 +338,12 @@ export class Roster {
   /** About the final messages from this number on. */
   decisionsFrom(seq: Seq): Decisions {
     const removals = Array.from(this.#final.removed.values(), ({ id }) => id);
-    const before = this.#hidings.findLastIndex((number) => number < seq) + 1;
+    const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
     return {
       branches: this.#branches.all,
       removals,
-      hidings: new Set(this.#hidings.slice(before)),
+      byAdmins: new Set(this.#byAdmins.slice(before)),
+      members: this.#members,
     };
   }
 

@@ -8,11 +8,11 @@ import {
   type Edit,
   type Hiding,
   type MessageId,
-  NAME_BYTES_MAX,
   type InviteKey,
   type PersonKey,
   personOf,
   type Reaction,
+  type TopicId,
   type WaitingMessage,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
@@ -32,14 +32,27 @@ import {
   decodeFile,
   decodeHiding,
   decodeLinkPreview,
+  decodeList,
   decodeReaction,
   decodeText,
+  nameIn,
   type Text,
 } from './contents.ts';
 import type { AddedPreview } from './link-preview.ts';
 import {
+  type AddedOption,
+  type Closing,
+  decodeClosing,
+  decodeOption,
+  decodePick,
+  type OptionPick,
+} from './list.ts';
+import {
+  ADMIN_CLOSING,
+  ADMIN_MOVE,
   ADMISSION,
   APPOINTMENT,
+  CLOSING,
   decodeRecord,
   deletedBy,
   DELETION,
@@ -47,6 +60,7 @@ import {
   EDIT,
   FEATURES,
   FILE,
+  FILING,
   GROUP_NAME,
   HIDING,
   INVITE,
@@ -54,13 +68,26 @@ import {
   isChange,
   isErased,
   LINK_PREVIEW,
+  LIST,
   MEMBER_NAME,
+  MOVE,
+  OPTION,
+  PICK,
   REACTION,
   REFERRING_TEXT,
   REMOVAL,
   REVOCATION,
   TEXT,
+  TOPIC,
 } from './record.ts';
+import {
+  decodeFiling,
+  decodeMove,
+  decodeTopicAct,
+  type Filing,
+  type Move,
+  type TopicAct,
+} from './topic.ts';
 
 export type Said =
   | ({
@@ -73,6 +100,15 @@ export type Said =
   | ({ readonly kind: 'reaction' } & Reaction)
   /** A preview for a link in an earlier message, if both have the same author. */
   | ({ readonly kind: 'link-preview' } & AddedPreview)
+  | ({ readonly kind: 'pick' } & OptionPick)
+  /** One more option for a list, if both have the same author. */
+  | ({ readonly kind: 'option' } & AddedOption)
+  /** Closes a list of the same author, or any list if an admin says it. */
+  | ({ readonly kind: 'closing'; readonly asAdmin: boolean } & Closing)
+  | ({ readonly kind: 'filing' } & Filing)
+  /** Moves a message of the same author, or any message if an admin says it. */
+  | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
+  | ({ readonly kind: 'topic' } & TopicAct)
   /** Its author has deleted it: its content is gone from every disk. */
   | { readonly kind: 'erased' }
   /** Deletes that earlier record, if both have the same author. */
@@ -144,6 +180,8 @@ function saidInRecord(bytes: Uint8Array): Said {
       return as('text', decodeText(content));
     case FILE:
       return as('text', decodeFile(content));
+    case LIST:
+      return as('text', decodeList(content));
     case EDIT:
       return as('edit', decodeEdit(content));
     case REACTION:
@@ -183,8 +221,40 @@ function saidInRecord(bytes: Uint8Array): Said {
       return features === null ? UNKNOWN : { kind: 'features', features };
     }
     default:
+      return saidOfListOrTopic(type, content);
+  }
+}
+
+function saidOfListOrTopic(type: number, content: Uint8Array): Said {
+  const asAdmin = type === ADMIN_CLOSING || type === ADMIN_MOVE;
+  switch (type) {
+    case PICK:
+      return as('pick', decodePick(content));
+    case OPTION:
+      return as('option', decodeOption(content));
+    case CLOSING:
+    case ADMIN_CLOSING: {
+      const closing = decodeClosing(content);
+      return as('closing', closing && { ...closing, asAdmin });
+    }
+    case FILING:
+      return as('filing', decodeFiling(content));
+    case MOVE:
+    case ADMIN_MOVE: {
+      const move = decodeMove(content);
+      return as('move', move && { ...move, asAdmin });
+    }
+    case TOPIC:
+      return as('topic', decodeTopicAct(content));
+    default:
       return UNKNOWN;
   }
+}
+
+/** The topic that a record names for the author's next one; null for all records that are no filings. */
+export function filingIn(body: Uint8Array): TopicId | null {
+  const said = body[0] === FILING ? saidIn(body) : null;
+  return said?.kind === 'filing' ? said.topic : null;
 }
 
 function as<Kind extends string, Content extends object>(
@@ -192,10 +262,4 @@ function as<Kind extends string, Content extends object>(
   content: Content | null,
 ): ({ readonly kind: Kind } & Content) | typeof UNKNOWN {
   return content === null ? UNKNOWN : { kind, ...content };
-}
-
-/** A name of at most {@link NAME_BYTES_MAX} bytes, with something to read and no control characters; null for others. */
-function nameIn(content: Uint8Array): string | null {
-  const name = content.length > NAME_BYTES_MAX ? null : decodeUtf8(content);
-  return name === null || name.trim() === '' || /\p{Cc}/u.test(name) ? null : name;
 }

@@ -19,6 +19,7 @@ import { entry } from './german/entry.ts';
 import { group } from './german/group.ts';
 import { invite } from './german/invite.ts';
 import { sight } from './german/sight.ts';
+import { together } from './german/together.ts';
 import { grammarOf } from './grammar.ts';
 
 const { and, compare, count, or } = grammarOf('de');
@@ -34,4 +35,5 @@ export const german = {
   ...invite,
   ...sight,
   ...conversation,
+  ...together,
 } satisfies Texts;

@@ -1,24 +1,44 @@
 /**
- * Applies edits, reactions, previews of links, hidings and deletions to messages. Changes that wait for their number look like final
- * ones, because both go through here. Pure.
+ * Applies edits, reactions, previews of links, steps of lists, moves, hidings and deletions to messages. Changes that wait for
+ * their number look like final ones, because both go through here. Pure.
  */
 import { assertNever } from '../assert.ts';
-import type { MessageId, PersonKey, WaitingMessage } from '../model.ts';
+import type { MessageId, PersonKey, TopicId, WaitingMessage } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Said } from '../record/said.ts';
 import type { MessageWhat, Row } from './row.ts';
+import { type Gone, type ListChange, listAfter, type ListStep } from './seats.ts';
 
 /**
- * Somebody changes a message, or tries to: only authors can delete and edit, and add the preview of a link. Hidings of
- * people who are no admins never come here.
+ * Somebody changes a message, or tries to: only authors can delete and edit, and add the preview of a link. What only
+ * admins may do comes here only if an admin has done it.
  */
-export type MessageChange = { readonly author: PersonKey } & Extract<
-  Said,
-  { readonly kind: 'deletion' | 'edit' | 'hiding' | 'reaction' | 'link-preview' }
->;
+export type MessageChange =
+  | ListChange
+  | ({ readonly author: PersonKey } & Extract<
+      Said,
+      { readonly kind: 'deletion' | 'edit' | 'hiding' | 'reaction' | 'link-preview' | 'move' }
+    >);
 
 /** An author gives a message another text, or deletes it, or an admin hides it. */
-export type Correction = Exclude<MessageChange, { readonly kind: 'reaction' | 'link-preview' }>;
+export type Correction = Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'hiding' }>;
+
+export function isCorrection(change: MessageChange): change is Correction {
+  return change.kind === 'deletion' || change.kind === 'edit' || change.kind === 'hiding';
+}
+
+export function isListStep(change: MessageChange | Gone): change is ListStep {
+  const { kind } = change;
+  return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'gone';
+}
+
+/** Whether a move counts for a message of this author. */
+export function mayMove(
+  move: Extract<MessageChange, { readonly kind: 'move' }>,
+  author: PersonKey,
+): boolean {
+  return move.asAdmin || move.author === author;
+}
 
 /** Different emoji below one message; further ones are left out. */
 const REACTIONS_MAX = 40;
@@ -27,7 +47,7 @@ const REACTIONS_MAX = 40;
 export function whatAfter(
   what: MessageWhat,
   author: PersonKey,
-  changes: readonly MessageChange[],
+  changes: readonly (MessageChange | Gone)[],
 ): MessageWhat {
   if (changes.length === 0) return what;
   const before = what.kind === 'text' ? (what.reactions ?? []) : [];
@@ -36,6 +56,7 @@ export function whatAfter(
   let now = what;
   let hiddenBy: PersonKey | null = null;
   for (const change of changes) {
+    if (isListStep(change) || change.kind === 'move') continue;
     if (change.kind === 'reaction') react(reactions, change);
     else if (change.kind === 'hiding')
       hiddenBy = change.isHidden ? (hiddenBy ?? change.author) : null;
@@ -43,6 +64,7 @@ export function whatAfter(
   }
   if (now.kind !== 'text') return now;
   if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
+  if (now.list) now = { ...now, list: listAfter(now.list, author, changes.filter(isListStep)) };
   const { linkPreview, reactions: _, ...text } = now;
   const isThere = linkPreview !== undefined && hasAddress(text.text, linkPreview.address);
   const others = isThere ? { ...text, linkPreview } : text;
@@ -51,14 +73,14 @@ export function whatAfter(
 }
 
 /** A final row after changes. */
-export function rowAfter(row: Row, changes: readonly MessageChange[]): Row {
+export function rowAfter(row: Row, changes: readonly (MessageChange | Gone)[]): Row {
   if (changes.length === 0) return row;
   switch (row.kind) {
     case 'text':
     case 'hidden':
     case 'unknown': {
-      const { author, id, place, protocol, sentAt, seq, ...what } = row;
-      const base = { place, seq, id, author, sentAt, protocol };
+      const { author, id, place, protocol, sentAt, seq, topic: _, ...what } = row;
+      const base = { place, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
       return { ...base, ...whatAfter(what, author, changes) };
     }
     default:
@@ -66,10 +88,21 @@ export function rowAfter(row: Row, changes: readonly MessageChange[]): Row {
   }
 }
 
+/** The topic of a message after changes, as a field of its row. */
+function topicAfter(
+  { author, topic }: Pick<Row, 'author' | 'topic'>,
+  changes: readonly (MessageChange | Gone)[],
+): { readonly topic?: TopicId } {
+  let now = topic ?? null;
+  for (const change of changes)
+    if (change.kind === 'move' && mayMove(change, author)) now = change.topic;
+  return now === null ? {} : { topic: now };
+}
+
 function changed(
   what: MessageWhat,
   author: PersonKey,
-  change: Exclude<MessageChange, { readonly kind: 'reaction' | 'hiding' }>,
+  change: Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'link-preview' }>,
 ): MessageWhat {
   if (change.author !== author) return what;
   if (change.kind === 'deletion') return { kind: 'erased' };
@@ -123,7 +156,11 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
       case 'edit':
       case 'hiding':
       case 'reaction':
-      case 'link-preview': {
+      case 'link-preview':
+      case 'pick':
+      case 'option':
+      case 'closing':
+      case 'move': {
         const ofMessage = changes.get(said.message) ?? [];
         ofMessage.push({ ...said, author: message.author });
         changes.set(said.message, ofMessage);
@@ -139,6 +176,8 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
       case 'removal':
       case 'appointment':
       case 'features':
+      case 'filing':
+      case 'topic':
       case 'void':
         break;
       default:
@@ -146,7 +185,9 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
     }
   }
   const rows = lines.map(({ said, ...message }): WaitingRow => {
-    return { ...message, ...whatAfter(said, message.author, changes.get(message.id) ?? []) };
+    const own = changes.get(message.id) ?? [];
+    const { topic: _, ...others } = message;
+    return { ...others, ...topicAfter(message, own), ...whatAfter(said, message.author, own) };
   });
   return { rows, changes };
 }

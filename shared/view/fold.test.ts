@@ -115,7 +115,7 @@ test('only those who are admins at that number hide something', () => {
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);
   expect(roster.hiderOf(idOf(2))).toBe(ben);
-  expect([...roster.decisionsFrom(7).hidings]).toEqual([9]);
+  expect([...roster.decisionsFrom(7).byAdmins]).toEqual([9]);
 });
 
 test('what changes a message has no row, and counts if its author has signed it', () => {

@@ -7,7 +7,9 @@ import { type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
 import { decodeVoters } from '../protocol/codec.ts';
 import type { Entry } from '../protocol/types.ts';
 import type { Decisions } from '../record/roster.ts';
-import { type IsSigned, type Said, saidBy } from '../record/said.ts';
+import { needsAdmin } from '../record/record.ts';
+import { filingIn, type IsSigned, type Said, saidBy } from '../record/said.ts';
+import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolRun, Row, What } from './row.ts';
 
@@ -24,6 +26,8 @@ export interface ViewState {
   readonly people: Readonly<Record<PersonKey, Known>>;
   /** The voters; null in a view that began in the middle, which can't tell who is new. */
   readonly voters: readonly PeerKey[] | null;
+  /** The topics of messages that have not come yet. */
+  readonly filings: Readonly<Filings>;
 }
 
 interface Known {
@@ -41,6 +45,7 @@ export const EMPTY_VIEW: ViewState = {
   groupName: '',
   people: {},
   voters: [],
+  filings: {},
 };
 
 /** A view that leaves out all entries up to this one: it has the messages after it, and their places from 1. */
@@ -54,8 +59,11 @@ export type Change =
   /** Of a message that has a row already, or will have one. `seq` is the entry's that says so. */
   | (MessageChange & { readonly seq: Seq });
 
-/** The state while entries are read: nobody else has this copy of the people yet. */
-type OwnState = ViewState & { readonly people: Record<PersonKey, Known> };
+/** The state while entries are read: nobody else has these copies yet. */
+type OwnState = ViewState & {
+  readonly people: Record<PersonKey, Known>;
+  readonly filings: Filings;
+};
 
 /** The state after an entry, and the change of the rows. */
 interface Step {
@@ -63,7 +71,12 @@ interface Step {
   readonly change: Change | null;
 }
 
-export const NOTHING_DECIDED: Decisions = { branches: [], removals: [], hidings: new Set() };
+export const NOTHING_DECIDED: Decisions = {
+  branches: [],
+  removals: [],
+  byAdmins: new Set(),
+  members: new Map(),
+};
 
 /** Reads the entries that follow the state's. `decided` has the decisions about all of them. */
 export function foldEntries(
@@ -74,7 +87,7 @@ export function foldEntries(
 ): { readonly state: ViewState; readonly changes: readonly Change[] } {
   const changes: Change[] = [];
   // One copy for all of these entries. A member can name any number of people, and a copy for each would take minutes.
-  let state: OwnState = { ...before, people: { ...before.people } };
+  let state: OwnState = { ...before, people: { ...before.people }, filings: { ...before.filings } };
   for (const entry of entries) {
     const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decided);
     state = step.state;
@@ -102,22 +115,34 @@ function foldMessage(
   state: OwnState,
   entry: Entry,
   isSigned: IsSigned,
-  { hidings, removals }: Decisions,
+  { byAdmins, members, removals }: Decisions,
 ): Step {
+  const filing = filingIn(entry.body);
+  const topic = topicOf(state.filings, entry, filing);
+  if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
+    return { state, change: null };
   const said = saidBy(entry, isSigned);
   switch (said.kind) {
     case 'text':
     case 'erased':
     case 'unknown':
+      return withRow(state, entry, topic === undefined ? said : { ...said, topic });
     case 'departure':
       return withRow(state, entry, said);
+    case 'pick': {
+      const author = personOf(entry.author);
+      const [from, until] = members.get(author) ?? [Infinity, 0];
+      const belongs = from <= entry.seq && entry.seq < until;
+      return { state, change: belongs ? { ...said, author, seq: entry.seq } : null };
+    }
     case 'deletion':
     case 'edit':
     case 'reaction':
     case 'link-preview':
-      return { state, change: { ...said, author: personOf(entry.author), seq: entry.seq } };
+    case 'option':
+    case 'closing':
+    case 'move':
     case 'hiding':
-      if (!hidings.has(entry.seq)) return { state, change: null };
       return { state, change: { ...said, author: personOf(entry.author), seq: entry.seq } };
     case 'group-name':
       if (said.name === state.groupName) return { state, change: null };
@@ -131,6 +156,8 @@ function foldMessage(
     case 'revocation':
     case 'appointment':
     case 'features':
+    case 'filing':
+    case 'topic':
     case 'void':
       return { state, change: null };
     default:
@@ -180,7 +207,7 @@ function foldVoters(before: OwnState, entry: Entry): Step {
 }
 
 /** Adds a row at the next place, with what happened in the protocol before it. */
-function withRow(state: OwnState, entry: Entry, what: What): Step {
+function withRow(state: OwnState, entry: Entry, what: What & Pick<Row, 'topic'>): Step {
   const { id, sentAt, seq } = entry;
   const [author, place] = [personOf(entry.author), state.places + 1];
   const row: Row = { place, seq, id, author, sentAt, protocol: state.end, ...what };

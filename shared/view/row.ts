@@ -2,7 +2,7 @@
  * What a person sees of a conversation: rows, numbered without gaps by their place. Not every entry of the log makes
  * a row, and a row keeps its place whatever comes after it. The page knows these types; it never sees the log.
  */
-import type { EpochPair, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import type { Said } from '../record/said.ts';
 
@@ -11,6 +11,9 @@ export type Place = number;
 
 /** The view counts unread messages up to this number, which then means “or more”: counting on would cost time. */
 export const UNREAD_MAX = 1_000;
+
+/** The same for each topic: there may be many. */
+export const TOPIC_UNREAD_MAX = 100;
 
 /** What every row has. */
 interface RowBase {
@@ -24,6 +27,8 @@ interface RowBase {
   readonly sentAt: number;
   /** What happened in the protocol since the row above; null if nothing did. */
   readonly protocol: ProtocolRun | null;
+  /** Missing for a row that belongs to none. */
+  readonly topic?: TopicId;
 }
 
 /** A final row. */
@@ -58,6 +63,12 @@ export type MessageWhat =
 /** Whether nobody can read a message any more. */
 export function isGone({ kind }: Pick<Row, 'kind'>): boolean {
   return kind === 'erased' || kind === 'hidden';
+}
+
+/** The person who leaves the group for good with this row, or is removed; null for other rows. */
+export function leaverIn(row: Row): PersonKey | null {
+  if (row.kind === 'removal') return row.who;
+  return row.kind === 'departure' ? row.author : null;
 }
 
 /** One emoji below a message, and who has put it there. */

@@ -12,6 +12,7 @@ test('words, names and days are told apart, and what is half typed narrows nothi
       { text: 'soo', isExact: false },
     ],
     from: ['ada', 'Émile Z'],
+    topics: [],
     has: [],
     before: '2026-12-01',
     after: null,

@@ -1,14 +1,18 @@
 /**
- * What somebody types to find something: words, and what narrows them down (`from:ada`, `has:picture`, `before:2026-12-01`,
+ * What somebody types to find something: words, and what narrows them down (`from:ada`, `in:trip`, `has:picture`, `before:2026-12-01`,
  * `after:2026-12-01`), in every language of the app. Also where those words stand in a text. Letters are compared as
  * shared/text/plain-letters.ts writes them. Pure.
  */
 
+import type { TopicId, TopicView } from '../model.ts';
 import type { Media } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import { plainLetters } from '../text/plain-letters.ts';
 import { SPACELESS } from '../text/word-borders.ts';
+
+/** What can come with a text. */
+export type Thing = Media | 'list';
 
 /** A search as it was typed. */
 export interface SearchText {
@@ -16,8 +20,10 @@ export interface SearchText {
   readonly words: readonly SearchWord[];
   /** Parts of names; any of them is enough. */
   readonly from: readonly string[];
-  /** A file of any of these kinds came with it; none if that does not matter. */
-  readonly has: readonly Media[];
+  /** Parts of the names of topics; any of them is enough. */
+  readonly topics: readonly string[];
+  /** Any of these came with it; none if that does not matter. */
+  readonly has: readonly Thing[];
   /** Written before this day, `YYYY-MM-DD`; null for any. */
   readonly before: string | null;
   /** Written on this day or later. */
@@ -32,14 +38,15 @@ export interface SearchWord {
 }
 
 /** `name:"several words"`, `name:word`, `"several words"` or `word`; the closing mark may still be missing. */
-const PART = /(?:(from|von|has|hat|before|vor|after|ab):)?(?:"([^"]*)("?)|(\S+))/giu;
+const PART = /(?:(from|von|in|has|hat|before|vor|after|ab):)?(?:"([^"]*)("?)|(\S+))/giu;
 /** What each name means. */
-const MEANINGS: Readonly<Record<string, 'from' | 'has' | 'before' | 'after'>> = {
-  ...{ from: 'from', has: 'has', before: 'before', after: 'after' },
+const MEANINGS: Readonly<Record<string, 'from' | 'in' | 'has' | 'before' | 'after'>> = {
+  ...{ from: 'from', in: 'in', has: 'has', before: 'before', after: 'after' },
   ...{ von: 'from', hat: 'has', vor: 'before', ab: 'after' },
 };
-/** Kinds of files as people call them. */
-const KINDS: Readonly<Record<string, Media>> = {
+/** What people call these things. */
+const KINDS: Readonly<Record<string, Thing>> = {
+  ...{ list: 'list', poll: 'list', liste: 'list', umfrage: 'list' },
   ...{ file: 'file', picture: 'picture', photo: 'picture', video: 'video', sound: 'sound' },
   ...{ datei: 'file', bild: 'picture', foto: 'picture', ton: 'sound' },
 };
@@ -51,20 +58,44 @@ const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
  */
 const TYPED_MAX = 300;
 
-/** All words by which a message is found: its text, the name of its file, and what the page behind its link is called. */
+/** All words by which a message is found: its text, its options, the name of its file, and the title behind its link. */
 export function findableIn(
-  said: Pick<Text, 'file' | 'text'> & { readonly linkPreview?: LinkPreview },
+  said: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
 ): string {
-  const { file, linkPreview, text } = said;
+  const { file, linkPreview, list, text } = said;
+  const labels = list?.options.map(({ label }) => label) ?? [];
   const names = [file?.name ?? '', linkPreview?.title ?? ''];
-  return [text, ...names].filter((words) => words !== '').join('\n');
+  return [text, ...labels, ...names].filter((words) => words !== '').join('\n');
+}
+
+/** What came with a text; null if nothing did. */
+export function thingIn({ file, list }: Pick<Text, 'file' | 'list'>): Thing | null {
+  return list === undefined ? (file?.media ?? null) : 'list';
+}
+
+/** Whether a search asks for nothing yet. */
+export function isEmptySearch({ after, before, from, has, topics, words }: SearchText): boolean {
+  const parts = words.length + from.length + has.length + topics.length;
+  return parts === 0 && after === null && before === null;
+}
+
+/** The ids of the topics that a search is limited to; null if it names none. */
+export function topicsMeant(
+  { topics }: SearchText,
+  known: readonly TopicView[],
+): readonly TopicId[] | null {
+  if (topics.length === 0) return null;
+  return known
+    .filter(({ name }) => topics.some((part) => isCalled(name, part)))
+    .map(({ id }) => id);
 }
 
 /** Reads what was typed. What narrows nothing down yet, like half a date, is left out. */
 export function parseSearch(typed: string): SearchText {
   const words: SearchWord[] = [];
   const from: string[] = [];
-  const has: Media[] = [];
+  const topics: string[] = [];
+  const has: Thing[] = [];
   const days = new Map<string, string>();
   for (const [, by = '', quoted, closed, word = ''] of typed.slice(0, TYPED_MAX).matchAll(PART)) {
     const text = (quoted ?? word).trim();
@@ -72,13 +103,21 @@ export function parseSearch(typed: string): SearchText {
     if (wordsIn(text).length === 0) continue;
     if (meaning === undefined) words.push({ text, isExact: closed === '"' });
     else if (meaning === 'from') from.push(text);
+    else if (meaning === 'in') topics.push(text);
     else if (meaning === 'has') has.push(...kindCalled(text));
     else if (DAY.test(text)) days.set(meaning, text);
   }
-  return { words, from, has, before: days.get('before') ?? null, after: days.get('after') ?? null };
+  return {
+    words,
+    from,
+    topics,
+    has,
+    before: days.get('before') ?? null,
+    after: days.get('after') ?? null,
+  };
 }
 
-function kindCalled(name: string): readonly Media[] {
+function kindCalled(name: string): readonly Thing[] {
   const kind = KINDS[name.toLowerCase()];
   return kind === undefined ? [] : [kind];
 }

@@ -26,7 +26,7 @@ export function atHome(
     site: null,
     log: createLogger({ level: 'silent' }),
     forgetInvite: later,
-    announcer: { correct: nothing, hear: nothing, letIn: nothing, seen: nothing },
+    announcer: { correct: nothing, hear: nothing, letIn: nothing, seen: nothing, turned: nothing },
     ...given,
   });
   return { home, viewer: lookAt(home, groups, given) };

@@ -97,6 +97,7 @@ export class FakeNode {
         sendMessage: () => this.outcome,
         forwardText: () => this.outcome,
         sendFile: () => this.outcome,
+        sendList: () => this.outcome,
         editMessage: () => this.outcome,
         addLinkPreview: () => this.outcome,
         react: () => this.outcome,
@@ -105,6 +106,7 @@ export class FakeNode {
         nameGroup: () => this.outcome,
         nameSelf: () => this.outcome,
       },
+      ...together(() => this.outcome),
       belonging: quietDoor(() => this.invite),
       history: {
         packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
@@ -189,5 +191,13 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
     body: unsignedText(Buffer.from(`text ${seq}`)),
     hash: new Uint8Array(32).fill(seq),
     ...part,
+  };
+}
+
+/** Lists and topics that answer everything in the same way. */
+export function together(answer: () => Promise<SendOutcome>): Pick<Node, 'lists' | 'topics'> {
+  return {
+    lists: { pick: answer, addOption: answer, closeList: answer },
+    topics: { openTopic: answer, renameTopic: answer, closeTopic: answer, moveMessage: answer },
   };
 }

@@ -7,9 +7,15 @@ import type { Database } from 'better-sqlite3';
 import { layoutMigration } from './0001-layout.ts';
 import { filesMigration } from './0002-files.ts';
 import { previewsMigration } from './0003-previews.ts';
+import { listsMigration } from './0004-lists.ts';
 
 /** In order; each leads to the next layout number. */
-const migrations: readonly string[] = [layoutMigration, filesMigration, previewsMigration];
+const migrations: readonly string[] = [
+  layoutMigration,
+  filesMigration,
+  previewsMigration,
+  listsMigration,
+];
 
 /** Layouts up to this number were never released, and are not brought forward. */
 export const UNRELEASED = 5;

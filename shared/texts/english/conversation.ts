@@ -373,6 +373,7 @@ export const conversation = {
       video: { typed: 'has:video', finds: 'videos' },
       sound: { typed: 'has:sound', finds: 'voice messages and music' },
       file: { typed: 'has:file', finds: 'other files' },
+      list: { typed: 'has:list', finds: 'polls, tasks and lists' },
     },
     from: (name: string) => `from:${name}`,
     wroteBy: (name: string) => `what ${name} wrote`,

@@ -365,6 +365,7 @@ export const conversation = {
       video: { typed: 'hat:video', finds: 'Videos' },
       sound: { typed: 'hat:ton', finds: 'Sprachnachrichten und Musik' },
       file: { typed: 'hat:datei', finds: 'andere Dateien' },
+      list: { typed: 'hat:liste', finds: 'Umfragen, Aufgaben und Listen' },
     },
     from: (name: string) => `von:${name}`,
     wroteBy: (name: string) => `was ${name} geschrieben hat`,

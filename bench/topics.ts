@@ -1,0 +1,106 @@
+/**
+ * `npx node bench/topics.ts`: what it costs to open a topic and to scroll in it, beside the same for the whole conversation, in
+ * turns. It builds the view itself, without a log. Options: --messages N, --topics N.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createIdentity } from '../main/keys/identity.ts';
+import { RecordWriter, type Wish } from '../main/record/record-writer.ts';
+import { ViewDatabase } from '../main/view/view-database.ts';
+import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import type { Entry } from '../shared/protocol/types.ts';
+import { FILING, TEXT } from '../shared/record/record.ts';
+import { encodeFiling } from '../shared/record/topic.ts';
+import { NO_CLOCKS } from '../shared/view/written-at.ts';
+import { spreadOf } from './measure.ts';
+
+const GROUP = new Uint8Array(16).fill(7);
+/** Rows that a window gets when it opens something. */
+const SCREENS = 200;
+const BATCH = 1_000;
+
+const { values } = readOptions({
+  options: {
+    messages: { type: 'string', default: '1000000' },
+    topics: { type: 'string', default: '50' },
+  },
+});
+const messages = wholeNumber('messages', values.messages);
+const topics = Array.from({ length: wholeNumber('topics', values.topics) }, (_, i) =>
+  i.toString(16).padStart(16, '0'),
+);
+
+/** The topics take turns, so the rows of one lie as far apart as they can. */
+function build(folder: string): void {
+  const view = ViewDatabase.open(folder, GROUP);
+  const identity = createIdentity();
+  const writer = new RecordWriter(GROUP, identity, null);
+  const common = {
+    kind: 'message',
+    author: identity.publicKey,
+    epoch: { number: 1, leader: 1 },
+    hash: new Uint8Array(32),
+  } as const;
+  for (let from = 0; from < messages; from += BATCH) {
+    const wishes = Array.from({ length: Math.min(BATCH, messages - from) }, (_, i): Wish[] => {
+      const [sentAt, topic = ''] = [Date.now(), topics[(from + i) % topics.length]];
+      return [
+        { sentAt, type: FILING, content: encodeFiling({ topic }) },
+        {
+          sentAt,
+          type: TEXT,
+          content: Buffer.from(`This is message number ${from + i} of a long conversation`),
+        },
+      ];
+    });
+    const records = writer.write(wishes.flat());
+    const entries = records.map(({ after, body, id, sentAt }, i): Entry => ({
+      ...common,
+      id,
+      after,
+      sentAt,
+      body,
+      seq: view.seq + i + 1,
+    }));
+    view.take(entries, { after: Infinity, at: 0, clocks: NO_CLOCKS });
+  }
+  view.close();
+}
+
+/** Milliseconds of the second look. The first one checks signatures, which people's messages have one each, in a topic or not. */
+function timed(folder: string, look: (view: ViewDatabase) => unknown): number {
+  let took = 0;
+  for (let turn = 0; turn < 2; turn++) {
+    const view = ViewDatabase.open(folder, GROUP);
+    const begun = performance.now();
+    look(view);
+    took = performance.now() - begun;
+    view.close();
+  }
+  return took;
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+try {
+  build(folder);
+  const anywhere = (i: number, rows: number): number =>
+    1 + ((i * 7_919_317) % Math.max(1, rows - SCREENS));
+  const looks: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
+    'the newest rows of the group': (view) => view.rows(view.places - SCREENS + 1, SCREENS),
+    'the newest rows of a topic': (view, topic) =>
+      view.rowsIn(topic, view.countIn(topic) - SCREENS + 1, SCREENS),
+    'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.places), SCREENS),
+    'rows anywhere in a topic': (view, topic, i) =>
+      view.rowsIn(topic, anywhere(i, view.countIn(topic)), SCREENS),
+  };
+  const turns = topics.map((topic, i) =>
+    Object.values(looks).map((look) => timed(folder, (view) => look(view, topic, i))),
+  );
+  for (const [column, name] of Object.keys(looks).entries()) {
+    const { p50 } = spreadOf(turns.map((turn) => turn[column] ?? 0));
+    console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
+  }
+} finally {
+  rmSync(folder, { recursive: true });
+}

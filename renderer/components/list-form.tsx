@@ -1,0 +1,213 @@
+/** The one form for polls, tasks, lists and queues, and the one for another option. Each look begins with other values. */
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { FEATURE, membersWithout } from '../../shared/features.ts';
+import type { MessageId, SendOutcome } from '../../shared/model.ts';
+import { type List, type Look, OPTIONS_MAX, PRESETS } from '../../shared/record/list.ts';
+import { t } from '../../shared/texts/texts.ts';
+import { blankOption, optionsIn, type TypedOption } from '../store/list-form.ts';
+import { authorIn } from '../store/selectors.ts';
+import { useActions, useChat } from '../store/store-context.tsx';
+import { Dialog } from './dialog.tsx';
+import { Field } from './field.tsx';
+import { Option } from './option.tsx';
+import { useMounted } from './use-mounted.ts';
+import './list-form.css';
+
+export function ListForm({ look, onClose }: { readonly look: Look; readonly onClose: () => void }) {
+  const { hasLabels, ...preset } = PRESETS[look];
+  const { form } = t.lists;
+  const { sendList } = useActions();
+  const topic = useChat(({ conversation }) => conversation.topic);
+  const [text, setText] = useState('');
+  const [isSingle, setSingle] = useState<boolean>(preset.isSingle);
+  const blank = blankOption(preset.seats);
+  const [typed, setTyped] = useState(hasLabels ? [blank, blank] : [blank]);
+
+  function change(next: TypedOption, index: number): void {
+    const all = typed.with(index, next);
+    // An empty line always stands at the end.
+    const isLastUsed = index === all.length - 1 && next.label !== '' && all.length < OPTIONS_MAX;
+    setTyped(isLastUsed ? [...all, { ...next, label: '' }] : all);
+  }
+
+  function send(): Promise<SendOutcome> | string {
+    if (text.trim() === '') return form.noQuestion;
+    const options = optionsIn(typed, hasLabels);
+    if (!options.ok) return options.error;
+    return sendList({
+      text: text.trim(),
+      look,
+      isSingle,
+      options: options.value,
+      ...(topic !== undefined && { topic }),
+    });
+  }
+
+  return (
+    <Form title={form.titles[look]} action={form.send} send={send} onClose={onClose}>
+      <Field
+        label={form.question}
+        placeholder={form.examples[look]}
+        value={text}
+        onChange={setText}
+      />
+      {hasLabels && <Options typed={typed} onChange={change} />}
+      {look === 'task' && (
+        <Field
+          label={form.seats}
+          hint={form.seatsHint}
+          numeric
+          placeholder={form.noLimit}
+          value={typed[0]?.seats ?? ''}
+          onChange={(seats) => setTyped([{ label: '', seats }])}
+        />
+      )}
+      {hasLabels && <Option words={form.isSingle} checked={isSingle} onChange={setSingle} />}
+      <OlderApps />
+    </Form>
+  );
+}
+
+export function OptionForm(props: {
+  readonly message: MessageId;
+  readonly list: List;
+  readonly onClose: () => void;
+}) {
+  const { addOption } = useActions();
+  const [typed, setTyped] = useState(blankOption(props.list.options.at(-1)?.seats ?? 0));
+
+  function send(): Promise<SendOutcome> | string {
+    const options = optionsIn([typed], true);
+    if (!options.ok) return options.error;
+    const [option = { label: '', seats: 0 }] = options.value;
+    return addOption({ message: props.message, ...option });
+  }
+
+  return (
+    <Form title={t.lists.addOption} action={t.lists.form.add} send={send} onClose={props.onClose}>
+      <Options typed={[typed]} onChange={setTyped} />
+    </Form>
+  );
+}
+
+function Options(props: {
+  readonly typed: readonly TypedOption[];
+  readonly onChange: (option: TypedOption, index: number) => void;
+}) {
+  const { form } = t.lists;
+  return (
+    <div className="list-options" role="group" aria-label={form.options}>
+      <span className="field-label" aria-hidden>
+        {form.options}
+      </span>
+      <span className="field-label" aria-hidden>
+        {form.seats}
+      </span>
+      {props.typed.map((option, index) => [
+        <input
+          key={`label ${index}`}
+          className="field-input"
+          dir="auto"
+          data-option
+          aria-label={form.option(index + 1)}
+          placeholder={form.option(index + 1)}
+          value={option.label}
+          onChange={({ target }) => props.onChange({ ...option, label: target.value }, index)}
+        />,
+        <input
+          key={`seats ${index}`}
+          className="field-input"
+          inputMode="numeric"
+          aria-label={form.seatsOf(index + 1)}
+          placeholder={form.noLimit}
+          value={option.seats}
+          onChange={({ target }) => props.onChange({ ...option, seats: target.value }, index)}
+        />,
+      ])}
+      <p className="field-hint">{form.seatsHint}</p>
+    </div>
+  );
+}
+
+/** Names those who would only see that there is something. */
+function OlderApps() {
+  const status = useChat((state) => state.status);
+  const older = membersWithout(FEATURE.lists, status?.members ?? []);
+  if (older.length === 0) return null;
+  return (
+    <p className="field-hint">
+      {t.lists.form.older(older.map(({ key }) => authorIn(status, key)))}
+    </p>
+  );
+}
+
+/** Enter in a filled field leads to the next option, so that nobody sends half a poll. In an empty one it sends. */
+function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
+  const { currentTarget, key, nativeEvent, target } = event;
+  const isFilled =
+    target instanceof HTMLInputElement && target.type === 'text' && target.value !== '';
+  if (key !== 'Enter' || nativeEvent.isComposing || !isFilled) return;
+  const fields = [...currentTarget.querySelectorAll('input')];
+  const next = fields.slice(fields.indexOf(target) + 1).find((field) => 'option' in field.dataset);
+  if (next === undefined) return;
+  event.preventDefault();
+  next.focus();
+}
+
+function Form(props: {
+  readonly title: string;
+  readonly action: string;
+  /** Sends what is typed, or says what is wrong with it. */
+  readonly send: () => Promise<SendOutcome> | string;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}) {
+  const { onClose } = props;
+  const [error, setError] = useState<string | null>(null);
+  const form = useRef<HTMLFormElement>(null);
+  const isSending = useRef(false);
+  const mounted = useMounted();
+  useEffect(() => form.current?.querySelector('input')?.focus(), []);
+
+  async function submit(): Promise<void> {
+    if (isSending.current) return;
+    isSending.current = true;
+    const sent = await props.send();
+    isSending.current = false;
+    if (!mounted.current) return;
+    if (typeof sent === 'string') setError(sent);
+    else if (sent.ok) onClose();
+    else setError(sent.error.message);
+  }
+
+  return (
+    <Dialog title={props.title} onClose={onClose}>
+      <form
+        ref={form}
+        className="dialog-form list-form"
+        noValidate
+        onInput={() => setError(null)}
+        onKeyDown={goToNextOption}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void submit();
+        }}
+      >
+        {props.children}
+        {error !== null && (
+          <p className="field-error" role="alert">
+            {error}
+          </p>
+        )}
+        <div className="dialog-actions">
+          <button type="button" className="button" onClick={onClose}>
+            {t.words.cancel}
+          </button>
+          <button type="submit" className="button button-primary">
+            {props.action}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,34 @@
+/** A button with an icon that opens a menu. */
+import { Menu } from '@base-ui/react/menu';
+import { type ReactNode, useRef } from 'react';
+import './menu.css';
+
+export function MenuButton(props: {
+  readonly label: string;
+  readonly icon: ReactNode;
+  readonly className?: string;
+  /** The menu opens above the button, from its beginning. Else it opens below, from its end. */
+  readonly isAbove?: boolean;
+  readonly children: ReactNode;
+}) {
+  const place =
+    props.isAbove === true
+      ? ({ side: 'top', align: 'start', sideOffset: 8 } as const)
+      : ({ align: 'end', sideOffset: 4 } as const);
+  // The menu stays in the part of the page that it belongs to.
+  const home = useRef<HTMLSpanElement>(null);
+  return (
+    <span ref={home} className={props.className}>
+      <Menu.Root modal={false}>
+        <Menu.Trigger className="icon-button" aria-label={props.label} title={props.label}>
+          {props.icon}
+        </Menu.Trigger>
+        <Menu.Portal container={home}>
+          <Menu.Positioner className="menu-place" positionMethod="fixed" {...place}>
+            <Menu.Popup className="menu">{props.children}</Menu.Popup>
+          </Menu.Positioner>
+        </Menu.Portal>
+      </Menu.Root>
+    </span>
+  );
+}

@@ -1,0 +1,185 @@
+/**
+ * A list is a message with options, and each option has seats. Polls, tasks and queues are lists, too. view/seats.ts has the
+ * rules, and this file has the bytes:
+ *
+ *     a list             look 1 · one each? 1 · count 1 · options · mentions · text
+ *     an option          seats 2 · length 1 · label
+ *     an added option    list 16 · number 1 · option
+ *     a pick             list 16 · number of the option 1 · is on 1
+ *     a closing          list 16
+ */
+import type { MessageId, PersonKey } from '../model.ts';
+import { ByteReader } from '../protocol/byte-reader.ts';
+import { ByteWriter } from '../protocol/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
+
+/** How a list is shown. The rules are the same for all. */
+export const LOOKS = ['poll', 'task', 'list', 'queue'] as const;
+export type Look = (typeof LOOKS)[number];
+
+/** What each look begins with. Without `hasLabels` it has one option, and the question says it all. */
+export const PRESETS = {
+  poll: { isSingle: true, seats: 0, hasLabels: true },
+  task: { isSingle: true, seats: 1, hasLabels: false },
+  list: { isSingle: false, seats: 1, hasLabels: true },
+  queue: { isSingle: true, seats: 0, hasLabels: false },
+} as const satisfies Record<Look, object>;
+
+/** Options of one list, the added ones included. */
+export const OPTIONS_MAX = 100;
+/** Longest label of an option, UTF-8 bytes. */
+export const LABEL_BYTES_MAX = 255;
+/** Most seats that an option can be limited to. */
+export const SEATS_MAX = 65_535;
+
+/** An option as its author writes it. */
+export interface NewOption {
+  /** Empty where the question says it all, as in a task. */
+  readonly label: string;
+  /** 0 for no limit. */
+  readonly seats: number;
+}
+
+/** A list as its author writes it, without the question. */
+export interface NewList {
+  readonly look: Look;
+  /** Each person can be on one option only. */
+  readonly isSingle: boolean;
+  readonly options: readonly NewOption[];
+}
+
+export interface ListOption extends NewOption {
+  /** From 1. It never changes. */
+  readonly number: number;
+  /** In the order of their picks. The first ones have the seats, and the others wait in line. */
+  readonly by: readonly PersonKey[];
+}
+
+/** A list at one point of the conversation. */
+export interface List extends NewList {
+  readonly options: readonly ListOption[];
+  readonly isClosed: boolean;
+}
+
+/** Somebody puts themselves on an option. */
+export interface OptionPick {
+  readonly message: MessageId;
+  readonly option: number;
+  /** False takes them off. */
+  readonly isOn: boolean;
+}
+
+/** The author of a list gives it one more option, which has this number. */
+export interface AddedOption extends NewOption {
+  readonly message: MessageId;
+  readonly option: number;
+}
+
+/** From here on picks change nothing in this list. */
+export interface Closing {
+  readonly message: MessageId;
+}
+
+/** Why no record can have this list; null if one can. */
+export function wrongList({ options }: NewList): string | null {
+  if (options.length < 1 || options.length > OPTIONS_MAX) {
+    return `a list has 1 to ${OPTIONS_MAX} options`;
+  }
+  return options.map(wrongOption).find((wrong) => wrong !== null) ?? null;
+}
+
+/** Why no list can have this option; null if one can. */
+export function wrongOption({ label, seats }: NewOption): string | null {
+  if (!Number.isInteger(seats) || seats < 0 || seats > SEATS_MAX) {
+    return `an option has 1 to ${SEATS_MAX} seats, or 0 for no limit`;
+  }
+  if (/[\p{Cc}\p{Surrogate}]/u.test(label)) return 'an option is one line of well-formed text';
+  const isTooLong = encodeUtf8(label).length > LABEL_BYTES_MAX;
+  return isTooLong ? `an option has at most ${LABEL_BYTES_MAX} bytes` : null;
+}
+
+export function writeList(w: ByteWriter, { isSingle, look, options }: NewList): void {
+  w.u8(LOOKS.indexOf(look));
+  w.u8(isSingle ? 1 : 0);
+  w.u8(options.length);
+  for (const option of options) writeOption(w, option);
+}
+
+/** Reads a list on which nobody is yet. */
+export function readList(r: ByteReader): List {
+  const [look, isSingle, count] = [LOOKS[r.u8()], r.flag(), r.u8()];
+  if (look === undefined) r.fail('unknown look');
+  if (count < 1 || count > OPTIONS_MAX) r.fail('wrong number of options');
+  const options = Array.from({ length: r.count(count, 3) }, (_, i): ListOption => {
+    return { number: i + 1, ...readOption(r), by: [] };
+  });
+  return { look: look ?? 'list', isSingle, options, isClosed: false };
+}
+
+function writeOption(w: ByteWriter, { label, seats }: NewOption): void {
+  const bytes = encodeUtf8(label);
+  w.u16(seats);
+  w.u8(bytes.length);
+  w.bytes(bytes);
+}
+
+function readOption(r: ByteReader): NewOption {
+  const seats = r.u16();
+  const label = decodeUtf8(r.bytes(r.u8()));
+  if (label === null || wrongOption({ label, seats }) !== null) r.fail('wrong option');
+  return { label: label ?? '', seats };
+}
+
+function readNumber(r: ByteReader): number {
+  const option = r.u8();
+  if (option < 1 || option > OPTIONS_MAX) r.fail('no such option');
+  return option;
+}
+
+const writer = new ByteWriter();
+
+export function encodePick({ isOn, message, option }: OptionPick): Uint8Array {
+  writer.reset();
+  writer.uuid(message);
+  writer.u8(option);
+  writer.u8(isOn ? 1 : 0);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodePick(content: Uint8Array): OptionPick | null {
+  const r = new ByteReader(content);
+  const pick = { message: r.uuid(), option: readNumber(r), isOn: r.flag() };
+  r.end();
+  return r.error === null ? pick : null;
+}
+
+export function encodeOption(added: AddedOption): Uint8Array {
+  writer.reset();
+  writer.uuid(added.message);
+  writer.u8(added.option);
+  writeOption(writer, added);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeOption(content: Uint8Array): AddedOption | null {
+  const r = new ByteReader(content);
+  const added = { message: r.uuid(), option: readNumber(r), ...readOption(r) };
+  r.end();
+  return r.error === null ? added : null;
+}
+
+export function encodeClosing({ message }: Closing): Uint8Array {
+  writer.reset();
+  writer.uuid(message);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeClosing(content: Uint8Array): Closing | null {
+  const r = new ByteReader(content);
+  const message = r.uuid();
+  r.end();
+  return r.error === null ? { message } : null;
+}

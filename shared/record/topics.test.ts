@@ -1,0 +1,106 @@
+/** Who may do what with a topic, and which message a filing is about. */
+import { expect, test } from 'vitest';
+import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
+import type { Message } from '../protocol/types.ts';
+import { TOPIC } from './record.ts';
+import { unsigned } from './testing/unsigned.ts';
+import { encodeTopicAct, type Filings, type TopicAct, topicOf } from './topic.ts';
+import { topicCalled, Topics } from './topics.ts';
+
+const topic = 'c0ffee00c0ffee00';
+const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];
+const isMember = (who: string): boolean => who !== keyOf(STRANGER);
+const rights = {
+  isMember,
+  isFinalMember: isMember,
+  admins: new Set([keyOf(ADMIN)]),
+  isFinalAdmin: (who: string) => who === keyOf(ADMIN),
+};
+
+const opens = { topic, verb: 'open', name: 'Trip' } as const;
+const renames = { topic, verb: 'rename', name: 'Lake' } as const;
+const [closes, reopens] = [
+  { topic, verb: 'close' },
+  { topic, verb: 'reopen' },
+] as const;
+
+function act(n: number, author: number, what: TopicAct): Message & { readonly seq: number } {
+  return { ...messageOf(n, author), seq: n, body: unsigned(TOPIC, encodeTopicAct(what)) };
+}
+
+test.each<[string, readonly (readonly [number, TopicAct])[], object | undefined]>([
+  ['any member opens a topic', [[BEN, opens]], { name: 'Trip', by: keyOf(BEN), isClosed: false }],
+  ['a stranger opens none', [[STRANGER, opens]], undefined],
+  [
+    'the first of two has opened it',
+    [
+      [BEN, opens],
+      [ADMIN, { ...opens, name: 'TRIP' }],
+    ],
+    { name: 'Trip', by: keyOf(BEN) },
+  ],
+  [
+    'that member renames and closes it',
+    [
+      [BEN, opens],
+      [BEN, renames],
+      [BEN, closes],
+    ],
+    { name: 'Lake', isClosed: true },
+  ],
+  [
+    'so does an admin',
+    [
+      [BEN, opens],
+      [BEN, closes],
+      [ADMIN, renames],
+      [ADMIN, reopens],
+    ],
+    { name: 'Lake', isClosed: false },
+  ],
+  [
+    'nobody else does',
+    [
+      [BEN, opens],
+      [CLEO, renames],
+      [CLEO, closes],
+    ],
+    { name: 'Trip', isClosed: false },
+  ],
+  ['a new name opens nothing', [[ADMIN, renames]], undefined],
+])('%s, final or not', (_, acts, expected) => {
+  const topics = new Topics(() => true);
+  const messages = acts.map(([author, what], i) => act(i + 1, author, what));
+  const wanted = expected === undefined ? [] : [expected];
+  for (const message of messages) topics.noteWaiting(message, rights);
+  expect(topics.all).toMatchObject(wanted);
+  for (const message of messages) topics.noteFinal(message, rights);
+  expect(topics.all).toMatchObject(wanted);
+});
+
+test('an act that its author has not signed opens nothing', () => {
+  const topics = new Topics(() => false);
+  topics.noteFinal(act(1, BEN, opens), rights);
+  expect(topics.all).toEqual([]);
+});
+
+test('a topic is found whatever the case, the spaces and the unseen signs of its name are', () => {
+  const known = { id: topic, name: 'Hütte am See', by: keyOf(BEN), isClosed: false };
+  expect(topicCalled([known], ' HU\u0308TTE  am\u200b see')).toBe(known);
+  expect(topicCalled([known], 'Hütte')).toBeUndefined();
+});
+
+test('a filing is about the next record of its author, if that names it as the one before', () => {
+  const filings: Filings = {};
+  const take = (n: number, author: number, after: number, filing: string | null = null) =>
+    topicOf(filings, { id: idOf(n), author: keyOf(author), after: idOf(after) }, filing);
+  take(2, BEN, 1, topic);
+  expect([take(3, CLEO, 2), take(4, BEN, 2), take(5, BEN, 4)]).toEqual([
+    undefined,
+    topic,
+    undefined,
+  ]);
+  take(6, BEN, 5, topic);
+  expect(take(7, BEN, 5)).toBeUndefined();
+  expect(filings).toEqual({});
+});

@@ -1,0 +1,102 @@
+/**
+ * The topics of a group, by the acts among its messages, in their order. Any member can open one. That member and admins can
+ * rename it, close it, and open it again. Acts without a final number count, too, so that a group without a quorum can go on.
+ */
+import {
+  type MessageId,
+  type PersonKey,
+  personOf,
+  type Seq,
+  type TopicId,
+  type TopicView,
+} from '../model.ts';
+import { oneLine } from '../one-line.ts';
+import type { Message } from '../protocol/types.ts';
+import { TOPIC } from './record.ts';
+import type { Roster } from './roster.ts';
+import { type IsSigned, saidBy } from './said.ts';
+import type { TopicAct } from './topic.ts';
+
+/** Topics of one group, the closed ones included. Each status has all of them. */
+export const TOPICS_MAX = 1_000;
+
+/** An act of a member, with the rights that its author has there. */
+interface TopicStep {
+  readonly author: PersonKey;
+  readonly isAdmin: boolean;
+  readonly act: TopicAct;
+}
+
+/** Names that are the same in this form mean the same topic. */
+export function plainTopicName(name: string): string {
+  return oneLine(name).toLowerCase();
+}
+
+/** The topic with this name. */
+export function topicCalled(topics: Iterable<TopicView>, name: string): TopicView | undefined {
+  const wanted = plainTopicName(name);
+  return [...topics].find((topic) => plainTopicName(topic.name) === wanted);
+}
+
+type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'>;
+
+export class Topics {
+  readonly #isSigned: IsSigned;
+  readonly #final = new Map<TopicId, TopicView>();
+  readonly #waiting = new Map<MessageId, TopicStep>();
+  /** Null until somebody asks. */
+  #expected: readonly TopicView[] | null = null;
+
+  constructor(isSigned: IsSigned) {
+    this.#isSigned = isSigned;
+  }
+
+  /** Takes a message that has become final, in the order of the log; true if that may have changed something. */
+  noteFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
+    const { author, id, seq } = message;
+    const act = this.#actIn(message);
+    if (act === null) return false;
+    const step = { act, author: personOf(author), isAdmin: rights.isFinalAdmin(author, seq) };
+    if (rights.isFinalMember(author)) apply(this.#final, step);
+    this.#waiting.delete(id);
+    this.#expected = null;
+    return true;
+  }
+
+  /** Takes a message that will become final; true if that may have changed something. */
+  noteWaiting(message: Message, rights: Rights): boolean {
+    const act = this.#actIn(message);
+    if (act === null || !rights.isMember(message.author)) return false;
+    const author = personOf(message.author);
+    this.#waiting.set(message.id, { act, author, isAdmin: rights.admins.has(author) });
+    this.#expected = null;
+    return true;
+  }
+
+  #actIn(message: Message): TopicAct | null {
+    const said = message.body[0] === TOPIC ? saidBy(message, this.#isSigned) : null;
+    return said?.kind === 'topic' ? said : null;
+  }
+
+  /** All topics, the oldest first. */
+  get all(): readonly TopicView[] {
+    if (this.#expected !== null) return this.#expected;
+    const topics = new Map(this.#final);
+    for (const step of this.#waiting.values()) apply(topics, step);
+    this.#expected = [...topics.values()];
+    return this.#expected;
+  }
+}
+
+/** Two people who open the same name at the same time give it the same id. The first one has opened it then. */
+function apply(topics: Map<TopicId, TopicView>, { act, author, isAdmin }: TopicStep): void {
+  const id = act.topic;
+  const known = topics.get(id);
+  if (act.verb === 'open') {
+    if (known !== undefined || topics.size >= TOPICS_MAX) return;
+    topics.set(id, { id, name: act.name, by: author, isClosed: false });
+  } else if (known !== undefined && (isAdmin || known.by === author)) {
+    const change = 'name' in act ? { name: act.name } : { isClosed: act.verb === 'close' };
+    topics.set(id, { ...known, ...change });
+  }
+}

@@ -1,0 +1,100 @@
+/**
+ * The rules of lists. Only the order of the steps counts, and never a clock. So everybody has the same result at the same
+ * number. Pure.
+ */
+import type { PersonKey } from '../model.ts';
+import type { List, ListOption } from '../record/list.ts';
+import type { Said } from '../record/said.ts';
+
+/** What a member does with a list. */
+export type ListChange = { readonly author: PersonKey } & Extract<
+  Said,
+  { readonly kind: 'pick' | 'option' | 'closing' }
+>;
+
+/** Somebody was removed, or has left for good. That concerns all lists. */
+export interface Gone {
+  readonly kind: 'gone';
+  readonly author: PersonKey;
+}
+
+export type ListStep = ListChange | Gone;
+
+/**
+ * A list after steps that stand behind it in the log, in their order. `owner` is the author of the list.
+ *
+ * - A pick puts its author at the end of an option, or takes them off. Those behind them move up.
+ * - A person is on an option once. Where each person has one option, a new pick takes them off the old one.
+ * - Only the owner adds options, and an option keeps its number.
+ * - Somebody who is gone is taken off all options.
+ * - The owner or an admin closes the list. Nothing changes it after that.
+ */
+export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep[]): List {
+  if (list.isClosed || steps.length === 0) return list;
+  // A set keeps the order of arrival, and nothing is copied for a step: a thousand people may be on one list.
+  const options = new Map(list.options.map((one) => [one.number, { ...one, by: new Set(one.by) }]));
+  const takeOff = (who: PersonKey): void => options.forEach(({ by }) => by.delete(who));
+  let isClosed = false;
+  for (const step of steps) {
+    const { author } = step;
+    if (step.kind === 'gone') takeOff(author);
+    else if (step.kind === 'closing') isClosed = step.asAdmin || author === owner;
+    else if (step.kind === 'option') {
+      const { label, option: number, seats } = step;
+      if (author !== owner || options.has(number)) continue;
+      options.set(number, { number, label, seats, by: new Set() });
+    } else {
+      const by = options.get(step.option)?.by;
+      if (!step.isOn) by?.delete(author);
+      else if (by !== undefined && !by.has(author)) {
+        if (list.isSingle) takeOff(author);
+        by.add(author);
+      }
+    }
+    if (isClosed) break;
+  }
+  const now = Array.from(options.values(), (one) => ({ ...one, by: [...one.by] }));
+  return { ...list, options: now, isClosed };
+}
+
+/** The people who have the seats of an option. */
+export function seatedIn({ by, seats }: ListOption): readonly PersonKey[] {
+  return seats === 0 ? by : by.slice(0, seats);
+}
+
+/** The people who wait for a seat, the next one first. */
+export function lineIn({ by, seats }: ListOption): readonly PersonKey[] {
+  return seats === 0 ? [] : by.slice(seats);
+}
+
+/** Whether all seats of all options are taken. */
+export function isFull({ options }: List): boolean {
+  return options.every(({ by, seats }) => seats > 0 && by.length >= seats);
+}
+
+/** News of a list for one person. */
+export type Turn =
+  /** All seats of their own list are taken now. */
+  | { readonly kind: 'full' }
+  /** They have waited in line, and have a seat of this option now. */
+  | { readonly kind: 'seated'; readonly label: string }
+  /** They are the first of a queue now. */
+  | { readonly kind: 'next' };
+
+/** What `self` has to be told when a list changes; null for nothing. */
+export function turnFor(
+  self: PersonKey,
+  owner: PersonKey,
+  { before, now }: { readonly before: List; readonly now: List },
+): Turn | null {
+  for (const option of now.options) {
+    const was = before.options.find(({ number }) => number === option.number);
+    if (was === undefined) continue;
+    const hasMovedUp = lineIn(was).includes(self) && seatedIn(option).includes(self);
+    if (hasMovedUp) return { kind: 'seated', label: option.label };
+    if (now.look === 'queue' && was.by.indexOf(self) > 0 && option.by[0] === self) {
+      return { kind: 'next' };
+    }
+  }
+  return self === owner && isFull(now) && !isFull(before) ? { kind: 'full' } : null;
+}
