@@ -21,7 +21,12 @@ export interface FinalWord {
   readonly features?: number;
   /** It deletes this message. */
   readonly deletes?: string;
+  /** Its author has picked an option of this list. */
+  readonly picks?: { readonly message: string };
 }
+
+/** The `ref` of a pick: it has no text by which the judge could know it. */
+export const PICK_REF = 'a pick';
 
 /** What else a process says; the judge looks at some of it. */
 export type Word =
@@ -43,6 +48,7 @@ export type Word =
         | 'findings'
         | 'file'
         | 'saved'
+        | 'result'
         | 'invite'
         | 'code'
         | 'group-code'
@@ -366,7 +372,7 @@ export class Judge {
   #onFinalMessage(entry: FinalWord, fault: (what: string) => void): void {
     const { deletes, message } = entry;
     const unsaid = deletes === undefined ? this.#deleted.get(message) : deletionOf(deletes);
-    const text = entry.text ?? unsaid ?? '';
+    const text = entry.picks === undefined ? (entry.text ?? unsaid ?? '') : PICK_REF;
     const author = this.#peers.get(entry.author);
     const same = (this.#sent.get(text) ?? []).filter(({ peer }) => peer === author);
     if (same.length === 0) {

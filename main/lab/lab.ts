@@ -6,17 +6,18 @@ import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type LabAct, LAB_PEERS_MAX } from '../../shared/ipc/sight.ts';
-import type { PeerId } from '../../shared/model.ts';
+import type { PeerId, PeerKey } from '../../shared/model.ts';
 import { LEAD_AT_ONCE_MS } from '../../shared/protocol/config.ts';
 import type { Fact, Judgement, Telling } from '../../shared/seeing/facts.ts';
 import { LineCutter } from '../cli/lines.ts';
 import { commonNow } from '../node/clock.ts';
 import { type FinalWord, Judge, type Teller, type Word } from './judge.ts';
 import { LabNetwork } from './network.ts';
-import { Scenarios } from './scenarios.ts';
+import { type Command, Scenarios } from './scenarios.ts';
+import type { ListLine } from './seat-race.ts';
 
 /** People that may be in a lab; the first three are there from the beginning. */
-const NAMES = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo'];
+const NAMES = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jana'];
 
 /** Their ids. */
 export const LAB_IDS: readonly PeerId[] = NAMES.slice(0, LAB_PEERS_MAX).map((_, at) => at + 1);
@@ -72,6 +73,7 @@ type Line =
   /** `ref` is the id of the peer that it is for. */
   | { readonly event: 'invite'; readonly link: string; readonly ref: PeerId }
   | Extract<Word, { event: 'accepted' | 'error' | 'status' }>
+  | Extract<ListLine, { event: 'result' }>
   | { readonly event: 'provisional' | 'progress' };
 
 export class Lab {
@@ -81,6 +83,7 @@ export class Lab {
   readonly #running = new Map<PeerId, Running>();
   /** Everybody who is in the group, up or not. */
   readonly #members = new Set<PeerId>();
+  readonly #ids = new Map<PeerKey, PeerId>();
   readonly #scenarios: Scenarios;
   readonly #judge = new Judge();
   #judged: Judgement = { final: 0, open: 0, broken: null };
@@ -104,6 +107,9 @@ export class Lab {
       members: () => [...this.#members].toSorted((a, b) => a - b),
       isUp: (peer) => this.#running.has(peer),
       nameOf,
+      nameOfKey: (key) => nameOf(this.#ids.get(key) ?? 0),
+      command: (peer, command) => this.#command(peer, command),
+      fail: (what) => this.#judgeSoon([what]),
       mend: () => this.#mend(),
       split: (beyond) => this.#split(beyond),
     });
@@ -175,8 +181,7 @@ export class Lab {
     const { peer } = act;
     switch (act.kind) {
       case 'say':
-        this.#judge.sent(peer, act.text);
-        running.process.write(JSON.stringify({ cmd: 'send', text: act.text, ref: act.text }));
+        this.#command(peer, { cmd: 'send', text: act.text, ref: act.text });
         break;
       case 'kill':
         if (running.isKilled || !signal(running.process, 'SIGKILL')) break;
@@ -198,6 +203,13 @@ export class Lab {
       default:
         break;
     }
+  }
+
+  #command(peer: PeerId, command: Command): void {
+    const running = this.#running.get(peer);
+    if (running === undefined) return;
+    if (command.ref !== undefined) this.#judge.sent(peer, command.ref);
+    running.process.write(JSON.stringify(command));
   }
 
   /** One of the members makes an invite for somebody new, who starts with it. */
@@ -256,6 +268,8 @@ export class Lab {
 
   /** One line of a peer. */
   #take(id: PeerId, line: Line, heard: Heard): void {
+    if (line.event === 'accepted' || line.event === 'final' || line.event === 'result')
+      this.#scenarios.hear(id, line);
     switch (line.event) {
       case 'facts':
         for (const fact of line.facts) this.#note(id, fact);
@@ -272,6 +286,7 @@ export class Lab {
         break;
       case 'ready':
         void this.#network?.up(id, line.port);
+        this.#ids.set(line.key, id);
         heard.events.push(line);
         break;
       case 'accepted':

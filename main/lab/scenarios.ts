@@ -2,10 +2,18 @@
  * Stories that a lab plays at a click. Each begins with a whole group in which everybody is up, and waits for what the
  * peers say, never for a time. Another story takes the place of the one that is played.
  */
-import type { LabAct, Scenario } from '../../shared/ipc/sight.ts';
-import type { PeerId, Seq } from '../../shared/model.ts';
+import { type LabAct, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/sight.ts';
+import type { PeerId, PeerKey, Seq } from '../../shared/model.ts';
 import type { Standing, Telling } from '../../shared/seeing/facts.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { PICK_REF } from './judge.ts';
+import { type ListLine, SeatRace } from './seat-race.ts';
+
+export interface Command {
+  readonly cmd: string;
+  readonly ref?: string;
+  readonly [field: string]: unknown;
+}
 
 /** What a story can do to its lab, and ask of it. */
 export interface Stage {
@@ -14,6 +22,11 @@ export interface Stage {
   readonly members: () => readonly PeerId[];
   readonly isUp: (peer: PeerId) => boolean;
   readonly nameOf: (peer: PeerId) => string;
+  readonly nameOfKey: (key: PeerKey) => string;
+  /** Gives a peer a command of the machine interface. One with a `ref` says something, and the judge knows it by that. */
+  readonly command: (peer: PeerId, command: Command) => void;
+  /** Something is wrong that the judge does not look at. */
+  readonly fail: (what: string) => void;
   /** Starts the peers that are down, wakes those that stand still, and mends every link. */
   readonly mend: () => void;
   readonly split: (beyond: ReadonlySet<PeerId>) => void;
@@ -30,6 +43,8 @@ export class Scenarios {
   readonly #messages = new Map<PeerId, Seq>();
   /** Provisional leaders that have given a message its place for now. */
   readonly #placed = new Set<PeerId>();
+  /** Null until the story of the seat is played. */
+  #race: SeatRace | null = null;
   /** What the story that is played waits for. */
   #awaited: { readonly isTrue: () => boolean; readonly goOn: () => void } | null = null;
 
@@ -58,6 +73,12 @@ export class Scenarios {
       default:
         break;
     }
+  }
+
+  /** Takes in a line of a peer that may be about a list. */
+  hear(id: PeerId, line: ListLine): void {
+    this.#race?.note(id, line);
+    this.look();
   }
 
   /** A peer's process has ended. */
@@ -108,6 +129,10 @@ export class Scenarios {
         break;
       case 'last-standing':
         await this.#leaveOneStanding();
+        break;
+      case 'one-seat':
+        await this.#fillUp();
+        await this.#raceForSeat();
         break;
     }
   }
@@ -176,6 +201,39 @@ export class Scenarios {
     act({ kind: 'say', peer: last, text: said.anybody });
     await this.#until(() => this.#placed.has(last));
     mend();
+  }
+
+  /** People join, one after the other, until the lab is full. */
+  async #fillUp(): Promise<void> {
+    while (this.#stage.members().length < LAB_PEERS_MAX) {
+      this.#stage.act({ kind: 'join' });
+      await this.#until(() => this.#isWhole());
+    }
+  }
+
+  /** Everybody clicks the same seat, and the leader dies in the middle of it. In the end all are asked who has it. */
+  async #raceForSeat(): Promise<void> {
+    const { act, command, fail, isUp, members, nameOfKey } = this.#stage;
+    const [all, leader, race] = [members(), this.#highest(), new SeatRace(t.sight.said.lastSeat)];
+    const [driver = 1] = all;
+    const isEverywhere = (): boolean =>
+      all.every((peer) => (this.#finals.get(peer) ?? 0) >= race.seq);
+    this.#race = race;
+    command(driver, { cmd: 'list', look: 'task', text: race.question, ref: race.question });
+    await this.#until(isEverywhere);
+    // The leader has the shortest way, so it is asked first. It dies as soon as its disk has its own click.
+    for (const peer of all.toReversed())
+      command(peer, { cmd: 'pick', message: race.list, ref: PICK_REF });
+    await this.#until(() => race.clicked.has(leader));
+    act({ kind: 'kill', peer: leader });
+    await this.#until(() => this.#leader(leader) !== null && !isUp(leader));
+    act({ kind: 'start', peer: leader });
+    await this.#until(() => this.#isWhole() && race.picks.size === all.length && isEverywhere());
+    for (const peer of all) command(peer, { cmd: 'result', message: race.list });
+    await this.#until(() => race.results.size === all.length);
+    const [first, next] = race.agreed?.map(nameOfKey) ?? [];
+    if (first === undefined || next === undefined) fail('the peers differ about who has the seat');
+    else act({ kind: 'say', peer: driver, text: t.sight.said.hasSeat(first, next) });
   }
 
   /** Everybody is up and follows the highest of all. */

@@ -661,6 +661,7 @@ export const german: Texts = {
       'late-joiner': 'Jemand kommt später',
       flapping: 'Mal da, mal weg',
       'last-standing': 'Nur einer bleibt übrig',
+      'one-seat': 'Zehn Leute, ein Platz',
     },
     hints: {
       'leader-dies': 'Wer leitet als Nächstes, und wie lange dauert es?',
@@ -670,6 +671,8 @@ export const german: Texts = {
       'late-joiner': 'Wie bekommt jemand Neues, was die anderen vorher gesagt haben?',
       flapping: 'Die höchste Nummer stürzt ab und kommt zurück, dreimal.',
       'last-standing': 'Einer nach dem anderen stürzt ab. Was kann der Letzte noch?',
+      'one-seat':
+        'Zehn Leute klicken gleichzeitig auf denselben Platz, und die Leitung stürzt ab. Wer hat ihn?',
     },
   },
   languages: { en: 'English', de: 'Deutsch' },

@@ -648,6 +648,7 @@ export const english = {
       'late-joiner': 'Somebody comes late',
       flapping: 'The leader comes and goes',
       'last-standing': 'The last one standing',
+      'one-seat': 'Ten people, one seat',
     },
     hints: {
       'leader-dies': 'Who leads next, and how long does it take?',
@@ -656,6 +657,7 @@ export const english = {
       'late-joiner': 'How does somebody new get what the others have said before?',
       flapping: 'The highest peer dies and comes back, three times.',
       'last-standing': 'One after the other dies. What can the last one do?',
+      'one-seat': 'Ten people click the same seat at once, and the leader dies. Who has it?',
     },
   },
   languages: { en: 'English', de: 'Deutsch' },

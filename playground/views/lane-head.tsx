@@ -32,14 +32,15 @@ interface Props {
   readonly look: Look | undefined;
   readonly colour: number;
   readonly nameOf: NameOf;
-  readonly size: 'large' | 'small' | 'tiny';
+  readonly size: 'large' | 'small' | 'tiny' | 'crowded';
   /** Null where people can only look. */
   readonly hand: Hand | null;
 }
 
 /** What fits above a lane of this width, in pixels. */
 export function sizeFor(room: number): Props['size'] {
-  return room > 195 ? 'large' : room > 128 ? 'small' : 'tiny';
+  if (room > 128) return room > 195 ? 'large' : 'small';
+  return room >= 96 ? 'tiny' : 'crowded';
 }
 
 export const LaneHead = memo(function LaneHead(props: Props) {
@@ -50,7 +51,9 @@ export const LaneHead = memo(function LaneHead(props: Props) {
   return (
     <div className="lane-head" data-size={size} data-doing={doing}>
       <div className="lane-who">
-        {size !== 'tiny' && <Avatar name={lane.name} colour={colour} size="large" />}
+        {(size === 'large' || size === 'small') && (
+          <Avatar name={lane.name} colour={colour} size="large" />
+        )}
         <div>
           <strong>{lane.name}</strong>{' '}
           <span className="lane-number" title={texts.peer(lane.id)}>

@@ -24,10 +24,11 @@ export const SCENARIOS = [
   'late-joiner',
   'flapping',
   'last-standing',
+  'one-seat',
 ] as const;
 
 /** People that a lab has at most. It begins with three. */
-export const LAB_PEERS_MAX = 9;
+export const LAB_PEERS_MAX = 10;
 
 export type Scenario = (typeof SCENARIOS)[number];
 

@@ -17,6 +17,9 @@ export const sight = {
     recording: 'Recording',
     /** What the people of the lab say. */
     said: {
+      lastSeat: 'Who wants the last seat?',
+      hasSeat: (name: string, next: string) =>
+        `${name} has the seat, and ${next} is next, on all ten screens`,
       lunch: 'lunch at twelve?',
       name: (name: string) => `I am ${name}`,
       canYouHear: 'can you hear me?',

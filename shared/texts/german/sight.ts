@@ -18,6 +18,9 @@ export const sight = {
       `${file} ist keine Aufnahme, beschädigt oder aus einer neueren Version.`,
     recording: 'Aufnahme',
     said: {
+      lastSeat: 'Wer will den letzten Platz?',
+      hasSeat: (name: string, next: string) =>
+        `${name} hat den Platz, danach kommt ${next}, auf allen zehn Bildschirmen`,
       lunch: 'Mittagessen um zwölf?',
       name: (name: string) => `ich bin ${name}`,
       canYouHear: 'hört ihr mich?',
