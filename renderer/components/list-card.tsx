@@ -131,7 +131,7 @@ function Faces({
         const name = authorIn(status, who);
         return (
           <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
-            {isLine && <span className="seat-place">{`${index + 1}.`}</span>}
+            {isLine && <span className="seat-place">{t.lists.place(index + 1)}</span>}
             <Avatar name={name} colour={colourIn(status, who)} size="small" />
             <bdi className={isCrowd ? 'sr-only' : undefined}>{name} </bdi>
           </span>

@@ -18,6 +18,7 @@ export const together = {
     people: (people: number) =>
       `${count(people)} ${plural(people, { one: 'person', other: 'people' })}`,
     inLine: 'in line',
+    place: (place: number) => `${count(place)}.`,
     more: (people: number) => `+${count(people)}`,
     seated: 'You have a seat',
     yours: 'It’s yours',

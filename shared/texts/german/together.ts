@@ -21,6 +21,7 @@ export const together = {
     people: (people: number) =>
       `${count(people)} ${plural(people, { one: 'Person', other: 'Personen' })}`,
     inLine: 'auf der Warteliste',
+    place: (place: number) => `${count(place)}.`,
     more: (people: number) => `+${count(people)}`,
     seated: 'Du hast einen Platz',
     yours: 'Du übernimmst das',
