@@ -78,6 +78,7 @@ import { Participant } from './participant.ts';
 import { Presences } from './presences.ts';
 import { Sharing } from './sharing.ts';
 import { EVERYWHERE, type Prefill } from './start-view.ts';
+import { StatusNews } from './status-news.ts';
 import { within } from './within.ts';
 
 /** What is asked of a node. `Pick` leaves out what is private, so that a fake one can take its place. */
@@ -182,6 +183,7 @@ export class OpenGroup implements GroupAnswers {
   #offered: Uint8Array | null = null;
   #refusal: Refusal | null = null;
   #status: NodeStatus | null = null;
+  readonly #statusNews = new StatusNews();
   /** Others may have final messages that this peer lacks. */
   #isBehind = true;
   /** Resolves when all earlier nodes of this group have ended. */
@@ -638,7 +640,7 @@ export class OpenGroup implements GroupAnswers {
   /** The latencies of links, for example, change without a word of the node. */
   renewStatus(): void {
     const status = this.#openPeer()?.status();
-    if (status === undefined || JSON.stringify(status) === JSON.stringify(this.#status)) return;
+    if (status === undefined || !this.#statusNews.isNews(status, this.#status)) return;
     this.#onStatus(status);
   }
 
