@@ -13,6 +13,9 @@ afterEach(cleanup);
 
 const conversation = snapshot({ conversation: conversationOf([textRow(1)]) });
 
+/** How long a busy machine may take to load all emoji. */
+const loading = { timeout: 20_000 };
+
 function field(): Promise<HTMLTextAreaElement> {
   return screen.findByRole('textbox', { name: 'Message' });
 }
@@ -178,6 +181,18 @@ describe('letters that are typed elsewhere', () => {
     expect(composer.value).toBe('');
   });
 
+  test('Enter takes the emoji that was typed, also before the search is loaded', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
+    const quick = await screen.findByRole('button', { name: '🎉' });
+    act(() => quick.focus());
+    for (const key of ['s', 'l', 'o', 't', 'h', 'Enter']) {
+      fireEvent.keyDown(document.activeElement ?? quick, { key });
+    }
+    await waitFor(() => expect(composer.value).toBe('🦥'), loading);
+  });
+
   test('look for an emoji while the choice of them is open', { timeout: 30_000 }, async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
@@ -188,10 +203,23 @@ describe('letters that are typed elsewhere', () => {
     const search = await screen.findByRole<HTMLInputElement>(
       'searchbox',
       { name: 'Search emoji' },
-      { timeout: 20_000 },
+      loading,
     );
     await userEvent.keyboard('oth');
     expect([search.value, composer.value]).toEqual(['sloth', '']);
+  });
+
+  test('Enter takes the emoji that was typed, also before the list shows it', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'All emoji' }));
+    const search = await screen.findByRole('searchbox', { name: 'Search emoji' }, loading);
+    fireEvent.change(search, { target: { value: 'qqq' } });
+    await screen.findByText('No emoji found.', undefined, loading);
+    fireEvent.change(search, { target: { value: 'sloth' } });
+    fireEvent.keyDown(search, { key: 'Enter' });
+    expect(composer.value).toBe('🦥');
   });
 
   test('a click on a button leaves the composer its place', async () => {

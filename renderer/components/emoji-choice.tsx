@@ -3,6 +3,9 @@ import { Plus } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { t } from '../../shared/texts/texts.ts';
+import { loadEmojis } from './emoji-data.ts';
+import { firstEmoji } from './meant-emoji.ts';
+import { useMounted } from './use-mounted.ts';
 import { isTyping } from './use-stray-typing.ts';
 import './reactions.css';
 
@@ -17,10 +20,23 @@ const EmojiPicker = lazy(async () => {
 export function EmojiChoice({ onChoose }: { readonly onChoose: (emoji: string) => void }) {
   const [hasAll, setHasAll] = useState(false);
   const [typed, setTyped] = useState('');
+  const mounted = useMounted();
+
+  async function chooseTyped(): Promise<void> {
+    setTyped('');
+    setHasAll(false);
+    const first = firstEmoji(typed, (await loadEmojis()).emojis);
+    if (first !== null && mounted.current) onChoose(first);
+  }
 
   /** Whoever types looks for an emoji. The search has the letters also if it is still being loaded. */
   function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
     const search = event.currentTarget.querySelector('input');
+    if (event.key === 'Enter' && search === null && typed !== '') {
+      // Enter would press the quick emoji that has the focus.
+      event.preventDefault();
+      void chooseTyped();
+    }
     if (event.target === search || !isTyping(event.nativeEvent)) return;
     if (search !== null) {
       // The letter itself arrives after this event.

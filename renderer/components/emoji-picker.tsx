@@ -1,9 +1,9 @@
 /** All emoji, by group and by name. Their list comes with the app: the page loads nothing from elsewhere. */
-import { EmojiPicker as Picker } from 'frimousse';
-import { use, useEffect, useRef } from 'react';
+import { type EmojiData, EmojiPicker as Picker } from 'frimousse';
+import { type RefObject, use, useEffect, useRef } from 'react';
 import { t } from '../../shared/texts/texts.ts';
 import { loadEmojis } from './emoji-data.ts';
-import { meantEmoji } from './meant-emoji.ts';
+import { firstEmoji, meantEmoji } from './meant-emoji.ts';
 
 /** In one row. */
 const COLUMNS = 8;
@@ -21,6 +21,7 @@ export function EmojiPicker(props: {
     search.current?.setSelectionRange(typed.length, typed.length);
     // oxlint-disable-next-line react/exhaustive-deps -- Once, when it opens.
   }, []);
+  useEarlyEnter(search, data, onChoose);
   return (
     <Picker.Root
       className="emoji-picker"
@@ -72,6 +73,26 @@ export function EmojiPicker(props: {
       </Picker.Viewport>
     </Picker.Root>
   );
+}
+
+/** The picker ignores Enter while its list is not drawn. Then Enter takes the emoji that will be the first. */
+function useEarlyEnter(
+  search: RefObject<HTMLInputElement | null>,
+  data: EmojiData,
+  onChoose: (emoji: string) => void,
+): void {
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      const { defaultPrevented, isComposing, key, target } = event;
+      if (key !== 'Enter' || isComposing || defaultPrevented || target !== search.current) return;
+      event.preventDefault();
+      const first = firstEmoji(search.current?.value ?? '', data.emojis);
+      if (first !== null) onChoose(first);
+    }
+    // The picker listens on the document, so the window hears the key after it.
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [data, onChoose, search]);
 }
 
 /** The picker counts rows and columns from 0, and screen readers from 1. */

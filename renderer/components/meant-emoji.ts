@@ -21,13 +21,22 @@ export function meantEmoji(
   chosen: string,
   all: readonly NamedEmoji[],
 ): string | null {
+  if (typed.trim() === '') return chosen;
+  const isFitting = fittingEmojis(typed, all).some(({ emoji }) => emoji === chosen);
+  return isFitting ? chosen : firstEmoji(typed, all);
+}
+
+/** The emoji that the list will show first for this search; null if nothing is typed, or no name fits. */
+export function firstEmoji(typed: string, all: readonly NamedEmoji[]): string | null {
+  return typed.trim() === '' ? null : (fittingEmojis(typed, all)[0]?.emoji ?? null);
+}
+
+function fittingEmojis(typed: string, all: readonly NamedEmoji[]): readonly NamedEmoji[] {
   const words = typed.trim().toLowerCase();
-  if (words === '') return chosen;
   const isCalled = (name: string): boolean => name.toLowerCase().includes(words);
-  const fitting = all.filter(({ label, tags }) => isCalled(label) || tags.some(isCalled));
-  if (fitting.some(({ emoji }) => emoji === chosen)) return chosen;
-  const [first] = fitting.toSorted(
-    (a, b) => a.category - b.category || Number(isCalled(b.label)) - Number(isCalled(a.label)),
-  );
-  return first?.emoji ?? null;
+  return all
+    .filter(({ label, tags }) => isCalled(label) || tags.some(isCalled))
+    .toSorted(
+      (a, b) => a.category - b.category || Number(isCalled(b.label)) - Number(isCalled(a.label)),
+    );
 }
