@@ -170,7 +170,7 @@ export function inviteView(part: Partial<InviteView> = {}): InviteView {
     uses: 10,
     used: 0,
     isRevoked: false,
-    link: 'lockstep://join?group=nUHH4guKT2w&invite=Zm9vYmFyYmF6cXV4Zm9vYmFyYmF6cXV4MDEyMzQ1Njc&seed=1:192.168.1.11:6001',
+    link: `lockstep://join?group=nUHH4guKT2wnUHH4guKT2w&invite=${'Zm9vYmFy'.repeat(23)}&seed=1:192.168.1.11:6001`,
     ...part,
   };
 }

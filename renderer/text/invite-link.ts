@@ -1,16 +1,19 @@
 /** What a link says that people are invited with: where it leads, and the message that it is sent in. */
+import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
+import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 
 /** Where it leads, each `ID:HOST:PORT`. */
 export function seedsIn(link: string): readonly string[] {
-  return partsOf(link).getAll('seed');
+  return read(link)?.seeds ?? [];
 }
 
 /** A bare link tells nobody what to do with it. */
 export function invitationWith(link: string): string {
-  return t.invite.toSend(partsOf(link).get('name') ?? '', link);
+  return t.invite.toSend(read(link)?.name ?? '', link);
 }
 
-function partsOf(link: string): URLSearchParams {
-  return new URLSearchParams(link.split('?')[1]);
+function read(link: string): InviteLink | null {
+  const found = findInvite(link, ok);
+  return found.ok ? found.value : null;
 }
