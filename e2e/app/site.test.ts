@@ -16,6 +16,8 @@ import { findings } from './axe.ts';
 import { desk } from './shared-desk.ts';
 
 const BYTES_MAX = 300_000;
+/** What the browser of a small laptop leaves for the page, pixels. */
+const LAPTOP_HEIGHT = 650;
 const folder = join(desk.folder, 'site');
 const link = formatInvite({
   ...{ group: testGroup.id, ticket: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
@@ -92,6 +94,12 @@ test('an invitation says who invites to what, and is copied whole', async () => 
   await page.getByText('Copied. Now paste it').waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
   expect(await findings({ page })).toEqual([]);
+});
+
+test('a laptop shows both steps at once', async () => {
+  await visit(onSite(`${site}/de`, link));
+  const open = await page.getByRole('link', { name: 'In Lockstep öffnen' }).boundingBox();
+  expect((open?.y ?? Infinity) + (open?.height ?? 0)).toBeLessThan(LAPTOP_HEIGHT);
 });
 
 test('somebody who reads German gets there on a small screen, also without JavaScript', async () => {

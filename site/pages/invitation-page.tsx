@@ -41,8 +41,6 @@ export function InvitationPage(props: {
           <li>
             <h2>{t.get}</h2>
             <Downloads build={build} texts={texts} />
-            <p className="with-script">{t.back}</p>
-            <p className="with-script quiet">{t.have}</p>
           </li>
           <li className="with-script">
             <h2>{t.open}</h2>
@@ -53,7 +51,7 @@ export function InvitationPage(props: {
               {t.openButton}
             </a>
           </li>
-          <li className="with-script">
+          <li className="with-script help">
             <h2>{t.paste}</h2>
             <p>{t.pasteWords}</p>
             <button id="copy" type="button" className="button">

@@ -53,7 +53,7 @@ export function PageFrame(props: {
           </a>
           <nav className="top-links">
             <a className="only-wide" href={`${toTop}playground/`}>
-              {texts.playground}
+              {texts.toProtocol}
             </a>
             {/* Without a question, the English page leads people who prefer German there. */}
             <a

@@ -7,6 +7,7 @@ export const english = {
   description:
     'A group chat for your computer, without an account and without a company in between.',
   playground: 'See how it works',
+  toProtocol: 'For the curious: the protocol',
 
   front: {
     title: 'A chat that belongs to your group',
@@ -68,10 +69,9 @@ export const english = {
     byNameNamed: '{by} invites you to “{group}”',
     words: 'The group talks in Lockstep, a chat for your computer. No account needed.',
     get: 'Get Lockstep',
-    back: 'Then come back here.',
-    have: 'You have it already? Go on with step 2.',
     open: 'Open your invitation',
-    openWords: 'As soon as Lockstep is installed.',
+    openWords:
+      'Come back here when Lockstep is installed. Do you have it already? Then start here.',
     carried: 'Start Lockstep: it finds your invitation by itself. Or press this button.',
     openButton: 'Open in Lockstep',
     paste: 'Nothing happens?',

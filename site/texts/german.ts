@@ -7,6 +7,7 @@ export const german: Texts = {
 
   description: 'Ein Gruppenchat für deinen Computer, ohne Konto und ohne eine Firma dazwischen.',
   playground: 'Sieh, wie es funktioniert',
+  toProtocol: 'Für Neugierige: das Protokoll',
 
   front: {
     title: 'Ein Chat, der eurer Gruppe gehört',
@@ -69,10 +70,9 @@ export const german: Texts = {
     words:
       'Die Gruppe chattet in Lockstep, einem Chat für deinen Computer. Du brauchst kein Konto.',
     get: 'Hol dir Lockstep',
-    back: 'Komm dann hierher zurück.',
-    have: 'Du hast es schon? Dann weiter mit Schritt 2.',
     open: 'Öffne deine Einladung',
-    openWords: 'Sobald Lockstep installiert ist.',
+    openWords:
+      'Komm hierher zurück, wenn Lockstep installiert ist. Du hast es schon? Dann fang hier an.',
     carried: 'Starte Lockstep: Es findet deine Einladung von selbst. Oder klick hier.',
     openButton: 'In Lockstep öffnen',
     paste: 'Nichts passiert?',
