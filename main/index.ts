@@ -200,6 +200,7 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
     askWhere: async (title, form) => (window === null ? null : askWhere(window, title, form)),
     askWhereFile: async (name) => (window === null ? null : askWhereFile(window, name)),
     showProgress: (share) => showProgress(window, share),
+    hasTray: () => tray.hasPlace(),
     takeUpdate: () => parts.updates.take(() => void openLink(window, releases ?? '')),
   });
   serveRequests({ groups: home, viewer, computer }, log);

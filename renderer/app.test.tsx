@@ -162,7 +162,7 @@ describe('the first card', () => {
 
   test('says where a copied invitation leads, and asks for a name alone', async () => {
     const fake = show(firstCard({ invite: 'lockstep://join/x', isCopied: true }));
-    await screen.findByText(/^This is the invitation that you copied/);
+    await screen.findByText(/^Lockstep found this invitation on your clipboard/);
     expect(screen.getAllByRole('textbox')).toEqual([field('Your name')]);
     expect(document.activeElement).toBe(field('Your name'));
     await userEvent.keyboard('Zoe{Enter}');
@@ -215,12 +215,27 @@ test('joining names who can help, and has a message for them', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend' };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
+  await screen.findByRole('heading', { name: 'Waiting for Ada' });
   await screen.findByText(/^Ada, or somebody else from the group, has to open Lockstep/);
   await userEvent.click(screen.getByRole('button', { name: 'Copy this message' }));
   const text = 'Please open Lockstep. I am waiting at the door of “Lake weekend”!';
   expect(asked(fake, 'copyText')).toEqual([{ text }]);
   expect(await screen.findByRole('button', { name: 'Copied' })).toBeDefined();
 });
+
+test.each([
+  [true, true, /^You can close this window/],
+  [true, false, /^Leave Lockstep open/],
+  [false, true, /^Leave Lockstep open/],
+])(
+  'joining says whether the window may be closed (tray: %s, keeps running: %s)',
+  async (hasTray, keepRunning, words) => {
+    const phase = { kind: 'joining', target: 'a.example:1', notice: 'words' } as const;
+    const app = appView({ settings: settings({ keepRunning }) });
+    show({ app, hasTray, snapshot: snapshot({ phase }) });
+    expect(await screen.findByText(words)).toBeDefined();
+  },
+);
 
 describe('the conversation', () => {
   test('shows messages, slim lines and their states', async () => {
@@ -903,6 +918,14 @@ test('settings count at once, and are kept', async () => {
     settings({ theme: 'dark' }),
     settings({ theme: 'dark', notifications: 'calls' }),
   ]);
+});
+
+test('without a tray, the settings say that closing the window ends the app', async () => {
+  show({ hasTray: false, snapshot: conversation() });
+  await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
+  await screen.findByText(/^This desktop has no place for Lockstep’s icon/);
+  const option = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Keep running when/ });
+  expect([option.checked, option.disabled]).toEqual([false, true]);
 });
 
 test('a new version is told below the groups, and starts with a click', async () => {

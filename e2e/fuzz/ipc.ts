@@ -198,6 +198,7 @@ async function sendRequests(input: Input): Promise<void> {
     showProgress,
     sights,
     takeUpdate: () => undefined,
+    hasTray: () => Promise.resolve(false),
   };
   const computer = createComputer({ home, viewer, groups, ...desktop });
   serveRequests({ groups: home, viewer, computer }, log);

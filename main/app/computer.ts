@@ -30,6 +30,7 @@ export interface ComputerOptions {
   /** Asks the site behind a link how it looks, if somebody has clicked for it. */
   readonly lookAtPage: (url: string) => Promise<PageLook | null>;
   readonly takeUpdate: () => void;
+  readonly hasTray: () => Promise<boolean>;
   /** Asks where a conversation of this name shall be saved; null if nowhere. */
   readonly askWhere: (title: string, form: ExportForm) => Promise<string | null>;
   /** Asks where a file of this name shall be saved; null if nowhere. */
@@ -41,7 +42,7 @@ export interface ComputerOptions {
 /** Answers the requests that are about this computer, and not about one group. */
 export function createComputer(options: ComputerOptions): Answers<typeof COMPUTER_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, groups, home, lookAtPage, openLink } = options;
-  const { room, showProgress, sights, takeUpdate, viewer } = options;
+  const { hasTray, room, showProgress, sights, takeUpdate, viewer } = options;
   /** Where something was saved last. The page never names a file. */
   let saved: string | null = null;
   return {
@@ -90,6 +91,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       return null;
     },
     getFileRoom: () => ({ bytes: room.bytes, isFull: room.isFull }),
+    hasTray,
     copyText: async ({ text }) => {
       await clipboard.writeText(text);
       return true;

@@ -35,6 +35,11 @@ export class TrayIcon {
     this.#platform = platform;
   }
 
+  /** Whether the desktop would show the icon. */
+  hasPlace(): Promise<boolean> {
+    return showsIcons(this.#platform);
+  }
+
   /** Shows the icon where it is wanted, or takes it away. True if people can see it now. */
   async renew(): Promise<boolean> {
     if (!this.#options.isWanted()) {
@@ -42,7 +47,7 @@ export class TrayIcon {
       this.#tray = null;
       return false;
     }
-    if (!(await showsIcons(this.#platform))) return false;
+    if (!(await this.hasPlace())) return false;
     this.#tray ??= this.#make();
     // The language may have changed.
     this.#tray.setContextMenu(this.#menu());

@@ -21,12 +21,10 @@ interface InvitationFieldProps extends FieldsProps {
   readonly reading: Reading;
   /** Nobody has typed this invitation, and it can be read. Then it is enough to see where it leads. */
   readonly isGiven: boolean;
-  /** Somebody wants to see the link, to take another one. */
-  readonly onOpen: () => void;
 }
 
 export function InvitationField(props: InvitationFieldProps) {
-  const { change, errorAt, form, isGiven, onOpen, reading } = props;
+  const { change, errorAt, form, isGiven, reading } = props;
   const refused = reading.kind === 'refused' ? <span>{reading.message}</span> : undefined;
   return (
     <>
@@ -42,16 +40,14 @@ export function InvitationField(props: InvitationFieldProps) {
       {reading.kind === 'read' && (
         <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
       )}
-      {isGiven && (
-        <button type="button" className="start-advanced" onClick={onOpen}>
-          {t.invitation.another}
-        </button>
-      )}
-      {reading.kind === 'read' && reading.invite.seeds.some(isInPublicNetwork) && (
-        <p className="field-hint">{t.invitation.elsewhere}</p>
-      )}
     </>
   );
+}
+
+/** Says who learns of this computer, if the invitation leads through the public network. */
+export function ElsewhereHint({ reading }: { readonly reading: Reading }) {
+  const isFar = reading.kind === 'read' && reading.invite.seeds.some(isInPublicNetwork);
+  return isFar && <p className="field-hint">{t.invitation.elsewhere}</p>;
 }
 
 function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasName: boolean }) {

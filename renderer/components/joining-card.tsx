@@ -1,11 +1,12 @@
 /** Shown while somebody of the group is looked for: who has to be there, what to write to them, and the way back. */
-import { LoaderCircle } from 'lucide-react';
+import { DoorClosed, LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { Phase } from '../../shared/ipc/contract.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { useActions } from '../store/store-context.tsx';
+import { useActions, useChat } from '../store/store-context.tsx';
 import { reachOf } from '../text/reach.ts';
+import { useTray } from './use-tray.ts';
 import './start-card.css';
 
 type Joining = Extract<Phase, { readonly kind: 'joining' }>;
@@ -20,14 +21,18 @@ export function JoiningCard({ phase }: { readonly phase: Joining }) {
   return (
     <main className="start">
       <div className="plain-card">
-        <LoaderCircle className="spinner" size={32} aria-hidden />
+        {isWaiting ? (
+          <DoorClosed size={32} aria-hidden />
+        ) : (
+          <LoaderCircle className="spinner" size={32} aria-hidden />
+        )}
         <div className="plain-card-words" role="status">
-          <h1>{isWaiting ? t.joining.noAnswer : t.joining.title}</h1>
+          <h1>{titleFor(phase)}</h1>
           <p>{adviceFor(phase)}</p>
         </div>
         {isWaiting && canHelp && <MessageToSend group={oneLine(invited?.to ?? '')} />}
         {isWaiting && canHelp && <p>{t.joining.needed[reachOf([target])]}</p>}
-        {isWaiting && <p>{t.joining.meanwhile}</p>}
+        {isWaiting && <Meanwhile />}
         <div className="plain-card-actions">
           {isWaiting && (
             <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
@@ -48,6 +53,21 @@ export function JoiningCard({ phase }: { readonly phase: Joining }) {
       </div>
     </main>
   );
+}
+
+function titleFor({ deadEnd = 'silent', invited, isHere, notice }: Joining): string {
+  if (notice === null) return t.joining.title;
+  const by = oneLine(invited?.by ?? '');
+  const isAway = by !== '' && isHere !== true && deadEnd === 'silent';
+  return isAway ? t.joining.waitingFor(by) : t.joining.noAnswer;
+}
+
+/** Says whether the app goes on waiting when its window is closed. */
+function Meanwhile() {
+  const hasTray = useTray();
+  const { alwaysOn, keepRunning } = useChat((state) => state.app.settings);
+  const goesOn = alwaysOn === true || (hasTray === true && keepRunning);
+  return <p>{goesOn ? t.joining.mayClose : t.joining.leaveOpen}</p>;
 }
 
 /** What has to be so for this user to get in. */

@@ -9,6 +9,7 @@ import { FileRoomPart } from './file-room.tsx';
 import { Elsewhere } from './invite-reach.tsx';
 import { Option } from './option.tsx';
 import { Select } from './select.tsx';
+import { useTray } from './use-tray.ts';
 import './settings-dialog.css';
 
 const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'off'];
@@ -88,6 +89,7 @@ function Computer(props: {
   readonly choose: (part: Partial<Settings>) => void;
 }) {
   const { choose, settings } = props;
+  const lacksTray = useTray() === false;
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
@@ -96,9 +98,11 @@ function Computer(props: {
       {settings.alwaysOn !== true && (
         <>
           <Option
-            checked={settings.keepRunning}
+            checked={settings.keepRunning && !lacksTray}
+            disabled={lacksTray}
             onChange={(keepRunning) => choose({ keepRunning })}
             words={t.settings.keepRunning}
+            {...(lacksTray && { hint: t.settings.noTray })}
           />
           <Option
             checked={settings.startAtLogin}

@@ -13,7 +13,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
 import { Field } from './field.tsx';
-import { InvitationField, useInvite } from './invitation-field.tsx';
+import { ElsewhereHint, InvitationField, useInvite } from './invitation-field.tsx';
 import type { Reading } from './invitation-field.tsx';
 import { NearbyGroups } from './nearby.tsx';
 import { Sentence } from './sentence.tsx';
@@ -92,18 +92,18 @@ export function StartCard(props: StartCardProps) {
             {way === 'invite' && !isGiven && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
-            <WayFields
-              {...fields}
-              reading={reading}
-              isGiven={isGiven}
-              onOpen={() => setOpened(start.invite)}
-            />
+            <WayFields {...fields} reading={reading} isGiven={isGiven} />
+            <ElsewhereHint reading={reading} />
             <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
             <AdvancedFields {...fields} version={start.version} />
           </form>
         )}
       </div>
-      <Doors way={way} onChoose={(door) => fields.change({ way: door })} />
+      <Doors
+        way={way}
+        onChoose={(door) => fields.change({ way: door })}
+        onAnother={isGiven ? () => setOpened(start.invite) : null}
+      />
     </main>
   );
 }
@@ -158,17 +158,27 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
 }
 
 /** The ways that are not on the card. An address is for the few who were told one. */
-function Doors(props: { readonly way: Way | null; readonly onChoose: (way: Way) => void }) {
+function Doors(props: {
+  readonly way: Way | null;
+  readonly onChoose: (way: Way) => void;
+  /** Opens the field for another invitation; null if that field is not hidden. */
+  readonly onAnother: (() => void) | null;
+}) {
   const { openLab } = useActions();
   const isOnCard = (door: Way): boolean =>
     props.way === null ? door !== 'address' : door === props.way;
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
+      {props.onAnother !== null && (
+        <button type="button" className="start-door" onClick={props.onAnother}>
+          {t.invitation.another}
+        </button>
+      )}
       {DOORS.filter((door) => !isOnCard(door)).map((door) => (
         <button
           key={door}
           type="button"
-          className={door === 'address' && props.way !== null ? 'start-door' : 'button'}
+          className={props.way === null || door === 'invite' ? 'button' : 'start-door'}
           onClick={() => props.onChoose(door)}
         >
           {t.start[door].door}
@@ -235,7 +245,10 @@ function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLEl
   }, [fields]);
   useEffect(() => {
     if (error === null) return;
-    root.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+    const wrong = root.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
+    wrong?.focus();
+    // The error stands below the input.
+    wrong?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [error]);
   return root;
 }

@@ -47,6 +47,7 @@ export interface FakeAnswers {
   invites: readonly InviteView[];
   code: GroupCode;
   findings: readonly Finding[];
+  hasTray: boolean;
   /** Refuses messages when set. */
   refusal: NodeError | null;
 }
@@ -81,6 +82,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     start: ok(null),
     join: ok(null),
     findings: [],
+    hasTray: true,
     invite: ok({
       group: 'c0ffee00c0ffee00',
       name: 'Lake weekend',
@@ -157,6 +159,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     findPlace: ({ seq }) => seq,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),
     copyText: () => true,
+    hasTray: () => answers.hasTray,
   };
 
   function answer(name: RequestName, args: never): unknown {

@@ -317,6 +317,8 @@ export const COMPUTER_REQUESTS = {
   takeUpdate: ask({}, done),
   /** How much the files of all groups take. */
   getFileRoom: ask({}, orNull<FileRoom>),
+  /** Whether this desktop shows icons of apps whose window is closed. */
+  hasTray: ask({}, orNull<boolean>),
   /** True once others can paste it. */
   copyText: ask({ text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) }, (): boolean => false),
   /** Opens a window that shows the protocol of an open group at work. */

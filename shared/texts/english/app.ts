@@ -119,6 +119,8 @@ export const app = {
     linkPreviewsHint:
       'If you add one, the site sees the address of your computer, and that somebody looks at the page. Whoever reads your message asks the site for nothing.',
     keepRunning: 'Keep running when the window is closed',
+    noTray:
+      'This desktop has no place for Lockstep’s icon, so closing the window ends Lockstep. Minimise the window instead.',
     startAtLogin: 'Start with the computer',
     files: {
       title: 'Photos and files',

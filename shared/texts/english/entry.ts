@@ -71,11 +71,11 @@ export const entry = {
     invites: (who: string) => `${who} invites you.`,
     pressJoin: 'Press Join, and you are in.',
     nameAndJoin: 'Enter your name, press Join, and you are in.',
-    copied: 'This is the invitation that you copied.',
+    copied: 'Lockstep found this invitation on your clipboard.',
     another: 'Use another invitation',
     known: 'You are in this group already. Join shows it.',
     elsewhere:
-      'To find the group, Lockstep asks other computers on the internet. They see your internet address, as every website does, and nothing that you write. The group sees it, too.',
+      'To find the group, Lockstep asks other computers on the internet. They and the group see your internet address, as every website does. Only the group can read what you write.',
     damaged: 'A part of this link is missing or wrong. Copy all of it, or ask for a new one.',
     none: 'This is not an invitation. Paste the whole message that somebody sent you.',
   },
@@ -152,6 +152,7 @@ export const entry = {
     title: 'Joining…',
     words: 'Looking for somebody from the group.',
     noAnswer: 'Nobody from the group answers yet',
+    waitingFor: (by: string) => `Waiting for ${by}`,
     /** `by`: who has made the invitation; empty if it does not say. */
     whoHelps: (by: string) =>
       by === ''
@@ -170,7 +171,10 @@ export const entry = {
         ? 'Please open Lockstep. I am waiting at the door!'
         : `Please open Lockstep. I am waiting at the door of “${group}”!`,
     copyMessage: 'Copy this message',
-    meanwhile: 'You can do something else meanwhile. Lockstep tells you when you are in.',
+    mayClose:
+      'You can close this window meanwhile. Lockstep goes on waiting, and tells you when you are in.',
+    leaveOpen:
+      'Leave Lockstep open, and do something else meanwhile. It tells you when you are in.',
     /** Said by the system, below the name of the group. */
     isIn: 'You are in! Say hello to the others.',
     /** Said when the window is closed, and the app goes on without it. */

@@ -117,6 +117,8 @@ export const app = {
     linkPreviewsHint:
       'Fügst du eine hinzu, sieht die Seite die Adresse deines Computers und dass jemand sie ansieht. Wer deine Nachricht liest, fragt dort nichts ab.',
     keepRunning: 'Weiterlaufen, wenn das Fenster zu ist',
+    noTray:
+      'Dieser Desktop hat keinen Platz für das Symbol von Lockstep. Darum endet Lockstep, wenn du das Fenster schließt. Minimiere es stattdessen.',
     startAtLogin: 'Mit dem Computer starten',
     files: {
       title: 'Fotos und Dateien',

@@ -71,11 +71,11 @@ export const entry = {
     invites: (who: string) => `${who} lädt dich ein.`,
     pressJoin: 'Klick auf „Beitreten“, und du bist dabei.',
     nameAndJoin: 'Gib deinen Namen ein, klick auf „Beitreten“, und du bist dabei.',
-    copied: 'Das ist die Einladung, die du kopiert hast.',
+    copied: 'Lockstep hat diese Einladung in deiner Zwischenablage gefunden.',
     another: 'Eine andere Einladung nehmen',
     known: 'Du bist schon in dieser Gruppe. „Beitreten“ zeigt sie dir.',
     elsewhere:
-      'Um die Gruppe zu finden, fragt Lockstep andere Computer im Internet. Sie sehen deine Internetadresse, wie jede Website, und nichts von dem, was du schreibst. Auch die Gruppe sieht sie.',
+      'Um die Gruppe zu finden, fragt Lockstep andere Computer im Internet. Sie und die Gruppe sehen deine Internetadresse, wie jede Website. Was du schreibst, kann nur die Gruppe lesen.',
     damaged:
       'An diesem Link fehlt etwas, oder etwas darin stimmt nicht. Kopiere ihn ganz, oder bitte um einen neuen.',
     none: 'Das ist keine Einladung. Füge die ganze Nachricht ein, die du bekommen hast.',
@@ -158,6 +158,7 @@ export const entry = {
     title: 'Du trittst bei …',
     words: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
+    waitingFor: (by: string) => `Warten auf ${by}`,
     whoHelps: (by: string) =>
       by === ''
         ? 'Jemand aus der Gruppe muss auf dem eigenen Computer Lockstep öffnen. Dann bist du dabei.'
@@ -174,7 +175,10 @@ export const entry = {
         ? 'Öffne bitte Lockstep, ich warte vor der Tür!'
         : `Öffne bitte Lockstep, ich warte vor der Tür von „${group}“!`,
     copyMessage: 'Diese Nachricht kopieren',
-    meanwhile: 'Du kannst inzwischen etwas anderes tun. Lockstep sagt dir, wenn du dabei bist.',
+    mayClose:
+      'Du kannst dieses Fenster inzwischen schließen. Lockstep wartet weiter und sagt dir, wenn du dabei bist.',
+    leaveOpen:
+      'Lass Lockstep offen, und mach inzwischen etwas anderes. Es sagt dir, wenn du dabei bist.',
     isIn: 'Du bist dabei! Sag den anderen Hallo.',
     goesOn: {
       title: 'Lockstep wartet weiter auf deine Gruppe',
