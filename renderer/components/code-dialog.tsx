@@ -3,6 +3,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { JoinCode } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { useActions } from '../store/store-context.tsx';
+import { reachOf } from '../text/reach.ts';
 import { Dialog } from './dialog.tsx';
 import './code-dialog.css';
 
@@ -50,6 +51,11 @@ function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnoth
         <dt>{t.code.code}</dt>
         <dd className="mono">{code.code}</dd>
       </dl>
+      {reachOf([address]) === 'network' && (
+        <p>
+          <strong>{t.code.onlyNear}</strong>
+        </p>
+      )}
       <p>{t.code.left(minutesOf(left))}</p>
     </>
   );

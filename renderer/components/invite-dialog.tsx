@@ -7,7 +7,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { nameOf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { seedsIn } from '../text/invite-link.ts';
-import { leadsElsewhere, reachOf } from '../text/reach.ts';
+import { isInPublicNetwork, leadsElsewhere, reachOf } from '../text/reach.ts';
 import { Dialog } from './dialog.tsx';
 import { FriendsQuestion } from './friends-question.tsx';
 import { NotElsewhere, OnlyThisComputer, UnderWay } from './invite-reach.tsx';
@@ -68,6 +68,7 @@ function Invitation({
 }) {
   const { openDialog } = useActions();
   const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites();
+  const hasCode = friends !== 'elsewhere' || (own !== null && hasPublicAddress(own.link, self.id));
   return (
     <>
       {friends === 'here' && <VisibleNearby />}
@@ -91,10 +92,12 @@ function Invitation({
             <OpenInvites invites={invites} onTakeBack={takeBack} />
           )}
           <div className="invite-others">
-            <button type="button" className="button" onClick={() => openDialog({ kind: 'code' })}>
-              <Phone size={16} aria-hidden />
-              {t.invite.readOut}
-            </button>
+            {hasCode && (
+              <button type="button" className="button" onClick={() => openDialog({ kind: 'code' })}>
+                <Phone size={16} aria-hidden />
+                {t.invite.readOut}
+              </button>
+            )}
             <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
               {t.ways.title}
             </button>
@@ -104,6 +107,13 @@ function Invitation({
       </details>
     </>
   );
+}
+
+/** A code is read out with an address of this computer. Nobody can read out a key in the public network. */
+function hasPublicAddress(link: string, self: PeerId): boolean {
+  const isOwnAddress = (seed: string): boolean =>
+    seed.startsWith(`${self}:`) && !isInPublicNetwork(seed);
+  return reachOf(seedsIn(link).filter(isOwnAddress)) === 'everywhere';
 }
 
 /** An invitation that works where the friends are, or what keeps it from working there. */

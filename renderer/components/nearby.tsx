@@ -1,7 +1,7 @@
 /** Groups in the same network: on the first card those that one can ask, and anywhere those who ask this app's user. */
 import { Radio, UserPlus } from 'lucide-react';
 import { createPortal } from 'react-dom';
-import type { FormError } from '../../shared/ipc/contract.ts';
+import type { FormError, NearbyView } from '../../shared/ipc/contract.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { groupTitle } from '../store/selectors.ts';
@@ -14,27 +14,14 @@ export function NearbyGroups(props: {
   readonly name: string;
   /** The name is missing: the members could not know who asks. */
   readonly onRefuse: (error: FormError) => void;
+  /** Enter in the form around it asks the group, if there is only one. */
+  readonly takesEnter?: boolean;
 }) {
   const name = props.name.trim();
   const { askNearby, searchNearby } = useActions();
   const { asked, groups, search } = useChat((state) => state.app.nearby);
-  if (asked !== null) {
-    return (
-      <div className="nearby" role="status">
-        <p>
-          <strong>{asked.name}</strong> {t.nearby[asked.state]}
-        </p>
-        {asked.state === 'waiting' && asked.number !== '' && (
-          <p>
-            {t.nearby.sameNumber} <strong className="nearby-number">{asked.number}</strong>
-          </p>
-        )}
-        <button type="button" className="button" onClick={() => void askNearby({ id: null, name })}>
-          {asked.state === 'waiting' ? t.words.cancel : t.words.close}
-        </button>
-      </div>
-    );
-  }
+  if (asked !== null)
+    return <Asked asked={asked} onEnd={() => void askNearby({ id: null, name })} />;
   if (groups.length === 0) {
     if (search === null) return null;
     if (search === 'running') {
@@ -55,6 +42,7 @@ export function NearbyGroups(props: {
       </button>
     );
   }
+  const isDefault = props.takesEnter === true && groups.length === 1;
   return (
     <section className="nearby" aria-label={t.nearby.title}>
       <h2 className="section-title">{t.nearby.title}</h2>
@@ -64,8 +52,8 @@ export function NearbyGroups(props: {
             <Radio size={18} aria-hidden />
             <bdi>{group.name}</bdi>
             <button
-              type="button"
-              className="button"
+              type={isDefault ? 'submit' : 'button'}
+              className={isDefault ? 'button button-primary' : 'button'}
               onClick={() => {
                 if (name !== '') void askNearby({ id: group.id, name });
                 else
@@ -78,6 +66,29 @@ export function NearbyGroups(props: {
         ))}
       </ul>
     </section>
+  );
+}
+
+/** What has come of asking a group. */
+function Asked(props: {
+  readonly asked: NonNullable<NearbyView['asked']>;
+  readonly onEnd: () => void;
+}) {
+  const { asked, onEnd } = props;
+  return (
+    <div className="nearby" role="status">
+      <p>
+        <strong>{asked.name}</strong> {t.nearby[asked.state]}
+      </p>
+      {asked.state === 'waiting' && asked.number !== '' && (
+        <p>
+          {t.nearby.sameNumber} <strong className="nearby-number">{asked.number}</strong>
+        </p>
+      )}
+      <button type="button" className="button" onClick={onEnd}>
+        {asked.state === 'waiting' ? t.words.cancel : t.words.close}
+      </button>
+    </div>
   );
 }
 

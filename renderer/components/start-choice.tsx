@@ -24,15 +24,15 @@ export function StartChoice(
   return (
     <div className="start-form">
       {isAnyNear && (
-        <>
+        <form className="start-form" onSubmit={(event) => event.preventDefault()}>
           <Field
             label={t.start.name}
             value={form.name}
             error={errorAt('name')}
             onChange={(name) => change(unlessLink(name, { name }))}
           />
-          <NearbyGroups name={form.name} onRefuse={onRefuse} />
-        </>
+          <NearbyGroups name={form.name} onRefuse={onRefuse} takesEnter />
+        </form>
       )}
       {CHOICES.map(({ Icon, way }) => (
         <button

@@ -59,7 +59,7 @@ export const invite = {
     onlyYou: 'Leave Lockstep open: nobody can join while it is closed.',
     hosts: (others: readonly string[]) =>
       `They can join while ${or(['you', ...others])} is online.`,
-    trust: 'They can read everything that was said here, so send it only to people you trust.',
+    trust: 'Whoever joins can read everything that was said here, so invite only people you trust.',
     more: 'More options',
     all: (invites: number) => `All open invitations (${count(invites)})`,
     by: (name: string) => `By ${name}`,
@@ -87,9 +87,10 @@ export const invite = {
   code: {
     title: 'Read out a code',
     words:
-      'One person can join with it. They press “Join by address” on the first card of Lockstep, and type this:',
+      'One person can join with it. They press “Join by address” when they open Lockstep, and type this:',
     address: 'Address',
     code: 'Code',
+    onlyNear: 'It works only in the same network as yours. People elsewhere need an invitation.',
     making: 'Making a code…',
     left: (time: string) => `It works for ${time} more minutes, while you are online.`,
     over: 'The time of this code is over.',
@@ -106,9 +107,9 @@ export const invite = {
     waiting: 'was asked. Somebody in the group has to let you in.',
     refused: 'has not let you in.',
     'no-answer': 'does not answer any more.',
-    sameNumber: 'The same number stands on their screen:',
+    sameNumber: 'They see the same number:',
     wantsIn: (name: string, group: string) => `${name} would like to join ${group}.`,
-    compare: (number: string) => `Does ${number} stand on their screen? Then it is really them.`,
+    compare: (number: string) => `Is ${number} on their screen? Then it is really them.`,
     letIn: 'Let them in',
     no: 'No',
     visible: 'Show this group to people in this network for 15 minutes',

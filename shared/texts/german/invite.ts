@@ -56,7 +56,7 @@ export const invite = {
     hosts: (others: readonly string[]) =>
       `Sie können beitreten, solange jemand von euch online ist: ${or(['du', ...others])}.`,
     trust:
-      'Sie können alles lesen, was hier gesagt wurde. Schick die Einladung nur Leuten, denen du vertraust.',
+      'Wer beitritt, kann alles lesen, was hier gesagt wurde. Schick die Einladung nur Leuten, denen du vertraust.',
     more: 'Weitere Möglichkeiten',
     all: (invites: number) => `Alle offenen Einladungen (${count(invites)})`,
     by: (name: string) => `Von ${name}`,
@@ -86,6 +86,7 @@ export const invite = {
       'Damit kann eine Person beitreten. Sie klickt beim Start von Lockstep auf „Über eine Adresse beitreten“ und tippt das ein:',
     address: 'Adresse',
     code: 'Code',
+    onlyNear: 'Das geht nur im selben Netz wie deinem. Wer woanders ist, braucht eine Einladung.',
     making: 'Der Code wird erstellt …',
     left: (time: string) => `Er gilt noch ${time} Minuten, solange du online bist.`,
     over: 'Dieser Code ist abgelaufen.',
