@@ -2,14 +2,10 @@
  * Scenes of the gallery under axe, in both themes: states that real windows are in for a moment, or seldom. Then the
  * dialogs of a group, and a window in which everything is twice as large.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { build, preview, type PreviewServer } from 'vite';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { buildConfigs } from '../../vite.config.ts';
 import { findings } from './axe.ts';
-import { type App, Desk } from './electron-app.ts';
+import { type App, Desk, PATIENCE_MS } from './electron-app.ts';
+import { type Gallery, openGallery } from './gallery.ts';
 
 const LONG_MS = 240_000;
 
@@ -20,37 +16,23 @@ const LARGE_TEXT = { width: 640, height: 400 };
 const SMALLEST = { width: 350, height: 220 };
 
 const desk = new Desk();
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-gallery-'));
-let server: PreviewServer;
+let gallery: Gallery;
 let app: App;
 
 beforeAll(async () => {
-  const { root = '', ...config } = buildConfigs.renderer;
-  const input = join(root, 'testing', 'gallery.html');
-  const made = { ...config.build, outDir: folder, rolldownOptions: { input } };
-  await build({ ...config, root, build: made, logLevel: 'error' });
-  server = await preview({
-    ...{ root, configFile: false, logLevel: 'error' },
-    build: { outDir: folder },
-    preview: { host: '127.0.0.1', port: 0 },
-  });
-  app = await desk.browse(gallery(''));
+  gallery = await openGallery();
+  app = await desk.browse(gallery.address);
 }, LONG_MS);
 
 afterAll(async () => {
   await desk.close();
-  await server.close();
-  rmSync(folder, { recursive: true });
+  await gallery.close();
 });
-
-function gallery(query: string): string {
-  return `${server.resolvedUrls?.local[0] ?? ''}testing/gallery.html${query}`;
-}
 
 /** Shows a scene in a window of this size. */
 async function show(scene: string, { width, height } = WIDE): Promise<void> {
   await app.page.setViewportSize({ width, height });
-  await app.page.goto(gallery(`?scene=${scene}`));
+  await app.page.goto(`${gallery.address}?scene=${scene}`);
   await app.page.getByRole('main').first().waitFor();
 }
 
@@ -107,3 +89,26 @@ test(
     expect(found).toEqual([]);
   },
 );
+
+test('in a narrow window an error is in sight, no hint is cut, and two answers stand together', async () => {
+  const narrow = { width: 480, height: 600 };
+  const { page } = app;
+  const patient = { timeout: PATIENCE_MS };
+  await show('port-in-use', narrow);
+  const way = page.getByRole('button', { name: /^Use port/ });
+  const below = () =>
+    way.evaluate((it) => Math.floor(it.getBoundingClientRect().bottom) - innerHeight);
+  await expect.poll(below, patient).toBeLessThanOrEqual(0);
+  await show('no-quorum&language=de', narrow);
+  const hint = page.locator('.composer-line').getByText(/^Deine Nachrichten/);
+  expect(await hint.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+  await show('dialog-invite-here', narrow);
+  const yes = page.getByRole('button', { name: 'Let them in' });
+  const gap = () =>
+    yes.evaluate(
+      (it) =>
+        (it.nextElementSibling?.getBoundingClientRect().left ?? Infinity) -
+        it.getBoundingClientRect().right,
+    );
+  await expect.poll(gap, patient).toBeLessThan(20);
+});

@@ -97,7 +97,7 @@ function Everybody(props: { readonly status: NodeStatus; readonly isMissed: bool
         {count > 1 && typed === '' && (
           <button
             type="button"
-            className="button people-compare"
+            className="people-compare"
             onClick={() => openDialog({ kind: 'compare' })}
           >
             <ShieldCheck size={16} aria-hidden />

@@ -43,15 +43,18 @@ if (scene === null) {
   const language = (query.get('language') ?? 'system') as LanguageChoice;
   // Some words of a scene come from the main process.
   speak(language, navigator.language);
-  const answers = sceneOf(scene);
+  const { dialog, ...answers } = sceneOf(scene);
   const app = answers.app ?? appView();
   const fake = createFakeBridge({
     ...answers,
     app: { ...app, settings: { ...app.settings, language, theme } },
   });
   window.fake = fake;
+  const chat = createChatStore(fake.bridge);
+  // The fake has answered everything before the next task. A group that comes on screen would close the dialog.
+  if (dialog !== undefined) setTimeout(() => chat.actions.openDialog(dialog));
   root.render(
-    <ChatProvider chat={createChatStore(fake.bridge)}>
+    <ChatProvider chat={chat}>
       <App />
     </ChatProvider>,
   );

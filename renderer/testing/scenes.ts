@@ -1,8 +1,10 @@
 /** The situations that the gallery shows and screenshots are taken of. */
-import type { Snapshot } from '../../shared/ipc/contract.ts';
+import { NOBODY_NEARBY, type Snapshot } from '../../shared/ipc/contract.ts';
 import type { DeadEnd } from '../../shared/model.ts';
+import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
+import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';
 import {
   appView,
@@ -25,7 +27,10 @@ import {
   keyOf,
 } from './samples.ts';
 
-type Scene = Partial<FakeAnswers>;
+interface Scene extends Partial<FakeAnswers> {
+  /** Lies over the window. */
+  readonly dialog?: NonNullable<ChatState['dialog']>;
+}
 
 const TALK: readonly (readonly [author: number, text: string])[] = [
   [2, 'Morning! The **staging** cluster is back, see https://status.example.org/incidents/42'],
@@ -107,6 +112,71 @@ function joining(deadEnd: DeadEnd): Scene {
   const phase = { kind: 'joining', target, notice, deadEnd } as const;
   return { snapshot: snapshot({ status: null, phase }) };
 }
+
+/** A dialog over a short conversation. */
+function over(dialog: NonNullable<Scene['dialog']>, part: Scene = {}): Scene {
+  return { ...talk(14), ...part, dialog };
+}
+
+const FAR = '1:a0.dht.alt:1';
+const NEAR = { ...NOBODY_NEARBY, groups: [{ id: 'a1', name: 'Lake weekend' }] };
+
+const DIALOGS: Readonly<Record<string, () => Scene>> = {
+  invite: () => over({ kind: 'invite' }),
+  'invite-here': () => {
+    const nearby = {
+      ...NOBODY_NEARBY,
+      asker: { id: 1, group: 'here', name: 'Edda', number: '4711' },
+    };
+    return over(
+      { kind: 'invite' },
+      { app: appView({ groups: [groupCard({ friends: 'here' })], nearby }) },
+    );
+  },
+  'invite-elsewhere': () => {
+    const invites = [inviteView({ link: `${inviteView().link}&seed=${FAR}` })];
+    return over(
+      { kind: 'invite' },
+      { ...talk(14, { status: status({ anywhere: 'on' }) }), invites },
+    );
+  },
+  code: () => over({ kind: 'code' }),
+  ways: () => {
+    const place = '10.0.0.5:6001';
+    const ben = {
+      kind: 'not-linked',
+      who: 'Ben',
+      place,
+      places: [place],
+      answer: 'silent',
+    } as const;
+    return over({ kind: 'ways' }, { findings: [ben, { kind: 'only-here' }] });
+  },
+  compare: () => over({ kind: 'compare' }),
+  person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
+  'go-on': () => over({ kind: 'go-on' }, sceneOf('lost')),
+  'always-on': () => over({ kind: 'always-on' }),
+  settings: () => over({ kind: 'settings' }),
+  shortcuts: () => over({ kind: 'shortcuts' }),
+  palette: () => over({ kind: 'palette' }, sceneOf('groups')),
+  gallery: () => over({ kind: 'gallery' }),
+  forward: () => {
+    const messages = [{ text: 'Lunch at 12:30?', file: null, linkPreview: null }];
+    return over({ kind: 'forward', messages }, sceneOf('groups'));
+  },
+  'many-files': () => {
+    const files = Array.from({ length: 120 }, (_, i) => new File(['photo'], `${i}.jpg`));
+    return over({ kind: 'many-files', files, to: 'here' });
+  },
+  update: () => {
+    const update = { version: '2.0.0', news: ['Everything is faster.'], isReady: true };
+    return over({ kind: 'update' }, { app: appView({ update }) });
+  },
+  'name-group': () => over({ kind: 'name-group', group: 'here' }),
+  'name-self': () => over({ kind: 'name-self', group: 'here' }),
+  export: () => over({ kind: 'export', group: 'here' }),
+  'leave-group': () => over({ kind: 'leave-group', group: 'here' }),
+};
 
 const SCENES: Readonly<Record<string, () => Scene>> = {
   calm: () => talk(1234),
@@ -277,6 +347,16 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     };
   },
   invited: () => ({ app: firstView({ invite: inviteView().link ?? '' }) }),
+  'invited-elsewhere': () => ({
+    app: firstView({ invite: inviteView().link ?? '', isCopied: true }),
+    invite: ok({ group: 'c0ffee', name: 'Lake weekend', by: 'Ben', seeds: [FAR], known: null }),
+  }),
+  nearby: () => ({ app: { ...firstView(), nearby: NEAR } }),
+  'nearby-asked': () => {
+    const asked = { id: 'a1', name: 'Lake weekend', number: '4711', state: 'waiting' } as const;
+    return { app: { ...firstView(), nearby: { ...NEAR, asked } } };
+  },
+  'new-group': () => ({ app: appView({ selected: null }) }),
   'port-in-use': () => ({
     app: firstView({
       error: {
@@ -288,6 +368,16 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     }),
   }),
   joining: () => joining('silent'),
+  'joining-invited': () => {
+    const invited = { by: 'Ben', to: 'Lake weekend' };
+    const phase = {
+      kind: 'joining',
+      target: FAR,
+      notice: t.errors.nobodyElsewhere,
+      invited,
+    } as const;
+    return { snapshot: snapshot({ status: null, phase }) };
+  },
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
   'joining-own-address': () => joining('itself'),
@@ -311,6 +401,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     }),
   }),
   left: () => ({ snapshot: snapshot({ status: null, phase: { kind: 'ended', error: null } }) }),
+  ...Object.fromEntries(Object.entries(DIALOGS).map(([name, scene]) => [`dialog-${name}`, scene])),
 };
 
 /** Names of all scenes, for scripts that visit each. */

@@ -158,7 +158,7 @@ export const group = {
       internet: 'through the internet',
       through: (name: string) => `through ${name}`,
     },
-    since: (day: string) => `since ${day}`,
+    since: (day: string) => `away since ${day}`,
     hasReadAll: 'has read everything',
     hasReadSome: 'has not read the newest messages',
   },

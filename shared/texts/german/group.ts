@@ -150,7 +150,7 @@ export const group = {
       internet: 'übers Internet',
       through: (name: string) => `über ${name}`,
     },
-    since: (day: string) => `seit ${day}`,
+    since: (day: string) => `weg seit ${day}`,
     hasReadAll: 'hat alles gelesen',
     hasReadSome: 'hat die neuesten Nachrichten noch nicht gelesen',
   },

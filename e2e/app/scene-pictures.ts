@@ -1,0 +1,104 @@
+/**
+ * Takes a picture of every scene of the gallery, in both languages, light and dark, at three widths, and puts the pictures
+ * together as contact sheets. It names what sticks out of the window or out of its dialog. Not part of `npm test`.
+ *
+ *   npx node e2e/app/scene-pictures.ts [PATTERN]    # only the scenes whose names match
+ */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { Desk } from './electron-app.ts';
+import { openGallery } from './gallery.ts';
+
+const HEIGHT = 720;
+/** Widths of the window, each with the number of pictures in a row of its sheets. */
+const COLUMNS = new Map([
+  [480, 4],
+  [700, 3],
+  [1280, 2],
+]);
+const ROWS = 2;
+const GAP = 8;
+
+const folder = fileURLToPath(new URL('../../test-results/scenes', import.meta.url));
+const wanted = new RegExp(process.argv[2] ?? '');
+const looks = [...COLUMNS.keys()].flatMap((width) =>
+  (['light', 'dark'] as const).map((theme) => ({ theme, width })),
+);
+
+/** Beginnings of the texts that stick out sideways. */
+function stickingOut(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const frame = document.querySelector('dialog[open]') ?? document.body;
+    const { left, right } = frame.getBoundingClientRect();
+    const parts = frame.querySelectorAll<HTMLElement>('button, input, label, p, h1, h2, dd');
+    return [...parts]
+      .filter((part) => {
+        const box = part.getBoundingClientRect();
+        // Somebody who asks to join is shown above the dialog, as wide as the window.
+        const isInside = box.width > 1 && part.closest('.asker') === null;
+        return isInside && (box.left < left - 1 || box.right > right + 1);
+      })
+      .map((part) => part.innerText.slice(0, 40));
+  });
+}
+
+/** Takes the pictures of the scene that is on screen. */
+async function photograph(page: Page, scene: string, language: string): Promise<void> {
+  await page.getByRole('main', { includeHidden: true }).first().waitFor();
+  if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();
+  await page.mouse.move(0, 0);
+  for (const { theme, width } of looks) {
+    await page.setViewportSize({ width, height: HEIGHT });
+    await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    const name = `${language}-${theme}-${width}/${scene}.png`;
+    await page.screenshot({ path: join(folder, name) });
+    for (const text of await stickingOut(page)) console.log(`${name}: “${text}” sticks out`);
+  }
+}
+
+/** Puts the pictures of one language and look together. */
+async function makeSheets(
+  page: Page,
+  scenes: readonly string[],
+  { look, width }: { readonly look: string; readonly width: number },
+): Promise<void> {
+  const columns = COLUMNS.get(width) ?? 1;
+  const size = columns * ROWS;
+  await page.setViewportSize({ width: columns * (width + GAP), height: HEIGHT });
+  for (let from = 0; from < scenes.length; from += size) {
+    const figures = scenes
+      .slice(from, from + size)
+      .map((scene) => `<div>${scene}<br><img src="${look}/${scene}.png"></div>`);
+    const style = `margin:0;display:flex;flex-wrap:wrap;gap:${GAP}px;background:#999;overflow:hidden`;
+    const file = join(folder, 'sheet.html');
+    writeFileSync(file, `<!doctype html><body style="${style}">${figures.join('')}`);
+    await page.goto(pathToFileURL(file).href);
+    await page.screenshot({ path: join(folder, `${look}-${from / size + 1}.png`), fullPage: true });
+  }
+}
+
+rmSync(folder, { recursive: true, force: true });
+mkdirSync(folder, { recursive: true });
+const gallery = await openGallery();
+const desk = new Desk();
+try {
+  const { page } = await desk.browse(gallery.address);
+  await page.getByRole('link').first().waitFor();
+  const scenes = (await page.getByRole('link').allInnerTexts()).filter((name) => wanted.test(name));
+  for (const language of ['en', 'de']) {
+    for (const scene of scenes) {
+      await page.goto(`${gallery.address}?scene=${scene}&language=${language}`);
+      await photograph(page, scene, language);
+    }
+    for (const { theme, width } of looks) {
+      await makeSheets(page, scenes, { look: `${language}-${theme}-${width}`, width });
+    }
+  }
+  console.log(`The pictures and their sheets are in ${folder}`);
+} finally {
+  await desk.close();
+  await gallery.close();
+}
