@@ -21,6 +21,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0001-layout.ts': '8426690c8cfe41d74b39e8876b8849789c4775e3fc56a6a7eadcce49c0560e2f',
   '0002-files.ts': '788841acb447b1fce767b0e3a21e76bd916e50a2658a428d0cbb3ff4ba2f33d3',
   '0003-previews.ts': 'd3954e6a2c095e8a9944efcef02743dbbce118f0437930b476854ac183760c9f',
+  '0004-lists.ts': 'a20aa3ffad91eeb448e53a8a3854eb898cf1edccddaf51a11786f086bf5d147a',
 };
 
 const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], {

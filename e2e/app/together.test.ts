@@ -64,7 +64,7 @@ test('three people click one seat while the leader is killed: one has it, on eve
   await ada.page.getByRole('tab', { name: 'Lists' }).click();
   await ada.page.getByRole('button', { name: 'Who books the cabin? Task · taken' }).waitFor();
   expect(await findings(ada)).toEqual([]);
-  await ada.page.getByRole('button', { name: 'Close the list…' }).click();
+  await ada.page.getByRole('button', { name: 'Close…' }).click();
   await ada.page.getByRole('button', { name: 'Close it' }).click();
   await ada.page.getByText('No open lists.').waitFor();
   await expect.poll(() => seat(ben).isDisabled(), patient).toBe(true);

@@ -36,7 +36,7 @@ test('only those who may do it change a list, and a deleted one leaves no option
   const message = await says(2, { cmd: 'list', text: 'How do you come?', options });
   await says(3, { cmd: 'pick', message });
   await says(1, { cmd: 'pick', message });
-  await says(2, { cmd: 'add-option', message, label: 'Zeppelin' });
+  const added = await says(2, { cmd: 'add-option', message, label: 'Zeppelin' });
   await says(2, { cmd: 'pick', message, option: 3 });
   expect([
     await refusal(3, { cmd: 'add-option', message, label: 'Boat' }),
@@ -53,6 +53,8 @@ test('only those who may do it change a list, and a deleted one leaves no option
   ]);
   await says(1, { cmd: 'close-list', message });
   expect(await refusal(3, { cmd: 'pick', message, on: false })).toBe('that list is closed');
+  expect(await refusal(2, { cmd: 'edit', message, text: 'Who pays?' })).toBe('that list is closed');
+  expect(await refusal(2, { cmd: 'delete', message: added })).toMatch(/only with its list/);
   // The author finds its added option again after a restart.
   await peer(2).kill();
   await cluster.startPeer(2);

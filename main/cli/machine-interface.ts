@@ -17,7 +17,7 @@ import { USES_MAX } from '../../shared/record/belonging.ts';
 import type { Attachment } from '../../shared/record/attachment.ts';
 import type { List } from '../../shared/record/list.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
-import { textIn } from '../../shared/record/record.ts';
+import { OPTION, textIn } from '../../shared/record/record.ts';
 import { filingIn, type Said, saidIn } from '../../shared/record/said.ts';
 import { type Filings, topicOf } from '../../shared/record/topic.ts';
 import type { Telling } from '../../shared/seeing/facts.ts';
@@ -161,6 +161,8 @@ export class MachineInterface implements UserInterface {
       personOf(message.author) !== personOf(peer.status().key)
     ) {
       this.#refuse('somebody else has written that message', ref);
+    } else if (command.cmd === 'delete' && message?.body[0] === OPTION) {
+      this.#refuse('an option goes only with its list: people may be on it', ref);
     } else this.#carryOut(peer, command, ref);
   }
 

@@ -194,3 +194,10 @@ test('news of a list is announced like a mention, also where only those are', ()
   announcer.turned({ ...news, group: 'club', announced: 'off' }, turn);
   expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
 });
+
+test('somebody who reads one topic is told of messages in the others', () => {
+  [focused, selected] = [true, 'lake'];
+  hear({ text: 'on screen' });
+  hear({ text: 'in another topic', isAside: true });
+  expect(story).toEqual(['Lake weekend | Ben: in another topic']);
+});

@@ -28,6 +28,8 @@ export interface News {
   readonly isCall: boolean;
   /** It was said while this app was away or cut off. */
   readonly isMissed: boolean;
+  /** It belongs to another topic than the one that the window shows of its group. */
+  readonly isAside?: boolean;
 }
 
 /** What the system is to show. A new one takes the place of the last one about the same. */
@@ -82,8 +84,9 @@ export class Announcer {
     const { isFocused, isSelected, settings } = this.#options;
     const announced = news.announced ?? settings().notifications;
     if (announced === 'off' || (announced === 'calls' && !news.isCall)) return;
+    const isOnScreen = isSelected(news.group) && news.isAside !== true;
     // A person who works in the window sees in the list of groups what was missed.
-    if (isFocused() && (isSelected(news.group) || news.isMissed)) return;
+    if (isFocused() && (isOnScreen || news.isMissed)) return;
     if (news.isMissed) {
       if (this.#missed === null) setTimeout(() => this.#summarise(0), calmMs);
       this.#missed ??= new Map();

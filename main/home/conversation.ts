@@ -47,6 +47,8 @@ export interface Heard extends Line {
   readonly isCall: boolean;
   /** It was said while this peer was away or cut off. */
   readonly isMissed: boolean;
+  /** The window shows another topic of the group. */
+  readonly isAside: boolean;
 }
 
 /** The topics of a group, and what this user has done with them. */
@@ -218,7 +220,9 @@ export class Conversation {
   /** How many messages of others nobody has seen, final or not, and how many of these call the reader. */
   get unreadCount(): Pick<Unread, 'count' | 'calls'> {
     const { muted } = this.#options.reading();
-    const waiting = this.#unreadWaiting.filter(({ topic = '' }) => !muted.includes(topic));
+    const waiting = this.#unreadWaiting.filter(
+      ({ id, topic = '' }) => !muted.includes(topic) || this.#calls.has(id),
+    );
     const calls = waiting.filter(({ id }) => this.#calls.has(id));
     const { count, calls: finalCalls } = this.#unread;
     return { count: count + waiting.length, calls: finalCalls + calls.length };
@@ -337,7 +341,8 @@ export class Conversation {
       this.#options.counted();
     }
     const text = lineOf(row);
-    this.#options.heard({ author, message, sentAt, text, isCall, isMissed });
+    const isAside = this.#topic !== null && this.#topic.topic !== row.topic;
+    this.#options.heard({ author, message, sentAt, text, isCall, isMissed, isAside });
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {

@@ -57,6 +57,8 @@ export interface GroupRecord {
   readonly readTo: Seq | null;
   /** The same for topics that somebody has read by themselves, beyond that number. */
   readonly readIn?: Readonly<Record<TopicId, Seq>> | undefined;
+  /** The topic that was on screen last; missing for everything. */
+  readonly topic?: TopicId | undefined;
   /** Topics that this user has muted. */
   readonly muted?: readonly TopicId[] | undefined;
   /** Which of its messages the system announces; null: as the settings say. */
@@ -98,6 +100,7 @@ export type GroupNote = Partial<
     | 'activeAt'
     | 'readTo'
     | 'readIn'
+    | 'topic'
     | 'people'
     | 'compared'
     | 'clocks'
@@ -157,7 +160,8 @@ const groupSchema = v.object({
   openedAt: number,
   activeAt: number,
   readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
-  // Older versions did not write these two.
+  // Older versions did not write these three.
+  topic: v.optional(topic),
   readIn: v.optional(v.record(topic, number)),
   muted: v.optional(v.array(topic)),
   announced: v.nullable(announced),

@@ -430,6 +430,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   async showTopic({ topic }: Asked<'showTopic'>): Promise<null> {
+    this.#options.groups.note(this.ref, { topic: topic ?? undefined });
     await this.#conversation?.show(topic);
     return null;
   }
@@ -592,13 +593,14 @@ export class OpenGroup implements GroupAnswers {
     this.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
 
-  #hear({ isCall, isMissed, message, ...line }: Heard): void {
+  #hear({ isAside, isCall, isMissed, message, ...line }: Heard): void {
     const said = newestOf(line, this.#status);
     const record = this.#record();
     if (said === null || record === null) return;
     this.#options.announcer.hear({
       ...announcedAs(record),
       ...{ message, author: said.author, by: line.author, text: said.text, isCall, isMissed },
+      ...(isAside && { isAside }),
     });
   }
 
@@ -752,6 +754,10 @@ export class OpenGroup implements GroupAnswers {
       noteCompared: (compared) => this.#options.groups.note(this.ref, { compared }),
     });
     await conversation.begin(peer.last.history.waiting());
+    // A group that has gone on may have lost the topic that was on screen last.
+    await conversation.show(
+      peer.status().topics?.find(({ id }) => id === record?.topic)?.id ?? null,
+    );
     if (attempt !== this.#attempt || attempt.failed) return;
     const name = attempt.opening.identity.name ?? nameIn(peer.status()) ?? record?.name ?? '';
     const self: Identity = { id, name, host, port };

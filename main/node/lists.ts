@@ -43,7 +43,7 @@ export interface ListResult {
 }
 
 export const NO_LIST = 'that message is no list';
-const IS_CLOSED = 'that list is closed';
+export const IS_CLOSED = 'that list is closed';
 
 export class Lists {
   readonly #peer: Needs;
@@ -121,7 +121,7 @@ export class Lists {
 
   /** What has happened to a list since it was made, as a view would fold it. */
   async #changesOf(list: Entry, to: Seq): Promise<readonly (MessageChange | Gone)[]> {
-    const kinds = ['lists', 'acts', { editsBy: list.author }] as const;
+    const kinds = ['acts', { editsBy: list.author }] as const;
     const read = await Promise.all(kinds.map((only) => this.#read(only, list.seq, to)));
     const about = read.flat().filter(({ body }) => {
       const said = saidIn(body);
@@ -129,10 +129,7 @@ export class Lists {
         ? said.message === list.id
         : body[0] === DEPARTURE || body[0] === REMOVAL;
     });
-    // An added option is among the first kind and among the last.
-    const entries = [...new Map(about.map((one) => [one.seq, one])).values()].sort(
-      (a, b) => a.seq - b.seq,
-    );
+    const entries = about.sort((a, b) => a.seq - b.seq);
     const decided = this.#peer.door()?.roster.decisionsFrom(list.seq) ?? NOTHING_DECIDED;
     const { changes } = foldEntries(
       viewAfter(list.seq),

@@ -40,6 +40,7 @@ import {
 import { saidIn } from '../../shared/record/said.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Wish } from '../record/record-writer.ts';
+import { IS_CLOSED } from './lists.ts';
 import { badCommand, refused } from './own-messages.ts';
 import type { WantedTopic } from './own-topics.ts';
 import type { Parts } from './parts.ts';
@@ -47,7 +48,7 @@ import { wrongName } from './peer-options.ts';
 
 type Needs = Pick<
   Parts,
-  'facts' | 'files' | 'isAdmin' | 'isErased' | 'own' | 'status' | 'tell' | 'topics'
+  'facts' | 'files' | 'isAdmin' | 'isErased' | 'lists' | 'own' | 'status' | 'tell' | 'topics'
 >;
 
 /** Where a new message stands. */
@@ -163,8 +164,12 @@ export class Speech {
   ): Promise<SendOutcome> {
     const said = this.#textAlone(text);
     if (!said.ok) return said;
-    const isErased = await this.#peer.isErased(message);
+    const [isErased, result] = await Promise.all([
+      this.#peer.isErased(message),
+      this.#peer.lists.resultOf(message, 'so-far'),
+    ]);
     if (isErased || this.#deleted.has(message)) return badCommand('that message is deleted');
+    if (result?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A preview that was asked for a moment ago has an id only when it is written.
     this.#peer.own.flush();
     const edited = this.#peer.own.act(EDIT, encodeEdit({ message, ...said.value }), ref);

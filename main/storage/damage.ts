@@ -156,9 +156,9 @@ function checkIndexes(db: Database, from: number, to: number): string | null {
             AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_acts
                             WHERE kind = 0 AND substr(body, 1, 1) BETWEEN x'40' AND x'7f'
                               AND seq = entry.seq)
-         OR kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'24')
+         OR kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'23')
             AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_edits
-                            WHERE kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'24')
+                            WHERE kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'23')
                               AND author = entry.author AND seq = entry.seq)) LIMIT 1`,
     )
     .pluck()

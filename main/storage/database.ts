@@ -89,7 +89,6 @@ interface Statements {
   readonly readVoters: Statement;
   readonly readActs: Statement;
   readonly readFiles: Statement;
-  readonly readLists: Statement;
   readonly readEdits: Statement;
 }
 
@@ -300,7 +299,6 @@ export class LogDatabase {
       if (only === 'acts') return readActs.iterate(from, to);
       if (only === 'voters') return readVoters.iterate(from, to);
       if (only === 'files') return readFiles.iterate(from, to);
-      if (only === 'lists') return this.#run.readLists.iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
       return readEdits.iterate(Buffer.from(only.editsBy, 'hex'), from, to);
     };
@@ -460,16 +458,10 @@ function prepare(db: Database): Statements {
          WHERE kind = 0 AND substr(body, 1, 1) = x'03' AND seq BETWEEN ? AND ? ORDER BY seq`,
       )
       .raw(),
-    readLists: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_lists
-         WHERE kind = 0 AND substr(body, 1, 1) BETWEEN x'23' AND x'25' AND seq BETWEEN ? AND ? ORDER BY seq`,
-      )
-      .raw(),
     readEdits: db
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_edits
-         WHERE kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'24') AND author = ? AND seq BETWEEN ? AND ?
+         WHERE kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'23') AND author = ? AND seq BETWEEN ? AND ?
          ORDER BY seq`,
       )
       .raw(),

@@ -61,14 +61,13 @@ export interface EntryRange {
   readonly from: Seq;
   readonly to: Seq;
   /**
-   * Only lists of voters, only acts (shared/record/record.ts), only records that bring files, only changes of
-   * lists, only somebody's edits, previews of links and added options, or only this message; everything without it.
+   * Only lists of voters, only acts (shared/record/record.ts), only records that bring files, only somebody's
+   * edits, previews of links and added options, or only this message; everything without it.
    */
   readonly only?:
     | 'voters'
     | 'acts'
     | 'files'
-    | 'lists'
     | { readonly editsBy: PeerKey }
     | { readonly message: MessageId };
   /** Stop before the entries take more than this many bytes in a frame, but give at least one. */

@@ -7,15 +7,7 @@ import { decodeVoters, groupHash } from '../../shared/protocol/codec.ts';
 import { framedBytes } from '../../shared/protocol/entry-codec.ts';
 import type { KnownPeer, Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, Epoch, Message, MessageId, PeerKey } from '../../shared/protocol/types.ts';
-import {
-  CLOSING,
-  EDIT,
-  FILE,
-  isAct,
-  LINK_PREVIEW,
-  OPTION,
-  PICK,
-} from '../../shared/record/record.ts';
+import { EDIT, FILE, isAct, LINK_PREVIEW, OPTION } from '../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import type {
   EntryRange,
@@ -123,17 +115,12 @@ function slice(log: readonly Entry[], { from, to, only, bytesMax }: EntryRange):
     if (only === 'voters' && entry.kind !== 'voters') continue;
     if (only === 'acts' && !(entry.kind === 'message' && isAct(entry.body))) continue;
     if (only === 'files' && !(entry.kind === 'message' && entry.body[0] === FILE)) continue;
-    if (only === 'lists' && !isOfList(entry)) continue;
     if (typeof only === 'object' && !isMeant(entry, only)) continue;
     bytes += framedBytes(entry.body);
     if (bytes > bytesMax && entries.length > 0) break;
     entries.push(entry);
   }
   return entries;
-}
-
-function isOfList({ body, kind }: Entry): boolean {
-  return kind === 'message' && [PICK, OPTION, CLOSING].includes(body[0] ?? 0);
 }
 
 function isMeant(

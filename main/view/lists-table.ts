@@ -1,6 +1,6 @@
 /**
  * Holds the steps of all lists: picks, added options, closings, and who has left the group. A result is made of them whenever
- * somebody looks, because an author can delete a step, and then it never counted.
+ * somebody looks, because an author can delete an added option, and then it never counted.
  */
 import type { Database } from 'better-sqlite3';
 import type { PersonKey, Seq } from '../../shared/model.ts';
@@ -68,7 +68,7 @@ export class ListsTable {
     return this.#run.places.all() as Place[];
   }
 
-  /** The list that a step is about; null if this author has made no step with this id. */
+  /** The list of an added option; null if this author has added none with this id. Other steps are acts, and stay. */
   messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
     return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
   }
@@ -103,7 +103,9 @@ function prepare(db: Database) {
         `SELECT place FROM rows WHERE substr(body, 1, 1) = x'04' AND kind = 0 ORDER BY place DESC`,
       )
       .pluck(),
-    messageOf: db.prepare('SELECT list FROM steps WHERE id = ? AND author = ?').pluck(),
+    messageOf: db
+      .prepare('SELECT list FROM steps WHERE id = ? AND author = ? AND label IS NOT NULL')
+      .pluck(),
     remove: db.prepare('DELETE FROM steps WHERE id = ?'),
     removeAllOf: db.prepare('DELETE FROM steps WHERE list = ?'),
   };

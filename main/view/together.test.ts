@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { encodeList } from '../../shared/record/contents.ts';
+import { encodeList, encodeText } from '../../shared/record/contents.ts';
 import { encodeKey } from '../../shared/record/belonging.ts';
 import { erase } from '../../shared/record/erasure.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../shared/record/list.ts';
@@ -205,6 +205,41 @@ test('a topic has its own unread messages and its filter of the search, and a mu
   ]);
 });
 
+test('a move hides no unread message, and a mention counts also in a muted topic', () => {
+  const filing = ann.writes(types.FILING, encodeFiling({ topic: FOOD }));
+  const call = ann.writes(
+    types.REFERRING_TEXT,
+    encodeText({ text: '@Ben', mentions: [{ name: 'Ben', who: ben.key }] }),
+  );
+  const before = [filing, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
+  const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 7 } };
+  expect(viewOf(before).unread({ ...question, muted: [FOOD] })).toEqual({
+    count: 1,
+    first: 2,
+    calls: 1,
+  });
+  const view = viewOf([...before, ann.moves(call.id, TRIP)]);
+  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 1, calls: 1 });
+  expect([
+    view.unread(question).count,
+    view.unread({ ...question, readIn: { [TRIP]: 8 } }).count,
+  ]).toEqual([2, 1]);
+});
+
+test('nobody changes a closed result by deleting a pick or the closing', () => {
+  const list = ann.lists('Who drives?');
+  const [pick, closing] = [
+    ben.picks(list),
+    ann.writes(types.CLOSING, encodeClosing({ message: list.id })),
+  ];
+  const view = viewOf(
+    [list, pick, closing, ben.deletes(pick), ann.deletes(closing), cleo.picks(list)],
+    DECIDED,
+    1,
+  );
+  expect(peopleOn(view.rows(2, 1)[0])).toEqual([[ben.key], []]);
+});
+
 test('a shown topic tells its new rows, and that a move has shifted the old ones', () => {
   const first = ann.says(['one', TRIP], ['two', null], ['three', TRIP]);
   const log = story(
@@ -243,12 +278,14 @@ function randomAct(author: Author, kind: number, about: Message, n: number): rea
     ],
     () => [author.writes(types.CLOSING, encodeClosing({ message }))],
     () => [author.writes(types.DEPARTURE, new Uint8Array(0))],
+    () => [author.writes(types.ADMIN_CLOSING, encodeClosing({ message }))],
+    () => [author.moves(message, topic, types.ADMIN_MOVE)],
   ];
   return acts[kind]?.() ?? [author.picks(about, 1 + (n % 3), n % 4 > 0)];
 }
 
 test('a view that followed the log has the same rows as one that is built of what deletions have left', () => {
-  const act = fc.tuple(fc.constantFrom(ann, ben, cleo), fc.nat(13), fc.nat(), fc.nat(11));
+  const act = fc.tuple(fc.constantFrom(ann, ben, cleo), fc.nat(17), fc.nat(), fc.nat(11));
   const histories = fc.property(
     fc.array(act, { minLength: 10, maxLength: 40 }),
     fc.integer({ min: 1, max: 5 }),
@@ -267,12 +304,15 @@ test('a view that followed the log has the same rows as one that is built of wha
           .find((erased) => erased !== null);
         return body === undefined ? message : { ...message, body };
       });
-      const [live, afresh] = [viewOf(log, DECIDED, piece), viewOf(left)];
+      // Ben is an admin. The first entry is the list of voters.
+      const byAdmins = new Set(log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])));
+      const decided = { ...DECIDED, byAdmins };
+      const [live, afresh] = [viewOf(log, decided, piece), viewOf(left, decided)];
       expect(afresh.rows(1, 99)).toEqual(live.rows(1, 99));
       for (const topic of [TRIP, FOOD])
         expect(afresh.rowsIn(topic, 1, 99)).toEqual(live.rowsIn(topic, 1, 99));
       for (const view of [live, afresh]) view.abandon();
     },
   );
-  fc.assert(histories, { seed: 29, numRuns: 60 });
+  fc.assert(histories, { seed: 29, numRuns: 100 });
 });

@@ -13,14 +13,18 @@ import { idBytes, keyBytes } from './row-record.ts';
 /** Places in a block. A million rows have a thousand blocks, so neither part of a look-up takes long. */
 const BLOCK = 1_024;
 
-/** Filings and moves stay, because their authors can delete them. Then the one before counts again. */
+/**
+ * Filings and moves stay, because their authors can delete them. Then the one before counts again. An admin's move is an
+ * act and can't be deleted, so it has no author here.
+ */
 export const TOPICS_LAYOUT = `
 CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;
+CREATE INDEX rows_moved ON rows (topic, moved_at) WHERE moved_at IS NOT NULL;
 CREATE TABLE blocks (
   topic TEXT NOT NULL, block INTEGER NOT NULL, size INTEGER NOT NULL, PRIMARY KEY (topic, block)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE moves (
-  place INTEGER NOT NULL, seq INTEGER NOT NULL, id BLOB NOT NULL UNIQUE, author BLOB NOT NULL, topic TEXT,
+  place INTEGER NOT NULL, seq INTEGER NOT NULL, id BLOB NOT NULL UNIQUE, author BLOB, topic TEXT,
   PRIMARY KEY (place, seq)
 ) STRICT, WITHOUT ROWID;
 `;
@@ -48,7 +52,13 @@ export class TopicsTable {
     { id, seq }: Entry,
   ): void {
     if (!mayMove(move, row.author)) return;
-    this.#run.addMove.run(row.place, seq, idBytes(id), keyBytes(move.author), move.topic);
+    this.#run.addMove.run(
+      row.place,
+      seq,
+      idBytes(id),
+      move.asAdmin ? null : keyBytes(move.author),
+      move.topic,
+    );
     this.#settle(row.place);
   }
 
@@ -110,7 +120,9 @@ function prepare(db: Database) {
          FROM rows WHERE place = ?`,
       )
       .raw(),
-    setTopic: db.prepare('UPDATE rows SET topic = ? WHERE place = ?'),
+    setTopic: db.prepare(
+      'UPDATE rows SET topic = ?, moved_at = (SELECT max(seq) FROM moves WHERE place = rows.place) WHERE place = ?',
+    ),
     count: db.prepare(
       `INSERT INTO blocks (topic, block, size) VALUES (?, ?, ?)
        ON CONFLICT (topic, block) DO UPDATE SET size = size + excluded.size`,

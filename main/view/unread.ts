@@ -1,4 +1,7 @@
-/** Counts the messages that nobody has read: of a whole conversation, or of one topic. */
+/**
+ * Finds the messages that nobody has read: of a whole conversation, or of one topic. A message counts as read in a topic if it
+ * was there when somebody read that topic. So a move may make one new again, and never hides one.
+ */
 import type { Database } from 'better-sqlite3';
 import type { Seq } from '../../shared/model.ts';
 import { type Place, UNREAD_MAX } from '../../shared/view/row.ts';
@@ -19,44 +22,48 @@ export class UnreadRows {
     this.#placeOf = placeOf;
   }
 
-  /** The first unread messages, `limit` at most. Of the whole conversation it leaves out muted topics. */
+  /** The first unread messages, `limit` at most. For the whole conversation, muted topics give only those that may be calls. */
   find(
     { after, except, muted = [], readIn = {}, self, topic }: UnreadQuestion,
     limit = UNREAD_MAX,
   ): readonly UnreadRecord[] {
-    const others = {
-      self: keyBytes(self),
-      except: JSON.stringify(except.map((id) => id.replaceAll('-', ''))),
-      limit,
-    };
-    if (topic !== undefined) {
-      const from = this.#placeOf(Math.max(after, readIn[topic] ?? 0) + 1);
-      return this.#run.inTopic.all({ ...others, from, topic }) as UnreadRecord[];
+    const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
+    const common = { self: keyBytes(self), except: ids, from: this.#placeOf(after + 1), limit };
+    if (topic === undefined) {
+      const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
+      return this.#run.inAll.all({ ...common, ...topics }) as UnreadRecord[];
     }
-    const never = muted.map((id) => [id, Number.MAX_SAFE_INTEGER] as const);
-    const read = JSON.stringify({ ...readIn, ...Object.fromEntries(never) });
-    return this.#run.inAll.all({
-      ...others,
-      from: this.#placeOf(after + 1),
-      read,
+    const readTo = Math.max(after, readIn[topic] ?? 0);
+    return this.#run.inTopic.all({
+      ...common,
+      topic,
+      readTo,
+      next: this.#placeOf(readTo + 1),
     }) as UnreadRecord[];
   }
 }
 
+const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
+
+/** Messages of others that were not read while they waited. */
+function othersIn(rows: string, condition: string): string {
+  return `SELECT place, ${REFERS} FROM ${rows}
+          WHERE ${condition} AND kind < ${HIDDEN} AND author <> @self
+            AND id NOT IN (SELECT unhex(value) FROM json_each(@except))`;
+}
+
 function prepare(db: Database) {
-  const unreadWhere = (condition: string) =>
-    db
-      .prepare(
-        `SELECT place, coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0) FROM rows
-         WHERE ${condition} AND place >= @from AND kind < ${HIDDEN} AND author <> @self
-           AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
-         ORDER BY place LIMIT @limit`,
-      )
-      .raw();
+  const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
+  const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
+  const isHeard = `(${REFERS} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
+  const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
   return {
-    inAll: unreadWhere(
-      `(topic IS NULL OR seq > coalesce(json_extract(@read, '$."' || topic || '"'), 0))`,
+    inAll: first(
+      othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${isHeard})`),
     ),
-    inTopic: unreadWhere('topic = @topic'),
+    inTopic: first(
+      `${othersIn('rows INDEXED BY rows_moved', movedIn)}
+       UNION ALL ${othersIn('rows', 'topic = @topic AND place >= @next')}`,
+    ),
   };
 }

@@ -73,7 +73,7 @@ import { VOCABULARY_LAYOUT, VocabularyTable } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** The version of the layout and of the fold. A view with another number is made anew. */
-const VERSION = 12;
+const VERSION = 13;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -110,7 +110,8 @@ CREATE TABLE rows (
   is_signed INTEGER,
   more      TEXT,
   topic     TEXT,
-  final_at  INTEGER
+  final_at  INTEGER,
+  moved_at  INTEGER
 ) STRICT;
 CREATE VIRTUAL TABLE words USING fts5 (
   text, who, has, content = '', prefix = '1 2', tokenize = 'ascii'
@@ -317,16 +318,16 @@ export class ViewDatabase {
 
   /** Messages of others that nobody has read. In a topic, the first one is told by its position there. */
   unread(question: UnreadQuestion): Unread {
-    const { self, topic } = question;
-    const found = this.#unread.find(question);
-    const [place = null] = found[0] ?? [];
+    const { muted = [], self, topic } = question;
+    const found = this.#unread.find(question).flatMap(([place, refers]) => {
+      const [row] = refers === 1 ? this.rows(place, 1) : [];
+      const isCall = row !== undefined && this.#isCall(row, self);
+      const isMuted = topic === undefined && !isCall && muted.includes(row?.topic ?? '');
+      return isMuted ? [] : [{ place, isCall }];
+    });
+    const place = found[0]?.place ?? null;
     const first = place === null || topic === undefined ? place : this.countIn(topic, place) + 1;
-    const referring = found.flatMap(([at, refers]) => (refers === 1 ? this.rows(at, 1) : []));
-    return {
-      count: found.length,
-      first,
-      calls: referring.filter((row) => this.#isCall(row, self)).length,
-    };
+    return { count: found.length, first, calls: found.filter(({ isCall }) => isCall).length };
   }
 
   /** How many messages nobody has read in each of these topics, up to {@link TOPIC_UNREAD_MAX}; without those that have none. */

@@ -149,7 +149,7 @@ export interface UnreadQuestion {
   readonly except: readonly MessageId[];
   /** How far topics were read by themselves. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
-  /** These don't count for the whole conversation. */
+  /** Of these, only calls count for the whole conversation. */
   readonly muted?: readonly TopicId[];
   /** Only the messages of this topic. */
   readonly topic?: TopicId;

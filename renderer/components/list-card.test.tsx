@@ -93,6 +93,27 @@ test('/poll opens the form; Enter leads through the options, and sends in an emp
   ]);
 });
 
+test('the pick of somebody else is not shown as settled before it has its number', async () => {
+  const pick = waitingMessage('', {
+    author: cleo,
+    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+  });
+  show({ conversation: conversationOf([carRow([])]), waiting: [pick] });
+  await screen.findByText('Not settled yet');
+  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), settled: [pick.id] }));
+  expect(screen.queryByText('Not settled yet')).toBeNull();
+});
+
+test('a question behind /task goes into the form, and not to everybody', async () => {
+  show({});
+  await userEvent.type(
+    await screen.findByRole('textbox', { name: 'Message' }),
+    '/task Who cooks?{Enter}',
+  );
+  expect((await screen.findByLabelText<HTMLInputElement>('Question')).value).toBe('Who cooks?');
+  expect(asked('sendMessage')).toEqual([]);
+});
+
 function withTrip(isClosed = false): Partial<Snapshot> {
   return { status: status({ topics: [{ id: TRIP, name: 'Trip', by: ben, isClosed }] }) };
 }
@@ -115,6 +136,17 @@ test('an answer goes into the topic of its message', async () => {
   });
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Yes{Enter}');
   expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Yes', re: 'm1', topic: TRIP }]);
+});
+
+test('an answer does not follow into another topic', async () => {
+  const rows = [textRow(1, { id: 'm1' })];
+  show({
+    ...withTrip(),
+    conversation: conversationOf(rows),
+    aim: { kind: 'reply', message: 'm1' },
+  });
+  await userEvent.click(await screen.findByRole('button', { name: 'Trip' }));
+  expect(asked('saveAim')).toEqual([{ group: 'here', aim: null }]);
 });
 
 test('a closed topic says so in the place of the composer', async () => {

@@ -145,7 +145,7 @@ function Faces({
 }
 
 /** What kind of list it is, and what else can be done with it. */
-function Foot({ isReachable, list, message: { author, id, said } }: ListCardProps) {
+function Foot({ isReachable, list, message: { author, id, said, settled } }: ListCardProps) {
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
@@ -166,6 +166,11 @@ function Foot({ isReachable, list, message: { author, id, said } }: ListCardProp
         {!isOpen && ` · ${t.lists.closed}`}
         {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
       </span>
+      {list !== settled && (
+        <span className="seats-so-far" title={t.lists.soFarHint}>
+          {t.lists.resultSoFar}
+        </span>
+      )}
       {list.options.some(({ by }) => by.length > NAMED_MAX) && (
         <button {...button('list-result')}>{t.lists.showAll}</button>
       )}

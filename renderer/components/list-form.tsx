@@ -13,12 +13,17 @@ import { Option } from './option.tsx';
 import { useMounted } from './use-mounted.ts';
 import './list-form.css';
 
-export function ListForm({ look, onClose }: { readonly look: Look; readonly onClose: () => void }) {
+export function ListForm(props: {
+  readonly kind: Look;
+  readonly question?: string;
+  readonly onClose: () => void;
+}) {
+  const { kind: look, onClose, question = '' } = props;
   const { hasLabels, ...preset } = PRESETS[look];
   const { form } = t.lists;
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);
-  const [text, setText] = useState('');
+  const [text, setText] = useState(question);
   const [isSingle, setSingle] = useState<boolean>(preset.isSingle);
   const blank = blankOption(preset.seats);
   const [typed, setTyped] = useState(hasLabels ? [blank, blank] : [blank]);

@@ -7,6 +7,7 @@ import { t } from '../../shared/texts/texts.ts';
 import type { TextRow } from '../store/rows.ts';
 import { canSpeak } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { isInClosedTopic } from '../store/topics.ts';
 import { useMessagePopups } from './message-popups.tsx';
 import './message-actions.css';
 
@@ -14,6 +15,7 @@ export function MessageActions({ message }: { readonly message: TextRow }) {
   const { aimAt } = useActions();
   const { closeBeside, open } = useMessagePopups();
   const isAnswerable = useChat(({ status }) => canSpeak(status));
+  const isClosed = useChat(isInClosedTopic);
   const { id } = message;
   // What stands beside a button would jump to the corner of the window when the row is scrolled away. It closes before
   // anybody sees that.
@@ -32,15 +34,17 @@ export function MessageActions({ message }: { readonly message: TextRow }) {
           >
             <SmilePlus size={16} aria-hidden />
           </button>
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={t.message.reply}
-            title={t.message.reply}
-            onClick={() => aimAt({ kind: 'reply', message: message.id })}
-          >
-            <CornerUpLeft size={16} aria-hidden />
-          </button>
+          {!isClosed && (
+            <button
+              type="button"
+              className="icon-button"
+              aria-label={t.message.reply}
+              title={t.message.reply}
+              onClick={() => aimAt({ kind: 'reply', message: message.id })}
+            >
+              <CornerUpLeft size={16} aria-hidden />
+            </button>
+          )}
         </>
       )}
       <button

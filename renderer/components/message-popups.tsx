@@ -27,10 +27,18 @@ import { t } from '../../shared/texts/texts.ts';
 import { isGone } from '../../shared/view/row.ts';
 import { textWithResult } from '../../shared/view/words.ts';
 import type { ChatState } from '../store/chat-state.ts';
-import { editOf, forwardOf, isChangeable, isHideable, messageWith } from '../store/references.ts';
+import {
+  editOf,
+  forwardOf,
+  isChangeable,
+  isEditable,
+  isHideable,
+  messageWith,
+} from '../store/references.ts';
 import type { TextRow } from '../store/rows.ts';
 import { authorIn, canSpeak, otherGroups } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { isInClosedTopic } from '../store/topics.ts';
 import { DeletionDialog } from './deletion-dialog.tsx';
 import { EmojiChoice } from './emoji-choice.tsx';
 import { HidingDialog } from './hiding-dialog.tsx';
@@ -190,12 +198,15 @@ function OpenedPopup(props: PopupProps) {
 
 /** What most people want of a message. */
 function FirstItems(props: { readonly onReply: () => void; readonly onReact: () => void }) {
+  const isClosed = useChat(isInClosedTopic);
   return (
     <>
-      <Menu.Item className="menu-item" onClick={props.onReply}>
-        <CornerUpLeft size={16} aria-hidden />
-        {t.message.reply}
-      </Menu.Item>
+      {!isClosed && (
+        <Menu.Item className="menu-item" onClick={props.onReply}>
+          <CornerUpLeft size={16} aria-hidden />
+          {t.message.reply}
+        </Menu.Item>
+      )}
       <Menu.Item className="menu-item" onClick={props.onReact}>
         <SmilePlus size={16} aria-hidden />
         {t.message.react}
@@ -213,7 +224,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { said, seq } = message;
   const status = useChat((state) => state.status);
-  const canChange = isChangeable(status, message);
+  const canChange = isEditable(status, message);
   return (
     <>
       {canChange && (

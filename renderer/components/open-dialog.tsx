@@ -68,7 +68,7 @@ export function OpenDialog() {
     case 'task':
     case 'list':
     case 'queue':
-      return <ListForm key={dialog.kind} look={dialog.kind} onClose={close} />;
+      return <ListForm key={dialog.kind} {...dialog} onClose={close} />;
     case 'add-option':
     case 'close-list':
     case 'list-result':

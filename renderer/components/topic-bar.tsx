@@ -17,8 +17,14 @@ export function TopicBar() {
   const topics = useChat(topicsIn);
   const shown = useChat(({ conversation }) => conversation.topic);
   const mayOpen = useChat(({ status }) => canSpeak(status));
+  const { unread } = useChat(topicsHere);
+  const inGroup = useChat(
+    ({ app }) => app.groups.find(({ ref }) => ref === app.selected)?.unread ?? 0,
+  );
   if (topics.length === 0) return null;
-  const closed = topics.filter(({ id, isClosed }) => isClosed && id !== shown);
+  const closed = topics.filter(
+    ({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined,
+  );
   const current = topics.find(({ id }) => id === shown);
   return (
     <nav className="topics" aria-label={t.topics.title}>
@@ -30,6 +36,7 @@ export function TopicBar() {
           onClick={() => void showTopic({ topic: null })}
         >
           {t.topics.everything}
+          {shown !== undefined && <Count unread={inGroup} />}
         </button>
         {topics
           .filter((topic) => !closed.includes(topic))
@@ -85,14 +92,19 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       <bdi>{oneLine(topic.name)}</bdi>
       {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
-      {unread > 0 && (
-        <span className="topic-count">
-          {' '}
-          {t.topics.unread(unread, TOPIC_UNREAD_MAX)}
-          <span className="sr-only"> {t.topics.unreadAloud}</span>
-        </span>
-      )}
+      <Count unread={unread} />
     </button>
+  );
+}
+
+function Count({ unread }: { readonly unread: number }) {
+  if (unread === 0) return null;
+  return (
+    <span className="topic-count">
+      {' '}
+      {t.topics.unread(unread, TOPIC_UNREAD_MAX)}
+      <span className="sr-only"> {t.topics.unreadAloud}</span>
+    </span>
   );
 }
 

@@ -8,6 +8,7 @@ import { TEXT_BYTES_MAX } from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { formIn } from '../store/list-form.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { previewIn, useLinkPreview } from './use-link-preview.ts';
 import { useMounted } from './use-mounted.ts';
@@ -23,6 +24,7 @@ export interface Leaving {
 
 export function useCompose(hasFiles: boolean) {
   const aim = useChat((state) => state.aim);
+  const { openDialog } = useActions();
   const edit = useEdit();
   const draft = useDraft(aim?.kind === 'reply' ? aim.message : null, hasFiles);
   const now = edit ?? draft;
@@ -34,7 +36,11 @@ export function useCompose(hasFiles: boolean) {
     link,
     send: (): void => {
       if (text.trim() === '' && !(hasFiles && aim?.kind !== 'edit')) return;
-      if (bytes <= TEXT_BYTES_MAX) now.send(previewIn(link));
+      const form = edit === null && !hasFiles ? formIn(text) : null;
+      if (form !== null) {
+        now.change('');
+        openDialog(form);
+      } else if (bytes <= TEXT_BYTES_MAX) now.send(previewIn(link));
       else now.refuse(t.errors.tooLong(bytes, TEXT_BYTES_MAX));
     },
   };

@@ -352,7 +352,7 @@ interface News {
 
 /** What has come behind what was there. */
 function newsIn(
-  { rows, skipped }: RowsChange,
+  { isShifted, rows, skipped }: RowsChange,
   self: PersonKey | null,
   { places, seq: last }: ChatState['conversation'],
 ): News[] {
@@ -362,7 +362,8 @@ function newsIn(
   const news = said.map(({ id, place, seq }): News => ({ id, place, seq, count: 1 }));
   // The first of them comes right after what was there, or a little later.
   if (skipped !== null) news.unshift({ ...skipped, id: null, place: skipped.first, seq: last + 1 });
-  return news.filter(({ place }) => place > places);
+  // A move pushes old rows behind the end that the conversation had.
+  return news.filter(({ place, seq }) => (isShifted === true ? seq > last : place > places));
 }
 
 /** Whether a message has a row among those that wait. */

@@ -45,8 +45,9 @@ export type Destination =
 export type Dialog =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'code' | 'update' | 'ways' }
   | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' }
-  /** The form for a new list, and the one for a new topic. */
-  | { readonly kind: Look | 'topic' }
+  /** The form for a new list, perhaps with its question. */
+  | { readonly kind: Look; readonly question?: string }
+  | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }

@@ -218,11 +218,15 @@ async function showEverything(
 
 /** What one message has to do with another. */
 function createReferences(
-  { bridge, deleteMessage }: { readonly bridge: LockstepBridge } & Pick<Asks, 'deleteMessage'>,
+  {
+    bridge,
+    deleteMessage,
+    showTopic,
+  }: { readonly bridge: LockstepBridge } & Pick<Asks, 'deleteMessage' | 'showTopic'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
   saveAim: (aim: Aim | null) => void,
-): Pick<ChatActions, 'aimAt' | 'deleteMessage' | 'editLast' | 'needMessage'> {
+): Pick<ChatActions, 'aimAt' | 'deleteMessage' | 'editLast' | 'needMessage' | 'showTopic'> {
   const wanted = new Set<MessageId>();
 
   function aimAt(aim: Aim | null): void {
@@ -248,6 +252,11 @@ function createReferences(
       // The composer may hold another text for it.
       if (aim?.kind === 'edit' && aim.message === args.message) aimAt(null);
       return deleteMessage(args);
+    },
+    showTopic: (args) => {
+      // An answer belongs to the topic of its message, and not to the one that comes on screen.
+      if (store.getState().aim?.kind === 'reply' && args.topic !== null) aimAt(null);
+      return showTopic(args);
     },
     editLast: () => {
       const last = lastOwn(store.getState());

@@ -1,5 +1,11 @@
 /** What is typed into the form for a list, and whether a list can be made of it. Pure. */
-import { type NewOption, SEATS_MAX, wrongOption } from '../../shared/record/list.ts';
+import {
+  type Look,
+  LOOKS,
+  type NewOption,
+  SEATS_MAX,
+  wrongOption,
+} from '../../shared/record/list.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 
@@ -7,6 +13,13 @@ export interface TypedOption {
   readonly label: string;
   /** Empty for no limit. */
   readonly seats: string;
+}
+
+/** The form that a text like `/poll Where do we eat?` asks for; null for any other text. */
+export function formIn(text: string): { readonly kind: Look; readonly question: string } | null {
+  const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];
+  const kind = LOOKS.find((look) => look === name?.toLowerCase());
+  return kind === undefined ? null : { kind, question };
 }
 
 export function blankOption(seats: number): TypedOption {
@@ -25,6 +38,8 @@ export function optionsIn(
     }))
     .filter(({ label }) => !hasLabels || label !== '');
   if (filled.length === 0) return err(t.lists.form.noOptions);
+  if (new Set(filled.map(({ label }) => label)).size < filled.length)
+    return err(t.lists.form.twice);
   const isNumber = (seats: string): boolean =>
     /^\d+$/.test(seats) && Number(seats) >= 1 && Number(seats) <= SEATS_MAX;
   if (filled.some(({ seats }) => seats !== '' && !isNumber(seats)))

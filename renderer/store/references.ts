@@ -99,10 +99,15 @@ function messageOf(row: ShownRow): MessageRow | null {
 
 /** The last message of one's own that can be edited; null if there is none near the end. */
 export function lastOwn({ conversation, status }: ChatState): TextRow | null {
-  return lastMessage(conversation, (message) => isChangeable(status, message));
+  return lastMessage(conversation, (message) => isEditable(status, message));
 }
 
-/** Whether this user can edit and delete a message. */
+/** The question of a closed list stays as people have answered it. */
+export function isEditable(status: NodeStatus | null, message: TextRow): boolean {
+  return isChangeable(status, message) && message.said.list?.isClosed !== true;
+}
+
+/** Whether a message is this user's to change and to delete. */
 export function isChangeable(status: NodeStatus | null, { author, said }: TextRow): boolean {
   return canSpeak(status) && isSelf(status, author) && said.isUnsigned !== true;
 }

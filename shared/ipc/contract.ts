@@ -120,7 +120,7 @@ export interface GroupCard {
 export interface TopicsHere {
   /** Unread messages, for those topics that have any. */
   readonly unread: Readonly<Record<TopicId, number>>;
-  /** Their messages don't count for the group, and are announced only if they call the reader. */
+  /** Their messages count for the group, and are announced, only if they call the reader. */
   readonly muted: readonly TopicId[];
 }
 

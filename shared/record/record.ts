@@ -36,16 +36,12 @@ export const EDIT = 32;
 export const REACTION = 33;
 /** A preview for a link in a text of the same author (link-preview.ts). */
 export const LINK_PREVIEW = 34;
-/** Its author puts themselves on an option of a list, or takes themselves off. */
-export const PICK = 35;
 /** One more option for a list of the same author. */
-export const OPTION = 36;
-/** Closes a list of the same author. */
-export const CLOSING = 37;
+export const OPTION = 35;
 /** The author's next record belongs to a topic (topic.ts). */
-export const FILING = 38;
+export const FILING = 36;
 /** Moves a message of the same author to another topic. */
-export const MOVE = 39;
+export const MOVE = 37;
 /**
  * Types from here to 127 are *acts*: every peer takes note of them, whether it has a screen or not. They stay,
  * because later members have to know them, too. This one's content is the id of an earlier record of the same author,
@@ -75,12 +71,19 @@ export const FEATURES = 73;
  * every app refuses a record that is erased without that author's deletion.
  */
 export const HIDING = 74;
+/**
+ * Its author puts themselves on an option of a list, or takes themselves off. As an act it can't be deleted, so nobody changes
+ * the result of a closed list by that.
+ */
+export const PICK = 75;
+/** Closes a list of the same author. */
+export const CLOSING = 76;
 /** An admin closes somebody else's list. */
-export const ADMIN_CLOSING = 75;
+export const ADMIN_CLOSING = 77;
 /** An admin moves somebody else's message to another topic. */
-export const ADMIN_MOVE = 76;
+export const ADMIN_MOVE = 78;
 /** Opens a topic, renames it, closes it, or opens it again. */
-export const TOPIC = 77;
+export const TOPIC = 79;
 /** This bit of a type says that the content is gone. */
 export const ERASED = 0x80;
 /** Bytes of a digest. */

@@ -26,14 +26,16 @@ export const together = {
     waits: (place: number) =>
       `You are ${FIRST_PLACES[place - 1] ?? `number ${count(place)}`} in line`,
     soFar: (standing: string) => `${standing} so far`,
-    soFarHint: 'This can still change. It is settled once the clicks have their numbers.',
+    soFarHint:
+      'This can still change. It is settled when enough of the group have got the newest clicks.',
+    resultSoFar: 'Not settled yet',
     off: 'You are not on it',
     one: 'Pick one',
     any: 'Pick as many as you like',
     closed: 'Closed',
-    close: 'Close the list…',
-    closeTitle: 'Close this list?',
-    closeWords: 'The result stays as it is, for everybody. Nobody can change it any more.',
+    close: 'Close…',
+    closeTitle: 'Close this for everybody?',
+    closeWords: 'The result stays as it is. Nobody can join in or step back any more.',
     closeIt: 'Close it',
     showAll: 'Who is on it',
     nobody: 'Nobody yet',
@@ -68,6 +70,7 @@ export const together = {
       add: 'Add',
       noQuestion: 'Write the question.',
       noOptions: 'Write at least one option.',
+      twice: 'Two options are the same.',
       tooLong: 'An option is too long. Use fewer words.',
       wrongSeats: (most: number) =>
         `Seats are a number from 1 to ${count(most)}, or empty for no limit.`,
