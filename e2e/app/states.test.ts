@@ -204,7 +204,9 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await expect.poll(() => app.messages('provisional'), patient).toEqual(both);
   await expect
     .poll(() => app.situation(), patient)
-    .toBe('You and peer_2 can talk. Messages get their numbers as soon as peer_3 is back.');
+    .toBe(
+      'You and peer_2 can talk. Nothing is lost. The order of new messages is settled as soon as peer_3 is back.',
+    );
   const row = app.page.getByRole('article', { name: /no number yet$/ });
   expect(await row.count()).toBe(2);
   await app.photograph('too-few');

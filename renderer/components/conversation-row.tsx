@@ -1,5 +1,5 @@
 /** One position of the conversation, with the dividers that stand above it. */
-import { TriangleAlert } from 'lucide-react';
+import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
 import type { PersonKey } from '../../shared/model.ts';
 import type { ProtocolRun } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -77,7 +77,7 @@ export function ConversationRow(props: ConversationRowProps) {
         </div>
       )}
       {row.kind === 'note' ? (
-        <NoteLine row={row} />
+        <NoteLine row={row} isFirst={above?.kind === 'message'} />
       ) : (
         <MessageLine
           {...row}
@@ -151,9 +151,22 @@ function RunLine({ run }: { readonly run: ProtocolRun }) {
   );
 }
 
-function NoteLine({ row }: { readonly row: NoteRow }) {
+/** It stands where a message has its face, so that nobody reads the note as a part of the message above. */
+const NOTE_ICONS = {
+  founded: Flag,
+  joined: LogIn,
+  departure: LogOut,
+  removal: LogOut,
+  'went-on': Flag,
+  'group-name': PenLine,
+  'member-name': PenLine,
+} satisfies Record<NoteRow['about']['kind'], unknown>;
+
+/** `isFirst`: a message stands above it. */
+function NoteLine({ isFirst, row }: { readonly row: NoteRow; readonly isFirst: boolean }) {
   const { about, id, sentAt, seq } = row;
   const words = useChat((state) => describeRow(state.status, about));
+  const Icon = NOTE_ICONS[about.kind];
   return (
     <div
       className="row row-note"
@@ -163,7 +176,9 @@ function NoteLine({ row }: { readonly row: NoteRow }) {
       data-state="final"
       data-kind={about.kind}
       data-message={id}
+      data-first={isFirst}
     >
+      <Icon className="row-note-icon" size={14} aria-hidden />
       <RowNumber text={`#${seq}`} title={formatFull(sentAt)} />
       <span className="row-note-text">{words}</span>
     </div>
