@@ -1,5 +1,6 @@
 /** How much may be asked of each peer at once: so much that its line is busy, and so little that texts do not wait behind it. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { PART_BYTES_MAX } from '../../shared/files/frames.ts';
 import { Window } from '../../shared/files/window.ts';
 import type { PeerId } from '../../shared/model.ts';
 
@@ -13,6 +14,8 @@ interface Flow {
   /** Bytes that were asked for and are not here. */
   open: number;
   isTimed: boolean;
+  /** Questions go out until the window is full again. */
+  isFilling: boolean;
 }
 
 export interface FlowsOptions {
@@ -36,13 +39,20 @@ export class Flows {
     if (flow === undefined) return new Window().bytes;
     const { bytes } = flow.window;
     const room = bytes - flow.open;
+    const share = bytes * ASKED_SHARE;
+    flow.isFilling = room >= (flow.isFilling ? Math.min(share, PART_BYTES_MAX) : share);
     // One half is on its way while the next is asked for.
-    return room >= bytes * ASKED_SHARE ? Math.min(room, bytes >> 1) : 0;
+    return flow.isFilling ? Math.min(room, bytes >> 1) : 0;
   }
 
   /** Bytes were asked for; less than none if some have come, or are not waited for any more. */
   noteAsked(from: PeerId, bytes: number): void {
-    const flow = this.#flows.get(from) ?? { window: new Window(), open: 0, isTimed: false };
+    const flow = this.#flows.get(from) ?? {
+      window: new Window(),
+      open: 0,
+      isTimed: false,
+      isFilling: false,
+    };
     this.#flows.set(from, flow);
     flow.open += bytes;
     if (bytes > 0 && !flow.isTimed) void this.#time(from, flow);

@@ -3,7 +3,7 @@
  * `DIGEST.list` the digests of its pieces; until all pieces are here, it is called `DIGEST.fetching`. The bytes have no ending,
  * so that previewers and virus scanners leave them alone. Only the log says which files may lie here.
  */
-import { randomUUID } from 'node:crypto';
+import { randomUUID, subtle } from 'node:crypto';
 import {
   type FileHandle,
   mkdir,
@@ -173,8 +173,9 @@ export class Shelf {
   async put(digest: string, piece: number, bytes: Uint8Array): Promise<Stored> {
     const held = this.#held.get(digest);
     if (held === undefined) return 'refused';
-    if (!isPiece(held, piece, bytes)) return 'wrong';
+    const isRight = isPiece(held, piece, bytes);
     return this.#inTurn(digest, async () => {
+      if (!(await isRight)) return 'wrong';
       // Somebody has removed it, or has sent it from here.
       if (this.#held.get(digest) !== held) return 'refused';
       return this.#storing(digest, () => this.#write(digest, held, piece, bytes));
@@ -405,17 +406,18 @@ async function readPieces(path: string, held: Held): Promise<void> {
     for (let piece = 0; piece < pieceCount(size); piece++) {
       const memory = Buffer.alloc(pieceBytes(size, piece));
       const bytes = await readFrom(file, piece * PIECE_BYTES, memory);
-      if (isPiece(held, piece, bytes)) pieces.add(piece);
+      if (await isPiece(held, piece, bytes)) pieces.add(piece);
     }
   } finally {
     await file.close();
   }
 }
 
-/** Takes a millisecond or more. Another thread would need a copy of the bytes first, and that costs more. */
-function isPiece({ list, size }: Held, piece: number, bytes: Uint8Array): boolean {
+/** Another thread hashes the bytes. That takes as long as the link needs to bring them, and no text waits for it. */
+async function isPiece({ list, size }: Held, piece: number, bytes: Uint8Array): Promise<boolean> {
+  if (bytes.length !== pieceBytes(size, piece)) return false;
   const digest = list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
-  return bytes.length === pieceBytes(size, piece) && bytesEqual(sha256(bytes), digest);
+  return bytesEqual(new Uint8Array(await subtle.digest('SHA-256', bytes)), digest);
 }
 
 async function readFrom(file: FileHandle, from: number, memory: Uint8Array): Promise<Uint8Array> {

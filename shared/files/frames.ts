@@ -55,16 +55,26 @@ export function encodeFileFrame(frame: FileFrame): Uint8Array {
   return w.peek();
 }
 
-/** Null for bytes that are no such frame. */
+/** Null for bytes that are no such frame. The bytes of a PART are a view of these, because a file has thousands of them. */
 export function decodeFileFrame(bytes: Uint8Array): FileFrame | null {
   const r = new ByteReader(bytes);
   const [kind, digest] = [KINDS[r.u8()] ?? '', r.key()];
-  const frame = readRest(r, kind, digest);
-  r.end();
+  const frame = kind === 'part' ? readPart(r, digest, bytes) : readRest(r, kind, digest);
+  if (kind !== 'part') r.end();
   return r.error === null ? frame : null;
 }
 
-function readRest(r: ByteReader, kind: (typeof KINDS)[number], digest: string): FileFrame | null {
+function readPart(r: ByteReader, digest: string, frame: Uint8Array): FileFrame {
+  const [piece, from] = [r.u32(), r.u32()];
+  if (r.remaining > PART_BYTES_MAX) r.fail('too much at once');
+  return { kind: 'part', digest, piece, from, bytes: frame.subarray(frame.length - r.remaining) };
+}
+
+function readRest(
+  r: ByteReader,
+  kind: Exclude<(typeof KINDS)[number], 'part'>,
+  digest: string,
+): FileFrame | null {
   switch (kind) {
     case '':
       return null;
@@ -78,11 +88,6 @@ function readRest(r: ByteReader, kind: (typeof KINDS)[number], digest: string): 
       if (from + length > PIECE_BYTES || length > PART_BYTES_MAX) r.fail('too much at once');
       if (length === 0) r.fail('nothing is asked for');
       return { kind, digest, piece, from, length };
-    }
-    case 'part': {
-      const [piece, from] = [r.u32(), r.u32()];
-      if (r.remaining > PART_BYTES_MAX) r.fail('too much at once');
-      return { kind, digest, piece, from, bytes: r.bytes(r.remaining) };
     }
   }
 }
