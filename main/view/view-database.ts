@@ -341,10 +341,9 @@ export class ViewDatabase {
 
   /** The rows of a topic from a position on, `limit` at most. Each has its position in the place of its place. */
   rowsIn(topic: TopicId, from: Place, limit: number): Row[] {
-    const rows = this.#topics
-      .placesFrom(topic, from, limit)
-      .flatMap((place) => this.rows(place, 1));
-    return rows.map((row, i) => ({ ...row, place: from + i, protocol: null }));
+    const places = JSON.stringify(this.#topics.placesFrom(topic, from, limit));
+    const found = this.#run.readAt.all(places) as RowRecord[];
+    return found.map((record, i) => ({ ...this.#read(record), place: from + i, protocol: null }));
   }
 
   /** How many rows of a topic stand before a place, or in the whole conversation. */
@@ -695,6 +694,7 @@ function prepare(db: Database) {
       `INSERT INTO rows (${COLUMNS}, final_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     ),
     read: rowsWhere('place BETWEEN ? AND ? ORDER BY place'),
+    readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
     list: rowsWhere(`place = ? AND substr(body, 1, 1) = x'04'`),
     newest: rowsWhere('kind = 0 ORDER BY place DESC LIMIT 1'),
