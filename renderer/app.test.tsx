@@ -85,7 +85,7 @@ describe('the first card', () => {
       /Lake weekend Ben invites you\. Press Join/,
     );
     await userEvent.clear(field('Your name'));
-    expect(screen.getByRole('status').textContent).toMatch(/Enter your name, press Join/);
+    expect(screen.getByRole('status').textContent).toMatch(/Enter your name and press Join/);
     await userEvent.type(field('Your name'), 'Ann');
     await press('Join Lake weekend');
     const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };

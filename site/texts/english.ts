@@ -37,7 +37,7 @@ export const english = {
       windows: {
         short: 'Windows',
         long: 'Download for Windows',
-        note: 'Open the downloaded file and install it. If Windows warns you, press “More info”, then “Run anyway”.',
+        note: 'Open the downloaded file and install it. Windows may warn you, because it doesn’t know who made Lockstep. In that case press “More info”, then “Run anyway”.',
       },
       mac: {
         short: 'macOS',

@@ -37,7 +37,7 @@ export const german: Texts = {
       windows: {
         short: 'Windows',
         long: 'Für Windows herunterladen',
-        note: 'Öffne die heruntergeladene Datei, und installiere Lockstep. Falls Windows warnt, klick auf „Weitere Informationen“ und dann auf „Trotzdem ausführen“.',
+        note: 'Öffne die heruntergeladene Datei, und installiere Lockstep. Vielleicht warnt Windows, weil es den Herausgeber nicht kennt. Klick in dem Fall auf „Weitere Informationen“ und dann auf „Trotzdem ausführen“.',
       },
       mac: {
         short: 'macOS',

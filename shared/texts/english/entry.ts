@@ -69,8 +69,9 @@ export const entry = {
     complete: 'The invitation is complete.',
     join: <Part>(group: Part) => sentence`Join ${group}`,
     invites: (who: string) => `${who} invites you.`,
-    pressJoin: 'Press Join, and you are in.',
-    nameAndJoin: 'Enter your name, press Join, and you are in.',
+    pressJoin: 'Press Join. You are in as soon as somebody of the group is online.',
+    nameAndJoin:
+      'Enter your name and press Join. You are in as soon as somebody of the group is online.',
     copied: 'Lockstep found this invitation on your clipboard.',
     another: 'Use another invitation',
     known: 'You are in this group already. Join shows it.',

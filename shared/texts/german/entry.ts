@@ -69,8 +69,9 @@ export const entry = {
     complete: 'Die Einladung ist vollständig.',
     join: <Part>(group: Part) => sentence`${group} beitreten`,
     invites: (who: string) => `${who} lädt dich ein.`,
-    pressJoin: 'Klick auf „Beitreten“, und du bist dabei.',
-    nameAndJoin: 'Gib deinen Namen ein, klick auf „Beitreten“, und du bist dabei.',
+    pressJoin: 'Klick auf „Beitreten“. Du bist dabei, sobald jemand aus der Gruppe online ist.',
+    nameAndJoin:
+      'Gib deinen Namen ein, und klick auf „Beitreten“. Du bist dabei, sobald jemand aus der Gruppe online ist.',
     copied: 'Lockstep hat diese Einladung in deiner Zwischenablage gefunden.',
     another: 'Eine andere Einladung nehmen',
     known: 'Du bist schon in dieser Gruppe. „Beitreten“ zeigt sie dir.',

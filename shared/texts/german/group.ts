@@ -188,8 +188,8 @@ export const group = {
       headline: (others: readonly string[]) => `${and(['Du', ...others])} könnt euch schreiben.`,
       detail: (who: string) =>
         who === ''
-          ? 'Nichts geht verloren. Die Reihenfolge neuer Nachrichten steht fest, sobald mehr von den anderen zurück sind.'
-          : `Nichts geht verloren. Die Reihenfolge neuer Nachrichten steht fest, sobald ${who} zurück ist.`,
+          ? 'Die Reihenfolge neuer Nachrichten steht fest, sobald mehr von den anderen zurück sind.'
+          : `Die Reihenfolge neuer Nachrichten steht fest, sobald ${who} zurück ist.`,
       composer: 'Wer da ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
     },
     catchingUp: {
