@@ -81,18 +81,18 @@ function isVoteNeeded(s: State): boolean {
 }
 
 /**
- * Somebody here has no vote yet, and the voters who stay can't give it one (E18). Two voters may say goodbye at the same
- * moment. So this peer first waits until every voter here has heard its goodbye: by then one of the two knows of the other.
+ * Somebody here has no vote yet, and the voters who stay can't give it one (E18). This peer can tell only once every voter
+ * here has answered its goodbye: another one may leave at the same moment, or have met a newcomer since its last heartbeat.
  */
 function leavesNewcomersAlone(s: State): boolean {
   const voters = newestList(s)?.voters ?? [];
   const stays = ({ connected, leaving }: PeerState): boolean => connected && !leaving;
   const others = voters.filter((voter) => voter.id !== s.self.id && isThere(s, voter));
   const peers = others.map(({ id }) => s.peers.get(id) as PeerState);
-  const isLinked = [...s.peers.values()].some((peer) => stays(peer) && !isIn(voters, peer));
-  if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;
   const { leavingSince } = s.membership;
   if (peers.some(({ heartbeat }) => (heartbeat?.echo?.stamp ?? 0) < leavingSince)) return true;
+  const isLinked = [...s.peers.values()].some((peer) => stays(peer) && !isIn(voters, peer));
+  if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;
   const staying = new Set(peers.filter(stays).map(({ id }) => id));
   return !isQuorum(voters, ({ id }) => staying.has(id));
 }

@@ -120,6 +120,8 @@ export function onHeartbeat(s: State, peer: PeerState, told: Heartbeat): void {
   const heartbeat = isBelieved ? told : withoutClaims(told);
   // It was quiet and is not any more (E15).
   if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteBusy(s);
+  // It waits for the answer to its goodbye (E18).
+  if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
   peer.heartbeatAt = s.now;
   peer.mark = Math.max(peer.mark, heartbeat.mark);

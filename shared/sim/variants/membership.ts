@@ -97,7 +97,6 @@ export const membershipVariants: readonly Variant[] = [
       },
     ],
     within: 100,
-    seed: 72,
   },
   {
     name: 'unlinked-newcomer-left-alone',
@@ -108,6 +107,19 @@ export const membershipVariants: readonly Variant[] = [
         file: 'goodbye.ts',
         find: 'if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;',
         replace: 'if (!isLinked) return false;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'goodbye-without-answer',
+    breaks: 'A voter that leaves waits for the answers to its goodbye (E18).',
+    script: 'membership/newcomer-since-the-last-heartbeat.txt',
+    edits: [
+      {
+        file: 'goodbye.ts',
+        find: 'if (peers.some(({ heartbeat }) => (heartbeat?.echo?.stamp ?? 0) < leavingSince)) return true;',
+        replace: '',
       },
     ],
     within: null,
