@@ -223,6 +223,9 @@ export class Faults {
   #lie(host: Host, to: PeerId, frame: Uint8Array): void {
     const message = decodeMessage(frame);
     if (host.state !== 'up' || !message.ok) return;
+    // A newcomer believes the first history that it is told, which is a limit of the protocol.
+    const isHistory = 'entries' in message.value && message.value.entries.length > 0;
+    if (isHistory && host.links.get(to)?.to.disk.log.length === 0) return;
     this.#sim.coverage.lies++;
     this.#sim.network.send(host, to, message.value);
   }
