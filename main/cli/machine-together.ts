@@ -53,7 +53,7 @@ export const TOGETHER_COMMANDS: readonly unknown[] = command.options.map(
   ({ entries }) => entries.cmd.literal,
 );
 
-/** What a command is answered with: the fields of a `result` event, or null where `accepted` says it all. */
+/** The fields of a `result` event. Null if the `accepted` event is the whole answer. */
 type Answer = Result<object | null, NodeError>;
 
 /** Carries out one of {@link TOGETHER_COMMANDS}. */
@@ -71,7 +71,7 @@ export function wantedTopic(peer: Peer, named: string): WantedTopic {
   return peer.status().topics?.some(({ id }) => id === named) === true ? named : { name: named };
 }
 
-async function say(
+function say(
   peer: Peer,
   asked: Exclude<Command, { cmd: 'result' }>,
   ref: unknown,
@@ -79,11 +79,11 @@ async function say(
   switch (asked.cmd) {
     case 'list':
       return sendList(peer, asked, ref);
-    case 'pick': {
-      const pick = { message: asked.message, option: asked.option, isOn: asked.on };
-      const wrong = await peer.lists.wrongPick(pick);
-      return wrong === null ? peer.lists.pick(pick, ref) : badCommand(wrong);
-    }
+    case 'pick':
+      return peer.lists.checkedPick(
+        { message: asked.message, option: asked.option, isOn: asked.on },
+        ref,
+      );
     case 'add-option':
       return peer.lists.addOption(asked, ref);
     case 'close-list':

@@ -379,7 +379,7 @@ export class TerminalInterface implements UserInterface {
     this.#open.set(id, timer);
   }
 
-  /** What stands behind the number of an entry. */
+  /** The line of an entry, without its number. */
   #describe(entry: Entry, peer: Peer): string {
     const { epoch, id, seq } = entry;
     switch (entry.kind) {

@@ -1,4 +1,4 @@
-/** What somebody at a terminal can do with lists and topics, and how it reads. */
+/** The terminal's commands for lists and topics, and the lines that it prints for their records. */
 import type {
   MessageId,
   NodeError,
@@ -41,7 +41,7 @@ const ABOUT_TOPIC = [
 type Answer = Result<readonly string[], NodeError>;
 
 export class TerminalTogether {
-  /** What people are called. */
+  /** Gives a person's name. */
   readonly #called: (who: PersonKey) => string;
   #topic: WantedTopic | undefined;
 
@@ -96,8 +96,7 @@ export class TerminalTogether {
     if (name === '/pick' || name === '/unpick') {
       if (!/^\d*$/.test(words)) return refused(`${name} takes the number of an option`);
       const pick = { message, option: words === '' ? 1 : Number(words), isOn: name === '/pick' };
-      const wrong = await lists.wrongPick(pick);
-      return wrong === null ? quietly(lists.pick(pick)) : refused(wrong);
+      return quietly(lists.checkedPick(pick));
     }
     const result = await lists.resultOf(message, 'final');
     if (result === null) return refused(NO_LIST);
@@ -152,13 +151,13 @@ function topicLine({ isClosed, name }: TopicView): string {
   return `-- ${printable(name)}${isClosed ? ' (closed)' : ''}`;
 }
 
-/** What a terminal knows of messages and topics. */
+/** Gives the number of a message and the name of a topic, as the terminal prints them. */
 interface Known {
   readonly numberOf: (message: MessageId) => string;
   readonly topicName: (topic: TopicId) => string;
 }
 
-/** What stands after the author's name. */
+/** Describes a record. The terminal prints this after the author's name. */
 export function wordsTogether(
   said: Extract<
     Said,

@@ -37,7 +37,7 @@ export function topicIn({ topic }: Row, topics: readonly TopicView[] = []): stri
   return name === undefined ? '' : t.topics.exported(oneLine(name));
 }
 
-/** What stands below a message: the result of its list, the page behind its link, and each emoji with those who have put it there. */
+/** The lines below a message: the result of its list, the page behind its link, and each emoji with those who have put it there. */
 export function linesBelow(row: Row, names: Names): readonly string[] {
   if (row.kind !== 'text') return [];
   const { linkPreview, list, reactions = [] } = row;

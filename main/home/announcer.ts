@@ -20,7 +20,7 @@ export interface News {
   /** Which messages of this group are announced; null: as the settings say. */
   readonly announced: Announced | null;
   readonly message: MessageId;
-  /** What its author is called; empty for news of a list. */
+  /** The name of its author; empty for news of a list. */
   readonly author: string;
   readonly by: PersonKey;
   readonly text: string;

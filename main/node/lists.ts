@@ -30,7 +30,7 @@ import type { Gone } from '../../shared/view/seats.ts';
 import { badCommand } from './own-messages.ts';
 import type { Parts } from './parts.ts';
 
-type Needs = Pick<Parts, 'door' | 'history' | 'identity' | 'isAdmin' | 'own' | 'speech' | 'status'>;
+type Needs = Pick<Parts, 'door' | 'history' | 'isAdmin' | 'isSelf' | 'own' | 'speech' | 'status'>;
 
 /** A list with its result. */
 export interface ListResult {
@@ -59,14 +59,13 @@ export class Lists {
     return this.#peer.own.act(PICK, encodePick(pick), ref);
   }
 
-  /** Why a pick would have no effect, as far as this peer knows; null if it would have one. */
-  async wrongPick({ message, option }: OptionPick): Promise<string | null> {
-    const list = (await this.resultOf(message, 'so-far'))?.list;
-    if (list === undefined) return NO_LIST;
-    if (list.isClosed) return IS_CLOSED;
-    return list.options.some(({ number }) => number === option)
-      ? null
-      : `that list has no option ${option}`;
+  /** Like {@link pick}, for people who type numbers: refuses a pick that would have no effect, as far as this peer knows. */
+  async checkedPick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
+    const list = (await this.resultOf(pick.message, 'so-far'))?.list;
+    if (list === undefined) return badCommand(NO_LIST);
+    if (list.isClosed) return badCommand(IS_CLOSED);
+    const hasOption = list.options.some(({ number }) => number === pick.option);
+    return hasOption ? this.pick(pick, ref) : badCommand(`that list has no option ${pick.option}`);
   }
 
   /** Gives one of this user's lists one more option. Resolves like {@link pick}. */
@@ -79,7 +78,8 @@ export class Lists {
     if (wrong !== null) return badCommand(wrong);
     const result = await this.resultOf(message, 'so-far');
     if (result === null || this.#peer.speech.hasDeleted(message)) return badCommand(NO_LIST);
-    if (!this.#isOwn(result)) return badCommand('only its author adds options to a list');
+    if (!this.#peer.isSelf(result.author))
+      return badCommand('only its author adds options to a list');
     if (result.list.isClosed) return badCommand(IS_CLOSED);
     const numbers = result.list.options.map(({ number }) => number);
     const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
@@ -90,10 +90,10 @@ export class Lists {
 
   /** Closes a list for everybody; its author and admins can. Resolves like {@link pick}. */
   async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
-    const { history, isAdmin, own } = this.#peer;
+    const { history, isAdmin, isSelf, own } = this.#peer;
     const found = await history.find(message);
     if (found?.body[0] !== LIST) return badCommand(NO_LIST);
-    const isOwn = this.#isOwn(found);
+    const isOwn = isSelf(found.author);
     if (!isOwn && !isAdmin()) return badCommand('only its author and admins can close a list');
     return own.act(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
   }
@@ -152,9 +152,5 @@ export class Lists {
     const found: (readonly Entry[])[] = [];
     for await (const entries of this.#peer.history.all(only, to, from)) found.push(entries);
     return found.flat();
-  }
-
-  #isOwn({ author }: { readonly author: PersonKey }): boolean {
-    return personOf(author) === personOf(this.#peer.identity.publicKey);
   }
 }

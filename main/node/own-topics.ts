@@ -2,7 +2,6 @@
 import {
   type MessageId,
   type NodeError,
-  personOf,
   type SendOutcome,
   type TopicId,
   type TopicView,
@@ -22,7 +21,7 @@ import { badCommand, refused } from './own-messages.ts';
 import type { Parts } from './parts.ts';
 import { wrongName } from './peer-options.ts';
 
-type Needs = Pick<Parts, 'history' | 'identity' | 'isAdmin' | 'own' | 'people'>;
+type Needs = Pick<Parts, 'history' | 'isAdmin' | 'isSelf' | 'own' | 'people'>;
 
 /** A topic by its id, or by its name. A name that no topic has opens one. */
 export type WantedTopic = TopicId | { readonly name: string };
@@ -109,10 +108,10 @@ export class OwnTopics {
     move: { readonly message: MessageId; readonly topic: WantedTopic | null },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const { history, isAdmin, own } = this.#peer;
+    const { history, isAdmin, isSelf, own } = this.#peer;
     const message = await history.find(move.message);
     if (message === null) return badCommand('this peer has no message with that id');
-    const isOwn = this.#isSelf(message.author);
+    const isOwn = isSelf(message.author);
     if (!isOwn && !isAdmin()) return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#target(move.topic);
     if (!topic.ok) return topic;
@@ -131,16 +130,12 @@ export class OwnTopics {
   #wrongChange(topic: TopicId): string | null {
     const known = this.#find(topic);
     if (known === undefined) return NO_TOPIC;
-    const may = this.#isSelf(known.by) || this.#peer.isAdmin();
+    const may = this.#peer.isSelf(known.by) || this.#peer.isAdmin();
     return may ? null : 'only admins and the member who has opened a topic can change it';
   }
 
   #find(topic: TopicId): TopicView | undefined {
     return this.#peer.people.topics.find(({ id }) => id === topic);
-  }
-
-  #isSelf(who: string): boolean {
-    return personOf(who) === personOf(this.#peer.identity.publicKey);
   }
 
   #say(act: TopicAct, ref?: unknown): Promise<SendOutcome> {

@@ -1,5 +1,12 @@
 /** The parts of one peer, put together. Each part gets all of them, and says as `Needs` in its file which ones it uses. */
-import type { NodeError, NodeEvent, NodeStatus, PeerId, PeerKey } from '../../shared/model.ts';
+import {
+  type NodeError,
+  type NodeEvent,
+  type NodeStatus,
+  type PeerId,
+  type PeerKey,
+  personOf,
+} from '../../shared/model.ts';
 import type { Presence } from '../../shared/protocol/presence.ts';
 import type { Message, MessageId } from '../../shared/protocol/types.ts';
 import type { Group } from '../keys/group.ts';
@@ -119,6 +126,8 @@ export class Parts {
     this.core.isBoundTo(this.identity.publicKey, this.facts.now.selfId);
   /** This peer has had a vote, and the holder of this key never had one. */
   readonly isNewcomer = (key: PeerKey): boolean => this.isBound() && !this.core.isBound(key);
+  /** This key belongs to this peer's user. */
+  readonly isSelf = (who: PeerKey): boolean => personOf(who) === personOf(this.identity.publicKey);
   /** This peer's user is an admin, also by acts that are not final. */
   readonly isAdmin = (): boolean =>
     this.door()?.roster.admins.has(this.identity.publicKey) === true;

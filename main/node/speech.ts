@@ -28,10 +28,10 @@ import {
   FILE,
   GROUP_NAME,
   HIDING,
+  isAddition,
   LINK_PREVIEW,
   LIST,
   MEMBER_NAME,
-  OPTION,
   REACTION,
   RECORD_OVERHEAD_MAX,
   REFERRING_TEXT,
@@ -263,8 +263,7 @@ export class Speech {
   note({ body, id }: Pick<Message, 'id' | 'body'>): void {
     const deleted = deletedBy(body);
     if (deleted !== null) this.#deleted.add(deleted);
-    const isAdded = body[0] === EDIT || body[0] === LINK_PREVIEW || body[0] === OPTION;
-    const said = isAdded ? saidIn(body) : null;
+    const said = isAddition(body) ? saidIn(body) : null;
     if (said?.kind === 'edit' || said?.kind === 'option') {
       this.#edits.set(said.message, [...(this.#edits.get(said.message) ?? []), id]);
     } else if (said?.kind === 'link-preview') {

@@ -7,7 +7,7 @@ import { decodeVoters, groupHash } from '../../shared/protocol/codec.ts';
 import { framedBytes } from '../../shared/protocol/entry-codec.ts';
 import type { KnownPeer, Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, Epoch, Message, MessageId, PeerKey } from '../../shared/protocol/types.ts';
-import { EDIT, FILE, isAct, LINK_PREVIEW, OPTION } from '../../shared/record/record.ts';
+import { FILE, isAct, isAddition } from '../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import type {
   EntryRange,
@@ -129,7 +129,7 @@ function isMeant(
 ): boolean {
   if (kind !== 'message') return false;
   if ('message' in only) return id === only.message;
-  return author === only.editsBy && [EDIT, LINK_PREVIEW, OPTION].includes(body[0] ?? 0);
+  return author === only.editsBy && isAddition(body);
 }
 
 function apply(folder: MemoryFolder, op: WriteOp): void {

@@ -22,8 +22,8 @@ export function meantEmoji(
   all: readonly NamedEmoji[],
 ): string | null {
   if (typed.trim() === '') return chosen;
-  const isFitting = fittingEmojis(typed, all).some(({ emoji }) => emoji === chosen);
-  return isFitting ? chosen : firstEmoji(typed, all);
+  const fitting = fittingEmojis(typed, all);
+  return fitting.some(({ emoji }) => emoji === chosen) ? chosen : (fitting[0]?.emoji ?? null);
 }
 
 /** The emoji that the list will show first for this search; null if nothing is typed, or no name fits. */

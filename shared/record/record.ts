@@ -230,6 +230,11 @@ export function isOfFirstRelease(bytes: Uint8Array): boolean {
   );
 }
 
+/** True for an edit, the preview of a link, or an added option. Its author deletes it together with its message. */
+export function isAddition(bytes: Uint8Array): boolean {
+  return bytes[0] === EDIT || bytes[0] === LINK_PREVIEW || bytes[0] === OPTION;
+}
+
 /** True for an act that counts only if its author is an admin. */
 export function needsAdmin(bytes: Uint8Array): boolean {
   return bytes[0] === HIDING || bytes[0] === ADMIN_CLOSING || bytes[0] === ADMIN_MOVE;
