@@ -24,6 +24,6 @@ export function startLabProcess(program: string): StartProcess {
     await once(child, 'spawn');
     // The receiver is a process and no page, so there is no origin to name.
     // oxlint-disable-next-line unicorn/require-post-message-target-origin
-    return { pid: child.pid ?? 0, write: (line) => child.postMessage(line) };
+    return { pid: child.pid, write: (line) => child.postMessage(line) };
   };
 }

@@ -32,7 +32,8 @@ const JUDGE_MS = 100;
 
 /** A running process of the headless peer. */
 export interface LabProcess {
-  readonly pid: number;
+  /** Undefined if it has ended at once. */
+  readonly pid: number | undefined;
   /** Gives it a command as a line of JSON. */
   readonly write: (line: string) => void;
 }
@@ -388,7 +389,7 @@ function nameOf(id: PeerId): string {
 /** False where the system has no such signal, or the process has ended. */
 function signal({ pid }: LabProcess, name: NodeJS.Signals): boolean {
   try {
-    return process.kill(pid, name);
+    return pid !== undefined && process.kill(pid, name);
   } catch {
     return false;
   }
