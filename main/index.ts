@@ -259,7 +259,7 @@ function openHome(line: CommandLine, groups: Groups, window: WindowAhead) {
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = takeFirstStep({ home, viewer, groups, readClipboard }, line);
   viewer.wait(within(firstStep, patienceMs));
-  return { home, neighbours, notifications, rest, room, updates, viewer };
+  return { home, neighbours, notifications, rest, room, updates, viewer, views };
 }
 
 /** Hears of new versions, if this build names a place for them. */

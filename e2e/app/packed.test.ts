@@ -25,6 +25,8 @@ const output = join(root, 'release', findElectron()?.kind === 'stand-in' ? 'not-
 let folder: string;
 let program: ChildProcess | null = null;
 let display: Awaited<ReturnType<typeof openDisplay>>;
+/** What the program has written to its standard error. */
+let complaints = '';
 let browser: Browser | null = null;
 let network: PublicNetwork;
 let releases: Releases;
@@ -102,11 +104,13 @@ test('its lab starts three peers, though the package runs no plain Node', async 
 // Elsewhere a new version is an installer.
 test.runIf(process.platform === 'linux')('a new version starts with a click', async () => {
   const page = browser?.contexts()[0]?.pages()[0];
-  const ended = new Promise((resolve) => program?.once('exit', resolve));
+  const ended = new Promise((resolve) => {
+    program?.once('exit', (code, signal) => resolve(signal ?? code));
+  });
   await page?.getByRole('button', { name: `Version ${releases.version} is here` }).click();
   await page?.getByText('Everything is faster.').waitFor();
   await page?.getByRole('button', { name: 'Start it now' }).click();
-  expect(await ended).toBe(0);
+  expect(await ended, complaints).toBe(0);
   await expect.poll(() => releases.hasStarted(), { timeout: patienceMs }).toBe(true);
 });
 
@@ -175,18 +179,20 @@ async function openPacked(): Promise<Page> {
 /** Chromium says on stderr where it can be watched. */
 function debuggingAddress(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
-    let text = '';
-    const timer = setTimeout(() => reject(new Error(`No debugging port:\n${text}`)), patienceMs);
+    const timer = setTimeout(
+      () => reject(new Error(`No debugging port:\n${complaints}`)),
+      patienceMs,
+    );
     child.stderr?.setEncoding('utf8').on('data', (more: string) => {
-      text += more;
-      const address = /DevTools listening on (\S+)/.exec(text)?.[1];
+      complaints += more;
+      const address = /DevTools listening on (\S+)/.exec(complaints)?.[1];
       if (address === undefined) return;
       clearTimeout(timer);
       resolve(address);
     });
     child.once('exit', (code) => {
       clearTimeout(timer);
-      reject(new Error(`The program ended with ${code}:\n${text}`));
+      reject(new Error(`The program ended with ${code}:\n${complaints}`));
     });
   });
 }

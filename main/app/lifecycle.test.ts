@@ -60,6 +60,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
       note: (_: string, note: object) => Object.assign(known, note),
       flush: nothing,
     },
+    views: { close: async () => void story.push('end the thread') },
     tray: { renew: async () => false },
     neighbours: { hideAll: nothing },
     notifications: { hideAll: nothing },
@@ -76,13 +77,13 @@ test('whoever has invited people is asked once before nobody can let them in', a
   expect(story).toEqual(['Nobody can join while Lockstep is closed.', 'minimise', 'stay']);
   close();
   await vi.waitFor(() => expect(story).toContain('quit'));
-  expect(story.slice(3)).toEqual(['hide', 'end', 'quit']);
+  expect(story.slice(3)).toEqual(['hide', 'end the thread', 'end', 'quit']);
 });
 
 test('a new version takes over without a question, and lets them in', async () => {
   inviteAndOpen({ isTaken: true })();
   await vi.waitFor(() => expect(story).toContain('quit'));
-  expect(story).toEqual(['hide', 'end', 'quit']);
+  expect(story).toEqual(['hide', 'end the thread', 'end', 'quit']);
 });
 
 test('Windows ends the session: the goodbye is said and everything is written when it asks', async () => {

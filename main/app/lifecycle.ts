@@ -19,12 +19,14 @@ import type { Groups } from '../home/groups.ts';
 import type { Neighbours } from '../home/neighbours.ts';
 import type { Home } from '../home/home.ts';
 import type { Viewer } from '../home/viewer.ts';
+import { within } from '../home/within.ts';
+import type { Views } from '../view/views.ts';
 import type { Notifications } from './notifications.ts';
 import type { TrayIcon } from './tray.ts';
 import type { Updates } from './updates.ts';
 import { focusWindow } from './window.ts';
 
-/** Longest wait for a page that is being closed, and for the system to show a notification, milliseconds. */
+/** Longest wait for a page that is being closed, for a notification to show, and for a thread to end, milliseconds. */
 const lastWordsMs = 500;
 
 /** What the closing of the window needs. */
@@ -32,6 +34,7 @@ export interface Closing {
   readonly home: Home;
   readonly viewer: Viewer;
   readonly groups: Groups;
+  readonly views: Pick<Views, 'close'>;
   readonly tray: Pick<TrayIcon, 'renew'>;
   readonly neighbours: Pick<Neighbours, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
@@ -183,13 +186,15 @@ async function ask(
 }
 
 async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<void> {
-  const { groups, home, neighbours, notifications, updates } = closing;
+  const { groups, home, neighbours, notifications, updates, views } = closing;
   window.hide();
   neighbours.hideAll();
   notifications.hideAll();
   const explained = home.isAnyOpen ? explain(groups, t.notifications.isAway) : null;
   await Promise.all([home.leave(), lastWords(window), explained]);
   groups.flush();
+  // Electron can crash when it ends while a thread still runs.
+  await within(views.close(), lastWordsMs);
   window.destroy();
   // A new version may start before this one has ended.
   app.releaseSingleInstanceLock();
@@ -207,7 +212,7 @@ async function lastWords(window: BrowserWindow): Promise<void> {
   const answered = page
     .executeJavaScript(`dispatchEvent(new Event('pagehide')), 0`)
     .catch(() => undefined);
-  await Promise.race([answered, new Promise((resolve) => setTimeout(resolve, lastWordsMs))]);
+  await within(answered, lastWordsMs);
 }
 
 /** Whoever waits for a group wants to know each time that the app goes on with it. */
