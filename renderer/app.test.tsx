@@ -181,7 +181,7 @@ describe('the first card', () => {
     fake.answers.snapshot = snapshot({ phase: { kind: 'joining', target: 'h:1', notice } });
     await act(async () => fake.change(appView()));
     expect(screen.getByText(notice)).toBeDefined();
-    await press('Cancel');
+    await press('Cancel joining');
     expect(asked(fake, 'cancelJoin')).toEqual([{ group: 'here' }]);
     await act(async () => fake.change(firstView()));
     expect(screen.getByDisplayValue('h:1')).toBe(field('Address'));
@@ -215,18 +215,33 @@ test('joining names who can help, and has a message for them', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend' };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
-  await screen.findByRole('heading', { name: 'Waiting for Ada' });
-  await screen.findByText(/^Ada, or somebody else from the group, has to open Lockstep/);
+  await screen.findByRole('heading', { name: 'You have done your part' });
+  screen.getByText('Waiting for Ada');
+  screen.getByText(/As soon as Ada or somebody else from the group opens Lockstep/);
   await userEvent.click(screen.getByRole('button', { name: 'Copy this message' }));
   const text = 'Please open Lockstep. I am waiting at the door of “Lake weekend”!';
   expect(asked(fake, 'copyText')).toEqual([{ text }]);
   expect(await screen.findByRole('button', { name: 'Copied' })).toBeDefined();
 });
 
+test('somebody who waits to be let in writes already, and can delete that again', async () => {
+  const phase = { kind: 'joining', target: 'a.example:1', notice: 'words' } as const;
+  const fake = show({ snapshot: snapshot({ phase, draft: 'Hel' }) });
+  await screen.findByDisplayValue('Hel');
+  await userEvent.keyboard('lo{Enter}{Enter}And');
+  expect(asked(fake, 'sendEarly')).toEqual([{ group: 'here', text: 'Hello' }]);
+  expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
+  act(() => fake.change(appView({ groups: [groupCard({ early: ['Hello'] })] })));
+  const early = screen.getByRole('list', { name: 'Messages that are sent when you are in' });
+  within(early).getByText('Hello');
+  await userEvent.click(screen.getByRole('button', { name: 'Delete this message' }));
+  expect(asked(fake, 'deleteEarly')).toEqual([{ group: 'here', index: 0 }]);
+});
+
 test.each([
   [true, true, /^You can close this window/],
-  [true, false, /^Leave Lockstep open/],
-  [false, true, /^Leave Lockstep open/],
+  [true, false, /^You can minimise this window/],
+  [false, true, /^You can minimise this window/],
 ])(
   'joining says whether the window may be closed (tray: %s, keeps running: %s)',
   async (hasTray, keepRunning, words) => {

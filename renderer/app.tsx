@@ -8,7 +8,7 @@ import { ChatWindow } from './components/chat-window.tsx';
 import { DropZone } from './components/drop-zone.tsx';
 import { GroupList } from './components/group-list.tsx';
 import { BrokenCard, EndedCard, LoadingCard, UnreachableCard } from './components/plain-cards.tsx';
-import { JoiningCard } from './components/joining-card.tsx';
+import { JoiningWindow } from './components/joining-window.tsx';
 import { OpenDialog } from './components/open-dialog.tsx';
 import { GroupsButton } from './components/groups-button.tsx';
 import { StartCard } from './components/start-card.tsx';
@@ -37,6 +37,7 @@ export function App() {
   const sides = useSides();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isOpen = useChat((state) => state.phase.kind === 'open');
+  const hasHead = useChat((state) => state.phase.kind === 'joining') || isOpen;
   const [attempt, setAttempt] = useState(1);
   return (
     <div className="app">
@@ -46,8 +47,7 @@ export function App() {
         onPointerDown={isOpen ? undefined : sides.closeOver}
         onFocus={isOpen ? undefined : sides.closeOver}
       >
-        {/* An open group has it in its head. */}
-        {!isOpen && <GroupsButton side={sides.groups} />}
+        {!hasHead && <GroupsButton side={sides.groups} />}
         <AskerNotice />
         <DropZone />
         <Boundary key={attempt} instead={<BrokenCard onRetry={() => setAttempt(attempt + 1)} />}>
@@ -83,7 +83,7 @@ function Screen({ sides }: { readonly sides: Sides }) {
     case 'start':
       return <StartCard start={start} typed={typed} onType={setTyped} />;
     case 'joining':
-      return <JoiningCard phase={phase} />;
+      return <JoiningWindow key={selected} phase={phase} sides={sides} />;
     case 'open':
       return <ChatWindow key={selected} phase={phase} sides={sides} />;
     case 'ended':

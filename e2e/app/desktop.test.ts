@@ -107,7 +107,9 @@ test.skipIf(!canPlay)(
     const who = ['--name', 'Ada', '--host', '127.0.0.1'];
     const app = await desk.open({ args: who, env: await onDesktop() });
     await app.joinByLink(invite);
-    await app.page.getByText('Ben, or somebody else from the group, has to open').waitFor();
+    await app.page.getByText('As soon as Ben or somebody else from the group opens').waitFor();
+    await app.say('Hello, this is Ada.');
+    await app.page.getByText('goes out when you are in').waitFor();
     await app.photograph('waiting-at-the-door');
     await closeWindow(app);
     await desktop.until(/^notification \d+ Lockstep keeps waiting for your group \|/);
@@ -117,6 +119,8 @@ test.skipIf(!canPlay)(
     const said = await desktop.until(/Lake weekend \| You are in!/);
     desktop.say(`click ${said.split(' ')[1]}`);
     await expect.poll(() => isVisible(app), patient).toBe(true);
-    await expect.poll(() => app.messages('final'), patient).toEqual(['Who drives?']);
+    await expect
+      .poll(() => app.messages('final'), patient)
+      .toEqual(['Who drives?', 'Hello, this is Ada.']);
   },
 );

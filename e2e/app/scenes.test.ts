@@ -47,7 +47,7 @@ test.each([
     'diverged',
     'club',
   ],
-  ...['groups', 'port-in-use', 'ended', 'left'],
+  ...['groups', 'joining-written', 'port-in-use', 'ended', 'left'],
 ])('axe finds nothing in the scene “%s”', async (scene) => {
   await show(scene);
   await app.photograph(`scene-${scene}`);

@@ -71,6 +71,7 @@ const remembered: Remembered = {
   joins: [],
   drafts: {},
   aims: {},
+  early: {},
   place: null,
   closingExplained: true,
 };

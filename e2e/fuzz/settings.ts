@@ -68,6 +68,7 @@ const whole: Remembered = {
   settings: { ...chosen, theme: 'dark' },
   drafts: { one: 'not yet', two: 'sent' },
   aims: {},
+  early: { three: ['Hello'] },
   place: { x: 10, y: 20, width: 800, height: 600, maximized: false },
   closingExplained: true,
 };

@@ -540,6 +540,54 @@ describe('joining', () => {
     }
   });
 
+  describe('with messages that were written meanwhile', () => {
+    const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: [form.seed] };
+    const invited = {
+      ...form,
+      seed: '',
+      invite: formatInvite({ ...to, ticket: ticketBy(founder) }),
+    };
+
+    function filesWith(text: string): readonly string[] {
+      groups.flush();
+      const files = readdirSync(root).filter((name) => name.endsWith('.json'));
+      return files.filter((name) => readFileSync(join(root, name), 'utf8').includes(text));
+    }
+
+    test('keeps them over a restart, and sends each once when the group answers', async () => {
+      await viewer.joinGroup(invited);
+      for (const text of ['Hello', 'Oops', 'I am Tess'])
+        viewer.sendEarly({ group: selected(), text });
+      viewer.deleteEarly({ group: selected(), index: 1 });
+      await restart();
+      await untilShown({ kind: 'joining' });
+      expect(viewer.view().groups).toMatchObject([{ early: ['Hello', 'I am Tess'] }]);
+      node.tell(ready);
+      await untilShown({ kind: 'open' });
+      viewer.sendEarly({ group: selected(), text: 'Just now' });
+      await vi.waitFor(() => expect(node.said).toEqual(['Hello', 'I am Tess', 'Just now']));
+      await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
+    });
+
+    test('sends them with the next invitation if the first one is refused', async () => {
+      await viewer.joinGroup(invited);
+      viewer.sendEarly({ group: selected(), text: 'Hello' });
+      node.fail('INVITE_EXPIRED');
+      await untilShown({ kind: 'start' });
+      node.early = [ready];
+      await viewer.joinGroup(invited);
+      await vi.waitFor(() => expect(node.said).toEqual(['Hello']));
+    });
+
+    test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
+      await viewer.joinGroup(asked);
+      viewer.sendEarly({ group: selected(), text: 'Hello' });
+      viewer.saveDraft({ group: selected(), text: 'Hello again' });
+      await viewer.cancelJoin({ group: selected() });
+      expect(filesWith('Hello')).toEqual([]);
+    });
+  });
+
   test('goes on with the newest invite to a group, and with that alone', async () => {
     const to = { group: Buffer.alloc(16, 0xaa), name: '' };
     const [old, newer] = ['old:1', 'new:1'].map((seed) =>

@@ -73,7 +73,7 @@ test('somebody who asks to join is announced, unless a member sees them in the w
 test('somebody whom a group has let in hears it, unless they see it in the window', () => {
   announcer.letIn('lake', 'Lake weekend');
   announcer.letIn('lake', '');
-  const words = 'You are in! Say hello to the others.';
+  const words = 'You are in! The conversation is here.';
   expect(story.splice(0)).toEqual([`Lake weekend | ${words}`, `Lockstep | ${words}`]);
   focused = true;
   announcer.letIn('lab', 'Lab');

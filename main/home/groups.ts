@@ -131,6 +131,8 @@ export interface Remembered {
   readonly drafts: Readonly<Record<string, string>>;
   /** What the unsent text will be, if it is more than a plain message. */
   readonly aims: Readonly<Record<string, Aim>>;
+  /** Messages that go out when a group lets this user in, by the id in its invite, or by its ref if there is no invite. */
+  readonly early: Readonly<Record<string, readonly string[]>>;
   readonly place: WindowPlace | null;
   /** The app has explained what closing the window means. */
   readonly closingExplained: boolean;
@@ -200,6 +202,8 @@ const rememberedSchema = v.object({
   settings,
   drafts: v.record(v.string(), v.string()),
   aims: v.record(v.string(), aim),
+  // Older versions did not write it.
+  early: v.optional(v.record(v.string(), v.array(v.string())), {}),
   place: v.nullable(
     v.object({ x: number, y: number, width: number, height: number, maximized: v.boolean() }),
   ),
@@ -215,6 +219,7 @@ const nothingYet: Remembered = {
   settings: FIRST_SETTINGS,
   drafts: {},
   aims: {},
+  early: {},
   place: null,
   closingExplained: false,
 };
@@ -269,6 +274,11 @@ export class Groups {
     return this.#now.aims[ref] ?? null;
   }
 
+  /** The messages that wait until a group lets this user in. See {@link Remembered.early} for `to`. */
+  early(to: string): readonly string[] {
+    return this.#now.early[to] ?? [];
+  }
+
   /** A new name for a group that is not in the list yet. */
   newRef(): GroupRef {
     return randomUUID();
@@ -296,8 +306,10 @@ export class Groups {
     this.#changeBoth({ joins: [...this.#otherJoins(join.ref), join] });
   }
 
-  /** Removes what leads to a group; on disk when this returns. */
+  /** Removes what leads to a group, and the words that no other attempt could send; on disk when this returns. */
   forgetJoin(ref: GroupRef): void {
+    if (this.group(ref) === null) this.saveDraft(ref, '');
+    this.saveEarly(ref, []);
     const joins = this.#otherJoins(ref);
     if (joins.length < this.#now.joins.length) this.#changeBoth({ joins });
   }
@@ -361,6 +373,14 @@ export class Groups {
     this.#change({ aims: aim === null ? others : { ...others, [ref]: aim } });
   }
 
+  /** On disk when this returns. */
+  saveEarly(to: string, texts: readonly string[]): void {
+    if (isDeepStrictEqual(texts, this.early(to))) return;
+    const { [to]: _old, ...others } = this.#now.early;
+    this.#change({ early: texts.length === 0 ? others : { ...others, [to]: texts } });
+    this.flush();
+  }
+
   /** True once in the life of a data root: when its first app asks. */
   takeFirstStart(): boolean {
     const isFirst = this.#isNew;
@@ -403,7 +423,7 @@ export class Groups {
   #changeBoth(part: Partial<Remembered>): void {
     this.#change(part);
     this.flush();
-    this.#write(copyName, { ...this.#now, drafts: {}, aims: {} });
+    this.#write(copyName, { ...this.#now, drafts: {}, aims: {}, early: {} });
   }
 
   #write(name: string, content = this.#now): void {
@@ -470,7 +490,10 @@ function removeUnsent(root: string, log: Logger): void {
 
 /** The text of such a file, which may be damaged anywhere. Inside of what somebody has typed no `"` stands alone. */
 function withoutUnsent(text: string): string {
-  return text.replace(/"drafts":.*?(?="place":|$)/s, '"drafts": {},\n  "aims": {},\n  ');
+  return text.replace(
+    /"drafts":.*?(?="place":|$)/s,
+    '"drafts": {},\n  "aims": {},\n  "early": {},\n  ',
+  );
 }
 
 /** The text of a file; null if there is none. */
@@ -498,6 +521,7 @@ function rescued(json: unknown, copy: Remembered): Remembered {
     settings: v.parse(v.fallback(settings, copy.settings), found['settings']),
     drafts: Object.fromEntries(itemsIn(found['drafts'], v.string())),
     aims: Object.fromEntries(itemsIn(found['aims'], aim)),
+    early: Object.fromEntries(itemsIn(found['early'], v.array(v.string()))),
     place: v.parse(v.fallback(place, copy.place), found['place']),
     closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),
   };

@@ -116,10 +116,11 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   view(): AppView {
     const { groups, home, neighbours } = this.#options;
     return {
-      groups: home.list().map((group) => ({
-        ...group.card(),
-        hasDraft: this.#draftOf(group.ref).words() !== '',
-      })),
+      groups: home.list().map((group) => {
+        const early = group.phase.kind === 'open' ? [] : groups.early(addresseeOf(group));
+        const hasDraft = this.#draftOf(group.ref).words() !== '';
+        return { ...group.card(), hasDraft, ...(early.length > 0 && { early }) };
+      }),
       selected: this.#selected,
       settings: groups.settings(),
       region: this.#options.region,
@@ -147,7 +148,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     const notice = this.#notices.get(ref) ?? null;
     this.#notices.delete(ref);
     const isOpen = view.phase.kind === 'open';
-    const draft = isOpen ? this.#draftOf(ref).words() : '';
+    const draft = isOpen || view.phase.kind === 'joining' ? this.#draftOf(ref).words() : '';
     return { ...view, draft, aim: isOpen ? groups.aim(ref) : null, notice };
   }
 
@@ -169,6 +170,37 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
       speech.sendMessage(text, { re: re ?? undefined, topic }),
     );
     return this.#draftOf(ref).keepUntil(sent, text);
+  }
+
+  /** Keeps a message until the group has let this user in. That may have happened while the page asked. */
+  sendEarly({ group: ref, text }: Args<'sendEarly'>): null {
+    this.#changeEarly(ref, (texts) => [...texts, text]);
+    this.#sendEarlyOnes(ref);
+    return null;
+  }
+
+  deleteEarly({ group: ref, index }: Args<'deleteEarly'>): null {
+    this.#changeEarly(ref, (texts) => texts.toSpliced(index, 1));
+    return null;
+  }
+
+  #changeEarly(ref: GroupRef, change: (texts: readonly string[]) => readonly string[]): void {
+    const { groups, home } = this.#options;
+    const group = home.get(ref);
+    if (group === null) return;
+    const to = addresseeOf(group);
+    groups.saveEarly(to, change(groups.early(to)));
+    this.#tellCards();
+  }
+
+  /** Each text is a part of the draft until the node has it. So a crash neither loses it nor sends it twice. */
+  #sendEarlyOnes(ref: GroupRef): void {
+    const { groups, home } = this.#options;
+    const group = home.get(ref);
+    if (group?.phase.kind !== 'open') return;
+    const to = addresseeOf(group);
+    for (const text of groups.early(to)) void this.sendMessage({ group: ref, text, re: null });
+    groups.saveEarly(to, []);
   }
 
   forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
@@ -231,6 +263,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
     const group = this.#options.home.get(ref);
     if (group?.phase.kind !== 'joining') return null;
+    this.#options.groups.saveEarly(addresseeOf(group), []);
     if (this.#selected === ref) this.showForm(group.wished ?? {});
     await this.#options.home.drop(group);
     return null;
@@ -348,6 +381,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
 
   /** Tells the page what happens in the selected group. */
   hear(ref: GroupRef, event: GroupEvent): void {
+    if (event.kind === 'phase-changed') this.#sendEarlyOnes(ref);
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#notices.set(ref, event.payload);
       return;
@@ -394,6 +428,8 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     const isAnyPort = port === this.#start.proposed.port && port !== this.#options.prefill.port;
     const entered = await this.#options.home.enter(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
+    // A group that answers at once is open before it is in the list.
+    this.#sendEarlyOnes(ref);
     this.#prefill = {};
     this.#start = { ...this.#start, invite: '', error: null };
     // If the person has turned to another group meanwhile, that one stays on screen.
@@ -476,4 +512,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     this.#outbox.push({ kind: 'app-changed', payload });
     this.#outbox.flush();
   }
+}
+
+/** Early messages are kept for the group that an invite names. If the invite is refused, they go out with the next one. */
+function addresseeOf({ ref, wished }: OpenGroup): string {
+  return groupOf(wished?.invite ?? '') ?? ref;
 }

@@ -144,7 +144,7 @@ function Field(props: {
   );
 }
 
-function SendButton({ isReady }: { readonly isReady: boolean }) {
+export function SendButton({ isReady }: { readonly isReady: boolean }) {
   return (
     <button
       type="submit"
@@ -187,7 +187,7 @@ function cellsIn(clipboard: DataTransfer): string | null {
   return isTable && cells !== '' ? cells : null;
 }
 
-function placeholderIn(group: string): string {
+export function placeholderIn(group: string): string {
   return group.length > TITLE_LENGTH ? t.composer.write : t.composer.writeTo(group);
 }
 

@@ -160,7 +160,7 @@ function GroupWords({ group: { newest, state, trouble } }: { readonly group: Gro
 
 function stateOf(state: GroupCard['state']): string {
   if (state === 'opening') return t.cards.opening;
-  return state === 'joining' ? t.joining.title : t.groups.noMessages;
+  return state === 'joining' ? t.joining.inList : t.groups.noMessages;
 }
 
 /** Leaves room for what was said. A name is isolated after it is cut, because half an isolate turns all that follows. */

@@ -1,5 +1,5 @@
 /** The situations that the gallery shows and screenshots are taken of. */
-import { NOBODY_NEARBY, type Snapshot } from '../../shared/ipc/contract.ts';
+import { type GroupCard, NOBODY_NEARBY, type Snapshot } from '../../shared/ipc/contract.ts';
 import type { DeadEnd } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -111,6 +111,19 @@ function joining(deadEnd: DeadEnd): Scene {
   const notice = t.errors.deadEnds[deadEnd](target);
   const phase = { kind: 'joining', target, notice, deadEnd } as const;
   return { snapshot: snapshot({ status: null, phase }) };
+}
+
+/** Somebody who is invited from elsewhere, while nobody is online. */
+function waitingFor(by: string, card: Partial<GroupCard> = {}): Scene {
+  const invited = { by, to: 'Lake weekend' };
+  const phase = {
+    kind: 'joining',
+    target: FAR,
+    notice: t.errors.nobodyElsewhere,
+    invited,
+  } as const;
+  const groups = [groupCard({ name: invited.to, state: 'joining', ...card })];
+  return { app: appView({ groups }), snapshot: snapshot({ status: null, phase }) };
 }
 
 /** A dialog over a short conversation. */
@@ -368,16 +381,11 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     }),
   }),
   joining: () => joining('silent'),
-  'joining-invited': () => {
-    const invited = { by: 'Ben', to: 'Lake weekend' };
-    const phase = {
-      kind: 'joining',
-      target: FAR,
-      notice: t.errors.nobodyElsewhere,
-      invited,
-    } as const;
-    return { snapshot: snapshot({ status: null, phase }) };
-  },
+  'joining-invited': () => waitingFor('Ben'),
+  'joining-written': () => ({
+    ...waitingFor('Ben', { early: ['Hello everybody, this is Ann!', TALK[9]?.[1] ?? ''] }),
+    hasTray: false,
+  }),
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
   'joining-own-address': () => joining('itself'),

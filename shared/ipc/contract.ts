@@ -108,6 +108,8 @@ export interface GroupCard {
   /** Which of its messages the system announces; null: as the settings say. */
   readonly announced: Announced | null;
   readonly hasDraft: boolean;
+  /** Messages that go out when the group has let this user in; missing without any. */
+  readonly early?: readonly string[];
   /** Missing while the group has no topics. */
   readonly topics?: TopicsHere;
   /** Whom its invitations have to reach; null before somebody has said it. */
@@ -239,6 +241,13 @@ export type Phase =
       readonly goneOnBy?: PersonKey;
     }
   | { readonly kind: 'ended'; readonly error: NodeError | null };
+
+export type Joining = Extract<Phase, { readonly kind: 'joining' }>;
+
+/** Whether something else is in the way than that no member has the app open. */
+export function isStuck({ deadEnd = 'silent', isHere }: Joining): boolean {
+  return isHere === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
+}
 
 /** Where the final part of a conversation ends, and some of its rows. */
 export interface ConversationView {

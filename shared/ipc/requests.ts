@@ -267,6 +267,10 @@ export const VIEWER_REQUESTS = {
     { text, re: v.nullable(message), topic: v.optional(topic) },
     outcome<MessageId>,
   ),
+  /** Says something as soon as the group has let this user in. */
+  sendEarly: inGroup({ text }, done),
+  /** Deletes such a message before it is sent; the first one has the index 0. */
+  deleteEarly: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
   /** Says in another group what was sent in one, with its file. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   saveDraft: inGroup({ text }, done),

@@ -47,6 +47,8 @@ export class FakeNode {
   /** What it tells while it starts. */
   early: NodeEvent[] = [];
   closed = 0;
+  /** The texts that nodes were asked to send, in order. */
+  readonly said: string[] = [];
   /** What others were told of this app's user. */
   readonly shown: Presence[] = [];
   /** Resolves when it has left. */
@@ -94,7 +96,10 @@ export class FakeNode {
     for (const event of this.early) onEvent(event);
     return ok({
       speech: {
-        sendMessage: () => this.outcome,
+        sendMessage: (text) => {
+          this.said.push(text);
+          return this.outcome;
+        },
         forwardText: () => this.outcome,
         sendFile: () => this.outcome,
         sendList: () => this.outcome,

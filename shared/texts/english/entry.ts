@@ -153,12 +153,13 @@ export const entry = {
     title: 'Joining…',
     words: 'Looking for somebody from the group.',
     noAnswer: 'Nobody from the group answers yet',
+    /** Below the name of the group: in the list, and in the head. */
+    inList: 'Waiting to be let in',
     waitingFor: (by: string) => `Waiting for ${by}`,
+    allDone: 'You have done your part',
     /** `by`: who has made the invitation; empty if it does not say. */
     whoHelps: (by: string) =>
-      by === ''
-        ? 'Somebody from the group has to open Lockstep on their computer. Then you are in.'
-        : `${by}, or somebody else from the group, has to open Lockstep on their computer. Then you are in.`,
+      `It seems that nobody is online just now. As soon as ${by === '' ? 'somebody from the group' : `${by} or somebody else from the group`} opens Lockstep, you are in and see the conversation.`,
     /** What else has to be so, by how far the address reaches. */
     needed: {
       computer:
@@ -166,18 +167,27 @@ export const entry = {
       network: `Your computers have to be in the same network: the same Wi-Fi, office or VPN. ${elsewhere}`,
       everywhere: '',
     },
-    tellThem: 'Tell them that you are waiting:',
+    tellThem: (by: string) =>
+      `In a hurry? Send ${by || 'somebody'} this by mail or in another chat:`,
     toSend: (group: string) =>
       group === ''
         ? 'Please open Lockstep. I am waiting at the door!'
         : `Please open Lockstep. I am waiting at the door of “${group}”!`,
     copyMessage: 'Copy this message',
-    mayClose:
-      'You can close this window meanwhile. Lockstep goes on waiting, and tells you when you are in.',
-    leaveOpen:
-      'Leave Lockstep open, and do something else meanwhile. It tells you when you are in.',
+    mayClose: 'You can close this window. Lockstep goes on waiting, and tells you when you are in.',
+    mayMinimise:
+      'You can minimise this window: Lockstep tells you when you are in. If you close it, nothing is lost, and it goes on waiting at its next start.',
+    cancel: 'Cancel joining',
+    /** Messages of somebody whom the group has not let in yet. */
+    early: {
+      title: 'Messages that are sent when you are in',
+      invite: 'You can write already. Your messages are sent as soon as you are in.',
+      kept: 'Kept on this computer, and sent as soon as you are in.',
+      waits: 'goes out when you are in',
+      delete: 'Delete this message',
+    },
     /** Said by the system, below the name of the group. */
-    isIn: 'You are in! Say hello to the others.',
+    isIn: 'You are in! The conversation is here.',
     /** Said when the window is closed, and the app goes on without it. */
     goesOn: {
       title: 'Lockstep keeps waiting for your group',
@@ -187,7 +197,7 @@ export const entry = {
     closing: {
       message: 'You are not in the group yet.',
       detail:
-        'Nobody can let you in while Lockstep is closed. When you open it again, it goes on waiting by itself.',
+        'Nobody can let you in while Lockstep is closed. When you open it again, it goes on waiting by itself. What you have written is kept.',
       keepWaiting: 'Keep waiting',
       close: 'Close',
     },

@@ -159,28 +159,37 @@ export const entry = {
     title: 'Du trittst bei …',
     words: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
+    inList: 'Wartet auf Einlass',
     waitingFor: (by: string) => `Warten auf ${by}`,
+    allDone: 'Du hast alles erledigt',
     whoHelps: (by: string) =>
-      by === ''
-        ? 'Jemand aus der Gruppe muss auf dem eigenen Computer Lockstep öffnen. Dann bist du dabei.'
-        : `${by} oder jemand anderes aus der Gruppe muss auf dem eigenen Computer Lockstep öffnen. Dann bist du dabei.`,
+      `Gerade scheint niemand online zu sein. Sobald ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep öffnet, bist du dabei und siehst die Unterhaltung.`,
     needed: {
       computer:
         'Diese Einladung gilt nur auf dem Computer, auf dem sie gemacht wurde. Auf einem anderen brauchst du eine neue.',
       network: `Eure Computer müssen im selben Netz sein: im selben WLAN, Büro oder VPN. ${elsewhere}`,
       everywhere: '',
     },
-    tellThem: 'Sag Bescheid, dass du wartest:',
+    tellThem: (by: string) =>
+      `Eilt es? Schick ${by || 'jemandem'} das per Mail oder in einem anderen Chat:`,
     toSend: (group: string) =>
       group === ''
         ? 'Öffne bitte Lockstep, ich warte vor der Tür!'
         : `Öffne bitte Lockstep, ich warte vor der Tür von „${group}“!`,
     copyMessage: 'Diese Nachricht kopieren',
     mayClose:
-      'Du kannst dieses Fenster inzwischen schließen. Lockstep wartet weiter und sagt dir, wenn du dabei bist.',
-    leaveOpen:
-      'Lass Lockstep offen, und mach inzwischen etwas anderes. Es sagt dir, wenn du dabei bist.',
-    isIn: 'Du bist dabei! Sag den anderen Hallo.',
+      'Du kannst dieses Fenster schließen. Lockstep wartet weiter und sagt dir, wenn du dabei bist.',
+    mayMinimise:
+      'Du kannst dieses Fenster minimieren: Lockstep sagt dir, wenn du dabei bist. Schließt du es, geht nichts verloren, und es wartet beim nächsten Start weiter.',
+    cancel: 'Beitritt abbrechen',
+    early: {
+      title: 'Nachrichten, die rausgehen, sobald du dabei bist',
+      invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
+      kept: 'Bleibt auf diesem Computer und geht raus, sobald du dabei bist.',
+      waits: 'geht raus, sobald du dabei bist',
+      delete: 'Diese Nachricht löschen',
+    },
+    isIn: 'Du bist dabei! Die Unterhaltung ist da.',
     goesOn: {
       title: 'Lockstep wartet weiter auf deine Gruppe',
       body: 'Es sagt dir, wenn du dabei bist.',
@@ -188,7 +197,7 @@ export const entry = {
     closing: {
       message: 'Du bist noch nicht in der Gruppe.',
       detail:
-        'Solange Lockstep geschlossen ist, kann dich niemand hereinlassen. Öffnest du es wieder, dann wartet es von selbst weiter.',
+        'Solange Lockstep geschlossen ist, kann dich niemand hereinlassen. Öffnest du es wieder, dann wartet es von selbst weiter. Was du geschrieben hast, bleibt erhalten.',
       keepWaiting: 'Weiter warten',
       close: 'Schließen',
     },
