@@ -416,16 +416,15 @@ describe('joining', () => {
     expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
   });
 
-  test('needs no other click after a member nearby has let somebody in, unless the internet helps', async () => {
-    const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
-    const far = formatInvite({ ...to, seeds: [`7:${'a'.repeat(64)}.dht.alt:1`] });
-    await viewer.enterNearby(far, 'Cleo');
-    expect(shown()).toMatchObject({ kind: 'start', invite: far });
-    expect(node.opened).toHaveLength(0);
-    await viewer.enterNearby(formatInvite({ ...to, seeds: [form.seed] }), 'Cleo');
-    expect(node.options).toMatchObject({ name: 'Cleo' });
-    expect(shown()).toMatchObject({ kind: 'joining' });
-  });
+  test.each([form.seed, `7:${'a'.repeat(64)}.dht.alt:1`])(
+    'needs no other click after a member nearby has let somebody in: %s',
+    async (seed) => {
+      const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
+      await viewer.enterNearby(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      expect(node.options).toMatchObject({ name: 'Cleo' });
+      expect(shown()).toMatchObject({ kind: 'joining' });
+    },
+  );
 
   test('has the name in the list that the invitation gives it', async () => {
     const group = new Uint8Array(16).fill(1);

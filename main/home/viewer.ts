@@ -26,7 +26,6 @@ import {
 import type { MessageId, NodeError } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { isElsewhere } from '../addresses.ts';
 import { hexOf } from '../bytes.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { forwardFile } from './forwarding.ts';
@@ -365,12 +364,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     if (!(await this.#showGroupOf(invite))) this.showForm({ invite });
   }
 
-  /**
-   * Joins the group whose member has let this user in. If the invite leads through the internet, the first card says before
-   * what others see then.
-   */
+  /** Joins the group whose member has let this user in. The first card has said before what a way through the internet means. */
   async enterNearby(invite: string, name: string): Promise<void> {
-    if (name === '' || seedsOf(invite).some(isElsewhere)) {
+    if (name === '') {
       if (!(await this.#showGroupOf(invite))) this.showForm({ name, invite });
       return;
     }

@@ -65,6 +65,7 @@ export function NearbyGroups(props: {
           </li>
         ))}
       </ul>
+      <p className="field-hint">{t.nearby.elsewhere}</p>
     </section>
   );
 }

@@ -20,6 +20,7 @@ export function StartChoice(
 ) {
   const { change, errorAt, form, onRefuse } = props;
   const isAnyNear = useChat(({ app }) => app.nearby.groups.length > 0 || app.nearby.asked !== null);
+  const isAsking = useChat(({ app }) => app.nearby.asked?.state === 'waiting');
   usePastedInvite((invite) => change({ way: 'invite', invite }));
   return (
     <div className="start-form">
@@ -34,17 +35,18 @@ export function StartChoice(
           <NearbyGroups name={form.name} onRefuse={onRefuse} takesEnter />
         </form>
       )}
-      {CHOICES.map(({ Icon, way }) => (
-        <button
-          key={way}
-          type="button"
-          className="button start-choice"
-          onClick={() => change({ way })}
-        >
-          <Icon size={24} aria-hidden />
-          {t.start[way].door}
-        </button>
-      ))}
+      {!isAsking &&
+        CHOICES.map(({ Icon, way }) => (
+          <button
+            key={way}
+            type="button"
+            className="button start-choice"
+            onClick={() => change({ way })}
+          >
+            <Icon size={24} aria-hidden />
+            {t.start[way].door}
+          </button>
+        ))}
       {!isAnyNear && <NearbyGroups name={form.name} onRefuse={onRefuse} />}
     </div>
   );

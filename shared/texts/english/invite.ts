@@ -103,6 +103,9 @@ export const invite = {
     nobody:
       'No group is visible here yet. Somebody in it has to press “Invite” and “Here with me”.',
     ask: 'Ask to join',
+    /** Nobody knows before asking whether the group is open to people elsewhere. */
+    elsewhere:
+      'If the group has people elsewhere, other computers on the internet help to reach them. They and the group see your internet address. Only the group can read what you write.',
     nameFirst: 'Enter your name first. The group sees it, and knows who asks.',
     waiting: 'was asked. Somebody in the group has to let you in.',
     refused: 'has not let you in.',

@@ -99,6 +99,8 @@ export const invite = {
     nobody:
       'Hier ist noch keine Gruppe sichtbar. Jemand daraus muss auf „Einladen“ und „Hier bei mir“ klicken.',
     ask: 'Beitritt anfragen',
+    elsewhere:
+      'Hat die Gruppe Leute anderswo, helfen andere Computer im Internet, sie zu erreichen. Diese und die Gruppe sehen deine Internetadresse. Was du schreibst, kann nur die Gruppe lesen.',
     nameFirst: 'Gib zuerst deinen Namen ein. Die Gruppe sieht ihn und weiß dann, wer fragt.',
     waiting: 'wurde gefragt. Jemand aus der Gruppe muss dich hereinlassen.',
     refused: 'hat dich nicht hereingelassen.',
