@@ -741,9 +741,12 @@ describe('the details', () => {
     expect(offer()).toBeNull();
     // The same switch ends it.
     await userEvent.click(screen.getByRole('button', { name: 'Settings' }));
-    expect(screen.queryByRole('checkbox', { name: 'Start with the computer' })).toBeNull();
+    const start = screen.getByRole<HTMLInputElement>('checkbox', {
+      name: 'Start with the computer',
+    });
+    expect([start.checked, start.disabled]).toEqual([true, true]);
     await userEvent.click(screen.getByRole('checkbox', { name: keep }));
-    expect(screen.getByRole('checkbox', { name: 'Start with the computer' })).toBeDefined();
+    expect([start.checked, start.disabled]).toEqual([false, false]);
     expect(offer()).toBeNull();
     const saved = asked(fake, 'saveSettings') as readonly { readonly alwaysOn: boolean }[];
     expect(saved.map(({ alwaysOn }) => alwaysOn)).toEqual([false, true, false]);
@@ -939,7 +942,7 @@ test('without a tray, the settings say that closing the window ends the app', as
   show({ hasTray: false, snapshot: conversation() });
   await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
   await screen.findByText(/^This desktop has no place for Lockstep’s icon/);
-  const option = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Keep running when/ });
+  const option = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Stay online when/ });
   expect([option.checked, option.disabled]).toEqual([false, true]);
 });
 

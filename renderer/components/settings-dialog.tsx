@@ -64,6 +64,10 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
         />
       </fieldset>
       <Computer settings={settings} choose={choose} />
+      <fieldset className="settings-part">
+        <legend className="section-title">{t.alwaysOn.title}</legend>
+        <AlwaysOnOption />
+      </fieldset>
       <FileRoomPart settings={settings} choose={choose} />
       {hasGroup && (
         <fieldset className="settings-part">
@@ -90,27 +94,24 @@ function Computer(props: {
 }) {
   const { choose, settings } = props;
   const lacksTray = useTray() === false;
+  // That includes the first two options.
+  const isAlwaysOn = settings.alwaysOn === true;
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
-      <AlwaysOnOption />
-      {/* That does both. */}
-      {settings.alwaysOn !== true && (
-        <>
-          <Option
-            checked={settings.keepRunning && !lacksTray}
-            disabled={lacksTray}
-            onChange={(keepRunning) => choose({ keepRunning })}
-            words={t.settings.keepRunning}
-            {...(lacksTray && { hint: t.settings.noTray })}
-          />
-          <Option
-            checked={settings.startAtLogin}
-            onChange={(startAtLogin) => choose({ startAtLogin })}
-            words={t.settings.startAtLogin}
-          />
-        </>
-      )}
+      <Option
+        checked={isAlwaysOn || (settings.keepRunning && !lacksTray)}
+        disabled={isAlwaysOn || lacksTray}
+        onChange={(keepRunning) => choose({ keepRunning })}
+        words={t.settings.keepRunning}
+        hint={lacksTray && !isAlwaysOn ? t.settings.noTray : t.settings.keepRunningHint}
+      />
+      <Option
+        checked={isAlwaysOn || settings.startAtLogin}
+        disabled={isAlwaysOn}
+        onChange={(startAtLogin) => choose({ startAtLogin })}
+        words={t.settings.startAtLogin}
+      />
       <Option
         checked={settings.nearby}
         onChange={(nearby) => choose({ nearby })}

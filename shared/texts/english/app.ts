@@ -118,7 +118,8 @@ export const app = {
     linkPreviews: 'Offer previews of links that you write',
     linkPreviewsHint:
       'If you add one, the site sees the address of your computer, and that somebody looks at the page. Whoever reads your message asks the site for nothing.',
-    keepRunning: 'Keep running when the window is closed',
+    keepRunning: 'Stay online when the window is closed',
+    keepRunningHint: 'You go on getting messages, until you quit Lockstep or the computer sleeps.',
     noTray:
       'This desktop has no place for Lockstep’s icon, so closing the window ends Lockstep. Minimise the window instead.',
     startAtLogin: 'Start with the computer',
@@ -136,7 +137,7 @@ export const app = {
   alwaysOn: {
     switch: 'Keep Lockstep running on this computer',
     means:
-      'It starts with the computer, goes on when you close its window, and keeps the computer awake while that is plugged in. The screen may go dark, but a laptop has to stay open.',
+      'For a computer that hands on your groups’ messages day and night. Lockstep starts with it, goes on when you close the window, and keeps it awake while it is plugged in. The screen may go dark, but a laptop has to stay open.',
     offer: 'Want messages to arrive while others are away? A computer that is always on helps.',
     explain: 'How?',
     title: 'A computer that is always on',

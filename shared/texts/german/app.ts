@@ -116,7 +116,9 @@ export const app = {
     linkPreviews: 'Vorschau von Links anbieten, die du schreibst',
     linkPreviewsHint:
       'Fügst du eine hinzu, sieht die Seite die Adresse deines Computers und dass jemand sie ansieht. Wer deine Nachricht liest, fragt dort nichts ab.',
-    keepRunning: 'Weiterlaufen, wenn das Fenster zu ist',
+    keepRunning: 'Online bleiben, wenn das Fenster zu ist',
+    keepRunningHint:
+      'Du bekommst weiter Nachrichten, bis du Lockstep beendest oder der Computer schläft.',
     noTray:
       'Dieser Desktop hat keinen Platz für das Symbol von Lockstep. Darum endet Lockstep, wenn du das Fenster schließt. Minimiere es stattdessen.',
     startAtLogin: 'Mit dem Computer starten',
@@ -133,7 +135,7 @@ export const app = {
   alwaysOn: {
     switch: 'Lockstep auf diesem Computer immer laufen lassen',
     means:
-      'Es startet mit dem Computer, läuft weiter, wenn du das Fenster schließt, und hält den Computer wach, solange er am Strom hängt. Der Bildschirm darf dunkel werden, aber ein Laptop muss aufgeklappt bleiben.',
+      'Für einen Computer, der die Nachrichten deiner Gruppen Tag und Nacht weitergibt. Lockstep startet mit ihm, läuft weiter, wenn du das Fenster schließt, und hält ihn wach, solange er am Strom hängt. Der Bildschirm darf dunkel werden, aber ein Laptop muss aufgeklappt bleiben.',
     offer:
       'Sollen Nachrichten ankommen, auch wenn andere weg sind? Ein Computer, der immer an ist, hilft.',
     explain: 'Wie?',
