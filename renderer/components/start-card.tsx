@@ -69,7 +69,7 @@ export function StartCard(props: StartCardProps) {
     <main className="start" ref={root}>
       <div className="start-card">
         <header className="start-head">
-          <Mark />
+          <span className="mark" aria-hidden />
           <h1>{head.title}</h1>
           <p>{head.words}</p>
         </header>
@@ -193,17 +193,6 @@ function Doors(props: {
         {t.sight.tryIt}
       </button>
     </nav>
-  );
-}
-
-/** Three steps of one order. */
-function Mark() {
-  return (
-    <span className="mark" aria-hidden>
-      <i />
-      <i />
-      <i />
-    </span>
   );
 }
 

@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import type { Texts } from '../texts/english.ts';
 import type { Build } from '../build.ts';
-import { Logo } from './logo.tsx';
 
 /** Where a page lies. */
 export interface Place {
@@ -48,7 +47,7 @@ export function PageFrame(props: {
       <body>
         <header className="top">
           <a className="top-name" href={home}>
-            <Logo />
+            <img src={`${toTop}icon.png`} width="32" height="32" alt="" />
             Lockstep
           </a>
           <nav className="top-links">
