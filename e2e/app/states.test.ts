@@ -205,7 +205,7 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await expect
     .poll(() => app.situation(), patient)
     .toBe(
-      'You and peer_2 can talk. The order of new messages is settled as soon as peer_3 is back.',
+      'You and peer_2 can talk. Write as usual. The order is settled by itself as soon as peer_3 is back.',
     );
   const row = app.page.getByRole('article', { name: /no number yet$/ });
   expect(await row.count()).toBe(2);

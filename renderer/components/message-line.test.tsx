@@ -6,8 +6,10 @@ import { FEATURE } from '../../shared/features.ts';
 import { createFakeBridge, type FakeBridge } from '../testing/fake-bridge.ts';
 import { renderApp } from '../testing/render-app.tsx';
 import {
+  appView,
   changeTo,
   conversationOf,
+  groupCard,
   keyOf,
   snapshot,
   status,
@@ -56,6 +58,35 @@ async function press(name: string, within_: HTMLElement = document.body): Promis
 function composer(): HTMLTextAreaElement {
   return screen.getByRole('textbox', { name: 'Message' });
 }
+
+test('a message without a number has a tick if it is one’s own and others have it, and else no sign', async () => {
+  cleanup();
+  const waiting = [
+    waitingMessage('Theirs', { n: 1, author: keyOf(2) }),
+    waitingMessage('Mine', { n: 2 }),
+    waitingMessage('Just typed'),
+  ];
+  const now = status({ established: false });
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: now, waiting }) }));
+  const signsOf = async (text: string) => {
+    const place = (await lineOf(text)).querySelector('.row-number');
+    return [place?.querySelector('svg')?.dataset['tick'], place?.textContent];
+  };
+  expect(await signsOf('Theirs')).toEqual([undefined, '']);
+  expect(await signsOf('Mine')).toEqual(['arrived', '']);
+  expect(await signsOf('Just typed')).toEqual(['waits', 'sending']);
+});
+
+test('the signs beside messages are explained on somebody’s first day alone', async () => {
+  await lineOf('I do');
+  const newest = { author: 'Ann', isSelf: true, text: 'I do', sentAt: 1 };
+  const join = (joinedAt: number) =>
+    fake.change(appView({ groups: [groupCard({ newest, joinedAt })] }));
+  act(() => join(1));
+  expect(screen.queryByText(/nothing is missing/)).toBeNull();
+  act(() => join(Date.now()));
+  screen.getByText(/nothing is missing/);
+});
 
 test('a right click offers everything that can be done with a message', async () => {
   const line = await lineOf('I do');

@@ -97,7 +97,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       <RowNumber
         text={words.place}
         title={`${words.long}\n${formatFull(sentAt)}`}
-        tick={author === self && state === 'final' && !props.isHeldBack ? tickOf(props) : null}
+        tick={author === self ? tickOf(props) : null}
       />
       {isChoosing && isText(props) ? (
         <ChoiceBox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
@@ -217,8 +217,21 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   );
 }
 
-function tickOf({ isRead }: Pick<MessageLineProps, 'isRead'>): Tick {
-  return isRead ? 'read' : 'arrived';
+/** The sign beside one's own message; null where nothing comes of it any more. */
+function tickOf({ isHeldBack, isRead, state }: MessageLineProps): Tick | null {
+  switch (state) {
+    case 'final':
+      if (isHeldBack) return 'waits';
+      return isRead ? 'read' : 'arrived';
+    case 'provisional':
+      return 'arrived';
+    case 'pending':
+    case 'unsent':
+      return 'waits';
+    case 'doubtful':
+    case 'stranded':
+      return null;
+  }
 }
 
 /** The system's own menu copies links and selected words. */
@@ -281,25 +294,31 @@ function describeState(
   readonly short: string;
   readonly long: string;
 } {
-  const place = String(row.seq);
-  const came = row.author === row.self ? `${t.states[tickOf(row)].long}\n` : '';
+  const number = String(row.seq);
+  const place = `#${number}`;
+  const came = row.author === row.self ? `${t.states[row.isRead ? 'read' : 'arrived'].long}\n` : '';
   switch (row.state) {
     case 'final':
       if (row.isHeldBack) return { ...t.states.unsent, long: t.states.unsent.long(row.awaited) };
       return {
         place,
-        short: `${t.states.final.short(place)}${row.isRead ? `, ${t.states.read.short}` : ''}`,
+        short: `${t.states.final.short(number)}${row.isRead ? `, ${t.states.read.short}` : ''}`,
         long: `${came}${t.states.final.long(row.seq ?? 0)}`,
       };
     case 'doubtful':
       return {
         place,
-        short: t.states.doubtful.short(place),
+        short: t.states.doubtful.short(number),
         long: t.states.doubtful.long(row.seq ?? 0),
       };
     case 'stranded':
       return t.states.stranded;
     case 'provisional':
+      return {
+        place: '',
+        short: t.states.provisional.short,
+        long: t.states.provisional.long(row.awaited),
+      };
     case 'pending':
     case 'unsent': {
       const words = t.states[row.state];

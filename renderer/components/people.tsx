@@ -23,6 +23,7 @@ import { useActions, useChat } from '../store/store-context.tsx';
 import { Avatar } from './avatar.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { OpenInvitation } from './open-invitation.tsx';
+import { SignsKey } from './signs-key.tsx';
 import { useHeldBack } from './use-held-back.ts';
 
 /** Somebody who reads each message as it comes has read everything all the time, milliseconds. */
@@ -47,6 +48,7 @@ export function People({ situation }: { readonly situation: Situation | null }) 
       <SituationBox situation={situation} />
       {companyIn(status) === 'none' && <OpenInvitation status={status} />}
       <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
+      <SignsKey />
     </>
   );
 }

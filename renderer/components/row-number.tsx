@@ -1,19 +1,26 @@
 /** The place of a message in the one order, quietly, at the right of its row. */
-import { Check, CheckCheck } from 'lucide-react';
+import { Check, CheckCheck, Clock } from 'lucide-react';
 
-/** What came of one's own message. */
-export type Tick = 'arrived' | 'read';
+/** What came of one's own message: it waits on this computer, others have it, or everybody has read it. */
+export type Tick = 'waits' | 'arrived' | 'read';
+
+const SIGNS = { waits: Clock, arrived: Check, read: CheckCheck };
+
+export function TickSign({ tick }: { readonly tick: Tick }) {
+  const Sign = SIGNS[tick];
+  return <Sign className="tick" data-tick={tick} size={tick === 'waits' ? 12 : 15} aria-hidden />;
+}
 
 export function RowNumber(props: {
   readonly text: string;
   readonly title?: string;
   readonly tick?: Tick | null;
 }) {
+  const { text, tick = null, title } = props;
   return (
-    <span className="row-number mono" title={props.title}>
-      {props.tick === 'arrived' && <Check size={12} aria-hidden />}
-      {props.tick === 'read' && <CheckCheck size={12} aria-hidden />}
-      {props.text}
+    <span className="row-number" title={title}>
+      {tick !== null && <TickSign tick={tick} />}
+      {text}
     </span>
   );
 }

@@ -166,9 +166,7 @@ function HitLine(props: {
         <bdi className="hit-author">{author}</bdi>
         <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
         <span className="hit-number mono">
-          {'seq' in hit.row
-            ? `#${hit.row.seq}`
-            : t.states[isWaiting ? 'provisional' : 'stranded'].place}
+          {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.stranded.place}
         </span>
       </span>
       <HitText hit={hit} />

@@ -70,7 +70,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       peers: [peer(2), peer(3, gone), peer(4, gone), peer(5, gone)],
     },
     'few',
-    'You and Ben Okafor can talk. The order of new messages is settled when more of the others are back.',
+    'You and Ben Okafor can talk. Write as usual. The order is settled by itself when more of the others are back.',
   ],
   [
     // Ann has come back with somebody new, and without Ben nothing can be decided.
@@ -82,7 +82,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3].map((id) => ({ ...member(id), voter: id < 3 })),
     },
     'few',
-    'You and Chiara can talk. The order of new messages is settled as soon as Ben Okafor is back.',
+    'You and Chiara can talk. Write as usual. The order is settled by itself as soon as Ben Okafor is back.',
   ],
   [
     // One of two is enough.
@@ -93,7 +93,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id < 4 })),
     },
     'few',
-    'You and Dmitri can talk. The order of new messages is settled as soon as Ben Okafor or Chiara is back.',
+    'You and Dmitri can talk. Write as usual. The order is settled by itself as soon as Ben Okafor or Chiara is back.',
   ],
   [
     // Dmitri completes the quorum that Ann knows. But Ben, Chiara and he may have dropped her vote.
@@ -105,13 +105,13 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4, 5].map((id) => ({ ...member(id), voter: id < 5 })),
     },
     'few',
-    'You and Edda can talk. The order of new messages is settled when more of the others are back.',
+    'You and Edda can talk. Write as usual. The order is settled by itself when more of the others are back.',
   ],
   [
     // A newcomer, whom no list has, among two of five voters.
     { established: false, leader: 3, voters: [2, 3, 4, 5, 6], peers: [peer(2), peer(3)] },
     'few',
-    'You, Ben Okafor and Chiara can talk. The order of new messages is settled when more of the others are back.',
+    'You, Ben Okafor and Chiara can talk. Write as usual. The order is settled by itself when more of the others are back.',
   ],
   [
     {
@@ -122,7 +122,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id === 4 })),
     },
     'few',
-    'You and 3 others can talk. The order of new messages is settled when more of the others are back.',
+    'You and 3 others can talk. Write as usual. The order is settled by itself when more of the others are back.',
   ],
   [
     {

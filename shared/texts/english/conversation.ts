@@ -4,7 +4,8 @@ import { grammarOf, sentence } from '../grammar.ts';
 const { and, count, fileSize, plural } = grammarOf('en-GB');
 
 /** People wonder about them where numbers stand. */
-const missingNumbers = 'Missing numbers belong to reactions, edits and changes in the group.';
+const missingNumbers =
+  'Nothing is missing where numbers jump: reactions, edits and people who join get numbers, too.';
 
 export const conversation = {
   conversation: {
@@ -99,7 +100,6 @@ export const conversation = {
         `Number ${count(number)} on this computer: the history here differs, and the group may have something else there`,
     },
     provisional: {
-      place: '…',
       short: 'no number yet',
       long: (who: string) =>
         `Everybody here can read it. ${who === '' ? 'It gets its number later.' : `It gets its number as soon as ${who} is back.`}`,
@@ -120,6 +120,14 @@ export const conversation = {
       long: (who: string) =>
         `Only on this computer so far. It is sent as soon as ${who || 'somebody'} is back.`,
     },
+  },
+
+  /** Explains the signs beside messages to somebody who is new in a group. */
+  signs: {
+    title: 'Beside the messages',
+    arrived: 'Your message is sent.',
+    read: 'Everybody has read it.',
+    number: 'Its place in the chat, the same for everybody. Numbers jump, and nothing is missing.',
   },
 
   forwarding: {

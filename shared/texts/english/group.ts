@@ -196,8 +196,8 @@ export const group = {
       headline: (others: readonly string[]) => `${and(['You', ...others])} can talk.`,
       detail: (who: string) =>
         who === ''
-          ? 'The order of new messages is settled when more of the others are back.'
-          : `The order of new messages is settled as soon as ${who} is back.`,
+          ? 'Write as usual. The order is settled by itself when more of the others are back.'
+          : `Write as usual. The order is settled by itself as soon as ${who} is back.`,
       composer: 'Everybody here sees your messages at once. The others get them later.',
     },
     catchingUp: {

@@ -5,7 +5,7 @@ import { grammarOf, sentence } from '../grammar.ts';
 const { and, count, fileSize, plural } = grammarOf('de');
 
 const missingNumbers =
-  'Fehlende Nummern gehören zu Reaktionen, Bearbeitungen und Änderungen in der Gruppe.';
+  'Wo Nummern springen, fehlt nichts: Auch Reaktionen, Bearbeitungen und Beitritte bekommen eine.';
 
 export const conversation = {
   conversation: {
@@ -101,7 +101,6 @@ export const conversation = {
         `Nummer ${count(number)} auf diesem Computer. Der Verlauf hier weicht ab, und in der Gruppe steht dort vielleicht etwas anderes.`,
     },
     provisional: {
-      place: '…',
       short: 'noch ohne Nummer',
       long: (who: string) =>
         `Alle, die da sind, können es lesen. Die Nummer kommt${who === '' ? ' später.' : `, sobald ${who} zurück ist.`}`,
@@ -123,6 +122,13 @@ export const conversation = {
       long: (who: string) =>
         `Bisher nur auf diesem Computer. Sie geht raus, sobald ${who || 'jemand'} zurück ist.`,
     },
+  },
+
+  signs: {
+    title: 'Neben den Nachrichten',
+    arrived: 'Deine Nachricht ist gesendet.',
+    read: 'Alle haben sie gelesen.',
+    number: 'Ihr Platz im Chat, für alle derselbe. Nummern springen, aber es fehlt nichts.',
   },
 
   forwarding: {

@@ -188,8 +188,8 @@ export const group = {
       headline: (others: readonly string[]) => `${and(['Du', ...others])} könnt euch schreiben.`,
       detail: (who: string) =>
         who === ''
-          ? 'Die Reihenfolge neuer Nachrichten steht fest, sobald mehr von den anderen zurück sind.'
-          : `Die Reihenfolge neuer Nachrichten steht fest, sobald ${who} zurück ist.`,
+          ? 'Schreibt wie immer. Die Reihenfolge klärt sich von selbst, sobald mehr von den anderen zurück sind.'
+          : `Schreibt wie immer. Die Reihenfolge klärt sich von selbst, sobald ${who} zurück ist.`,
       composer: 'Wer da ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
     },
     catchingUp: {
