@@ -13,7 +13,6 @@ import {
   describeAbsence,
   describeNamesake,
   describeReading,
-  describeWay,
   lostVoters,
   peopleOf,
 } from '../store/selectors.ts';
@@ -231,10 +230,9 @@ function PersonNotes({ person }: { readonly person: Person }) {
   );
   const today = useToday();
   const since = useChat((state) => describeAbsence(state, person, today));
-  const way = useChat((state) => describeWay(state.status, person));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const lines = [belonging, namesake, way, since, reading];
+  const lines = [belonging, namesake, since, reading];
   const notes = lines.filter((note) => note !== '');
   return notes.length === 0 ? null : <span className="person-note">{notes.join('\n')}</span>;
 }

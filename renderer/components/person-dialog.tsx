@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { MemberEntry, PersonKey } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { authorIn, isAdmin, isSelf } from '../store/selectors.ts';
+import { authorIn, describeWay, isAdmin, isSelf, peopleOf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { Dialog } from './dialog.tsx';
 import { PersonTraces } from './person-traces.tsx';
@@ -64,6 +64,8 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
   const { admin, invitedBy, key, uninvited } = member;
   const status = useChat((state) => state.status);
   const isCompared = useChat((state) => state.compared.includes(key));
+  const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
+  const way = here === undefined ? '' : describeWay(status, here);
   const inviter = isSelf(status, invitedBy)
     ? t.person.invitedByYou
     : t.person.invitedBy(authorIn(status, invitedBy ?? ''));
@@ -73,6 +75,7 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
       {admin === true && <p>{t.person.admin}</p>}
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonTraces who={key} />
+      {way !== '' && <p>{way}</p>}
       {!isSelf(status, key) && uninvited !== true && (
         <p>{isCompared ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
       )}

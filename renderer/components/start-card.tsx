@@ -165,8 +165,10 @@ function Doors(props: {
   readonly onAnother: (() => void) | null;
 }) {
   const { openLab } = useActions();
-  const isOnCard = (door: Way): boolean =>
-    props.way === null ? door !== 'address' : door === props.way;
+  // Whoever has an invitation before them needs no address, and no lab.
+  const isInvited = props.onAnother !== null;
+  const isShown = (door: Way): boolean =>
+    door !== props.way && (door === 'address' ? !isInvited : props.way !== null);
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
@@ -174,7 +176,7 @@ function Doors(props: {
           {t.invitation.another}
         </button>
       )}
-      {DOORS.filter((door) => !isOnCard(door)).map((door) => (
+      {DOORS.filter(isShown).map((door) => (
         <button
           key={door}
           type="button"
@@ -184,14 +186,16 @@ function Doors(props: {
           {t.start[door].door}
         </button>
       ))}
-      <button
-        type="button"
-        className="start-door"
-        title={t.sight.tryItHint}
-        onClick={() => void openLab()}
-      >
-        {t.sight.tryIt}
-      </button>
+      {!isInvited && (
+        <button
+          type="button"
+          className="start-door"
+          title={t.sight.tryItHint}
+          onClick={() => void openLab()}
+        >
+          {t.sight.tryIt}
+        </button>
+      )}
     </nav>
   );
 }

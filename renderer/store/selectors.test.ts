@@ -47,8 +47,12 @@ describe('people', () => {
       return peopleOf(now).here.map((person) => describeWay(now, person));
     };
     expect(waysOf([])).toEqual(['', '', '']);
-    expect(waysOf([{ to: 3, through: null }])).toEqual(['', 'directly', 'through the internet']);
-    expect(waysOf([{ to: 3, through: 2 }])[2]).toMatch(/^through (?!the internet)/);
+    expect(waysOf([{ to: 3, through: null }])).toEqual([
+      '',
+      'Your computers are connected directly.',
+      'Your computers are connected through the internet.',
+    ]);
+    expect(waysOf([{ to: 3, through: 2 }])[2]).toMatch(/through that of Ben/);
   });
 
   const seen = (part: Partial<NodeStatus>) => {

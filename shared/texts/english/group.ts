@@ -154,9 +154,9 @@ export const group = {
     compared: 'checked',
     compare: 'Check that it is really them…',
     way: {
-      direct: 'directly',
-      internet: 'through the internet',
-      through: (name: string) => `through ${name}`,
+      direct: 'Your computers are connected directly.',
+      internet: 'Your computers are connected through the internet.',
+      through: (name: string) => `Your computers are connected through that of ${name}.`,
     },
     since: (day: string) => `away since ${day}`,
     hasReadAll: 'has read everything',

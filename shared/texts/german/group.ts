@@ -146,9 +146,9 @@ export const group = {
     compared: 'geprüft',
     compare: 'Prüfen, ob sie es wirklich sind …',
     way: {
-      direct: 'direkt',
-      internet: 'übers Internet',
-      through: (name: string) => `über ${name}`,
+      direct: 'Eure Computer sind direkt verbunden.',
+      internet: 'Eure Computer sind übers Internet verbunden.',
+      through: (name: string) => `Eure Computer sind über den von ${name} verbunden.`,
     },
     since: (day: string) => `weg seit ${day}`,
     hasReadAll: 'hat alles gelesen',
