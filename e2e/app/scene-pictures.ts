@@ -2,9 +2,9 @@
  * Takes a picture of every scene of the gallery, in both languages, light and dark, at three widths, and puts the pictures
  * together as contact sheets. It names what sticks out of the window or out of its dialog. Not part of `npm test`.
  *
- *   npx node e2e/app/scene-pictures.ts [PATTERN]    # only the scenes whose names match
+ *   npx node e2e/app/scene-pictures.ts [SCENES] [LOOKS]    # only those whose names match, such as: dialog de-dark-480
  */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
@@ -23,9 +23,13 @@ const GAP = 8;
 
 const folder = fileURLToPath(new URL('../../test-results/scenes', import.meta.url));
 const wanted = new RegExp(process.argv[2] ?? '');
-const looks = [...COLUMNS.keys()].flatMap((width) =>
-  (['light', 'dark'] as const).map((theme) => ({ theme, width })),
-);
+const wantedLooks = new RegExp(process.argv[3] ?? '');
+
+function looksIn(language: string) {
+  return [...COLUMNS.keys()]
+    .flatMap((width) => (['light', 'dark'] as const).map((theme) => ({ theme, width })))
+    .filter(({ theme, width }) => wantedLooks.test(`${language}-${theme}-${width}`));
+}
 
 /** Beginnings of the texts that stick out sideways. */
 function stickingOut(page: Page): Promise<readonly string[]> {
@@ -44,12 +48,25 @@ function stickingOut(page: Page): Promise<readonly string[]> {
   });
 }
 
+/** Opens what only clicks open. The scene says which. */
+async function click(page: Page): Promise<void> {
+  type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
+  const { menuOf, names = [] } = await page.evaluate(
+    () => (window as { clicks?: Clicks }).clicks ?? {},
+  );
+  if (menuOf !== undefined) {
+    await page.locator(`[data-message="${menuOf}"] .row-head`).click({ button: 'right' });
+  }
+  for (const name of names) await page.getByText(name, { exact: true }).last().click();
+}
+
 /** Takes the pictures of the scene that is on screen. */
 async function photograph(page: Page, scene: string, language: string): Promise<void> {
   await page.getByRole('main', { includeHidden: true }).first().waitFor();
+  await click(page);
   if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();
   await page.mouse.move(0, 0);
-  for (const { theme, width } of looks) {
+  for (const { theme, width } of looksIn(language)) {
     await page.setViewportSize({ width, height: HEIGHT });
     await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
     await page.evaluate(() => new Promise(requestAnimationFrame));
@@ -85,15 +102,24 @@ mkdirSync(folder, { recursive: true });
 const gallery = await openGallery();
 const desk = new Desk();
 try {
-  const { page } = await desk.browse(gallery.address);
+  const { electron, page } = await desk.browse(gallery.address);
+  // Every picture in a scene is this one.
+  await electron.evaluate(
+    ({ protocol }, picture) => {
+      const headers = { 'content-type': 'image/svg+xml' };
+      protocol.handle('lockstep-app', () => new Response(picture, { headers }));
+    },
+    readFileSync(new URL('lake.svg', import.meta.url), 'utf8'),
+  );
   await page.getByRole('link').first().waitFor();
   const scenes = (await page.getByRole('link').allInnerTexts()).filter((name) => wanted.test(name));
   for (const language of ['en', 'de']) {
     for (const scene of scenes) {
+      await page.setViewportSize({ width: 480, height: HEIGHT });
       await page.goto(`${gallery.address}?scene=${scene}&language=${language}`);
       await photograph(page, scene, language);
     }
-    for (const { theme, width } of looks) {
+    for (const { theme, width } of looksIn(language)) {
       await makeSheets(page, scenes, { look: `${language}-${theme}-${width}`, width });
     }
   }

@@ -22,7 +22,7 @@ import {
   type Requests,
   REQUESTS,
 } from '../../shared/ipc/requests.ts';
-import type { GroupCode, InviteView, MessageId, NodeError } from '../../shared/model.ts';
+import type { FileState, GroupCode, InviteView, MessageId, NodeError } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import type { Result } from '../../shared/result.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
@@ -48,6 +48,8 @@ export interface FakeAnswers {
   code: GroupCode;
   findings: readonly Finding[];
   hasTray: boolean;
+  /** How much of the files of messages is here. */
+  files: Readonly<Record<MessageId, FileState>>;
   /** Refuses messages when set. */
   refusal: NodeError | null;
 }
@@ -83,6 +85,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     join: ok(null),
     findings: [],
     hasTray: true,
+    files: {},
     invite: ok({
       group: 'c0ffee00c0ffee00',
       name: 'Lake weekend',
@@ -153,6 +156,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     loadRows: ({ from, limit }) => load(from, limit),
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
+    getFile: ({ message }) => answers.files[message] ?? null,
+    freeFile: ({ evenLast }) => evenLast,
     getDetails: () => answers.details,
     search: () => answers.found,
     // Every number of the samples has a row.

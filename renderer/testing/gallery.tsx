@@ -15,12 +15,14 @@ import { ChatProvider } from '../store/store-context.tsx';
 import { createFakeBridge } from './fake-bridge.ts';
 import type { FakeBridge } from './fake-bridge.ts';
 import { appView } from './samples.ts';
-import { SCENE_NAMES, sceneOf } from './scenes.ts';
+import { type Clicks, SCENE_NAMES, sceneOf } from './scenes.ts';
 
 declare global {
   interface Window {
     /** For the person at the console, and for scripts that look at the page. */
     fake?: FakeBridge;
+    /** What they have to click before the scene is complete. */
+    clicks?: Clicks | undefined;
   }
 }
 
@@ -43,13 +45,14 @@ if (scene === null) {
   const language = (query.get('language') ?? 'system') as LanguageChoice;
   // Some words of a scene come from the main process.
   speak(language, navigator.language);
-  const { dialog, ...answers } = sceneOf(scene);
+  const { clicks, dialog, ...answers } = sceneOf(scene);
   const app = answers.app ?? appView();
   const fake = createFakeBridge({
     ...answers,
     app: { ...app, settings: { ...app.settings, language, theme } },
   });
   window.fake = fake;
+  window.clicks = clicks;
   const chat = createChatStore(fake.bridge);
   // The fake has answered everything before the next task. A group that comes on screen would close the dialog.
   if (dialog !== undefined) setTimeout(() => chat.actions.openDialog(dialog));

@@ -1,6 +1,6 @@
 /** The situations that the gallery shows and screenshots are taken of. */
 import { type GroupCard, NOBODY_NEARBY, type Snapshot } from '../../shared/ipc/contract.ts';
-import type { DeadEnd } from '../../shared/model.ts';
+import type { DeadEnd, MessageId, NodeStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
@@ -26,10 +26,18 @@ import {
   waitingMessage,
   keyOf,
 } from './samples.ts';
+import { fileRows, pollRows, taskRows } from './sent-things.ts';
+
+export interface Clicks {
+  readonly menuOf?: MessageId;
+  readonly names: readonly string[];
+}
 
 interface Scene extends Partial<FakeAnswers> {
   /** Lies over the window. */
   readonly dialog?: NonNullable<ChatState['dialog']>;
+  /** What only clicks open: a right click on the message `menuOf`, then those on the things with these names. */
+  readonly clicks?: Clicks;
 }
 
 const TALK: readonly (readonly [author: number, text: string])[] = [
@@ -131,6 +139,41 @@ function over(dialog: NonNullable<Scene['dialog']>, part: Scene = {}): Scene {
   return { ...talk(14), ...part, dialog };
 }
 
+const TOPICS = ['Food', 'Getting there and back', 'Photos'].map((name, i) => ({
+  id: `0${i}`.repeat(8),
+  name,
+  by: keyOf(1),
+  isClosed: false,
+}));
+
+/** A conversation of these rows, whose files are all here. Its reader is an admin. */
+function showing(rows: readonly Row[], part: Partial<NodeStatus> = {}): Scene {
+  const members = five.members.map((one) =>
+    one.id === 1 ? { ...one, admin: true as const } : one,
+  );
+  const whole = { isWanted: false, sources: 1, isHeldBack: false, isHeard: true };
+  const files = rows.flatMap((row) => {
+    if (row.kind !== 'text' || row.file === undefined) return [];
+    const { digest, size } = row.file;
+    return [[row.id, { ...whole, digest, size, here: size }] as const];
+  });
+  return {
+    far: rows,
+    files: Object.fromEntries(files),
+    found: { hits: rows.map((row) => ({ row, marks: [] })), isComplete: true },
+    details: { finalAt: Date.now(), versions: [] },
+    snapshot: snapshot({
+      conversation: conversationOf(rows),
+      status: status({ members, commit: rows.length, ...part }),
+    }),
+  };
+}
+
+/** What an item in the menu of a message with a file opens. */
+function fromMenu(menuOf: MessageId, ...names: readonly string[]): Scene {
+  return { ...showing(fileRows()), clicks: { menuOf, names } };
+}
+
 const FAR = '1:a0.dht.alt:1';
 const NEAR = { ...NOBODY_NEARBY, groups: [{ id: 'a1', name: 'Lake weekend' }] };
 
@@ -172,7 +215,27 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   settings: () => over({ kind: 'settings' }),
   shortcuts: () => over({ kind: 'shortcuts' }),
   palette: () => over({ kind: 'palette' }, sceneOf('groups')),
-  gallery: () => over({ kind: 'gallery' }),
+  'gallery-empty': () => over({ kind: 'gallery' }),
+  gallery: () => over({ kind: 'gallery' }, showing(fileRows().slice(0, 1))),
+  picture: () => over({ kind: 'picture', message: 'm1' }, showing(fileRows())),
+  poll: () => over({ kind: 'poll' }),
+  task: () => over({ kind: 'task' }),
+  list: () => over({ kind: 'list' }),
+  queue: () => over({ kind: 'queue' }),
+  'add-option': () => over({ kind: 'add-option', message: 'm1' }, showing(pollRows())),
+  'close-list': () => over({ kind: 'close-list', message: 'm1' }, showing(pollRows())),
+  'list-result': () => over({ kind: 'list-result', message: 'm2' }, showing(pollRows())),
+  topic: () => over({ kind: 'topic' }),
+  'rename-topic': () => over({ kind: 'rename-topic', topic: '00'.repeat(8) }, sceneOf('topics')),
+  details: () => fromMenu('m4', t.words.details),
+  deletion: () => fromMenu('m2', t.message.delete),
+  hiding: () => fromMenu('m4', t.message.hide),
+  'last-copy': () => fromMenu('m2', t.files.free),
+  removal: () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.person.remove] } }),
+  'invite-options': () => ({
+    ...sceneOf('dialog-invite-elsewhere'),
+    clicks: { names: [t.invite.more] },
+  }),
   forward: () => {
     const messages = [{ text: 'Lunch at 12:30?', file: null, linkPreview: null }];
     return over({ kind: 'forward', messages }, sceneOf('groups'));
@@ -195,6 +258,19 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   calm: () => talk(1234),
   million: () => talk(1_000_000),
   short: () => talk(14),
+  polls: () => showing(pollRows()),
+  tasks: () => showing(taskRows()),
+  files: () => showing(fileRows()),
+  topics: () =>
+    showing(
+      pollRows().map((row) => ({ ...row, topic: '01'.repeat(8) })),
+      { topics: TOPICS },
+    ),
+  'message-menu': () => fromMenu('m2'),
+  'first-day': () => {
+    const newest = { author: 'Ann', isSelf: true, text: 'The river.', sentAt: Date.now() };
+    return { ...talk(14), app: appView({ groups: [groupCard({ newest, joinedAt: Date.now() })] }) };
+  },
   empty: () => ({
     snapshot: snapshot({
       conversation: conversationOf([foundedRow()]),
@@ -369,6 +445,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const asked = { id: 'a1', name: 'Lake weekend', number: '4711', state: 'waiting' } as const;
     return { app: { ...firstView(), nearby: { ...NEAR, asked } } };
   },
+  'start-form': () => ({ app: firstView(), clicks: { names: [t.start.start.door] } }),
+  'address-form': () => ({ app: firstView(), clicks: { names: [t.start.address.door] } }),
   'new-group': () => ({ app: appView({ selected: null }) }),
   'port-in-use': () => ({
     app: firstView({

@@ -1,0 +1,84 @@
+/** Rows for the gallery of scenes: messages with lists and with files. */
+import type { Attachment } from '../../shared/record/attachment.ts';
+import type { List } from '../../shared/record/list.ts';
+import type { Row } from '../../shared/view/row.ts';
+import { keyOf, textRow } from './samples.ts';
+
+type Said = Parameters<typeof textRow>[1];
+
+/** They were written in the last minutes, and their ids are `m1`, `m2` and so on. */
+function rowsOf(said: readonly Said[]): readonly Row[] {
+  const begun = Date.now() - said.length * 60_000;
+  return said.map((part, i) => textRow(i + 1, { sentAt: begun + i * 60_000, ...part }));
+}
+
+function listOf(
+  look: List['look'],
+  options: readonly (readonly [label: string, seats: number, by: readonly number[]])[],
+  isClosed = false,
+): List {
+  const numbered = options.map(([label, seats, by], i) => ({
+    number: i + 1,
+    label,
+    seats,
+    by: by.map(keyOf),
+  }));
+  return { look, isSingle: true, isClosed, options: numbered };
+}
+
+/** An open poll, and a list with seats and a line. */
+export function pollRows(): readonly Row[] {
+  const poll = listOf('poll', [
+    ['The usual place', 0, [2]],
+    ['The new one by the river, if they still have a table for all of us', 0, [1, 3, 4, 5, 6, 7]],
+    ['At home', 0, []],
+  ]);
+  const cars = listOf('list', [
+    ['Ben’s car, Friday at three', 2, [2, 3, 1]],
+    ['The train', 0, [4]],
+  ]);
+  return rowsOf([
+    { author: keyOf(1), text: 'Where do we eat?', list: poll },
+    { text: 'Who rides with whom?', list: cars },
+  ]);
+}
+
+/** A task, a queue, and a poll that is closed. */
+export function taskRows(): readonly Row[] {
+  const days = [
+    ['Friday', 0, [1, 2]],
+    ['Saturday', 0, [3]],
+  ] as const;
+  return rowsOf([
+    { text: 'Book the cabin', list: listOf('task', [['', 1, []]]) },
+    { author: keyOf(3), text: 'Who speaks next?', list: listOf('queue', [['', 1, [2, 1, 3]]]) },
+    { author: keyOf(1), text: 'When do we leave?', list: listOf('poll', days, true) },
+  ]);
+}
+
+function fileOf(name: string, media: Attachment['media']): Attachment {
+  const [width, height] = media === 'picture' ? [1200, 800] : [0, 0];
+  return { digest: name, size: 2_400_000, media, width, height, name, preview: new Uint8Array() };
+}
+
+/** A picture, a document, a sound, and a link with its preview. */
+export function fileRows(): readonly Row[] {
+  const address = 'https://cabins.example/lake';
+  const linkPreview = {
+    address,
+    title: 'A cabin for eight',
+    site: 'Cabins',
+    picture: new Uint8Array(),
+  };
+  const reactions = [{ emoji: '👍', by: [keyOf(1), keyOf(3)] }];
+  return rowsOf([
+    { text: 'The view from the cabin', file: fileOf('lake.jpg', 'picture'), reactions },
+    {
+      author: keyOf(1),
+      text: '',
+      file: fileOf('Booking confirmation for the weekend.pdf', 'file'),
+    },
+    { author: keyOf(3), text: '', file: fileOf('Campfire song.mp3', 'sound') },
+    { text: address, linkPreview },
+  ]);
+}
