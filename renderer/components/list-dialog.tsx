@@ -5,8 +5,9 @@ import type { List } from '../../shared/record/list.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { lineIn, seatedIn } from '../../shared/view/seats.ts';
 import { describeCount } from '../../shared/view/words.ts';
-import { authorIn } from '../store/selectors.ts';
+import { authorIn, colourIn } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { Avatar } from './avatar.tsx';
 import { Dialog } from './dialog.tsx';
 import { labelOf } from './list-card.tsx';
 import { OptionForm } from './list-form.tsx';
@@ -90,6 +91,7 @@ function Names({ people }: { readonly people: readonly PersonKey[] }) {
     <ol>
       {people.map((who) => (
         <li key={who}>
+          <Avatar name={authorIn(status, who)} colour={colourIn(status, who)} size="small" />
           <bdi>{authorIn(status, who)}</bdi>
         </li>
       ))}

@@ -90,20 +90,23 @@ export function OptionForm(props: {
 
   return (
     <Form title={t.lists.addOption} action={t.lists.form.add} send={send} onClose={props.onClose}>
-      <Options typed={[typed]} onChange={setTyped} />
+      <Options typed={[typed]} before={props.list.options.length} onChange={setTyped} />
     </Form>
   );
 }
 
 function Options(props: {
   readonly typed: readonly TypedOption[];
+  /** So many options the list has already. */
+  readonly before?: number;
   readonly onChange: (option: TypedOption, index: number) => void;
 }) {
   const { form } = t.lists;
+  const first = (props.before ?? 0) + 1;
   return (
     <div className="list-options" role="group" aria-label={form.options}>
       <span className="field-label" aria-hidden>
-        {form.options}
+        {props.before === undefined ? form.options : form.label}
       </span>
       <span className="field-label" aria-hidden>
         {form.seats}
@@ -114,8 +117,8 @@ function Options(props: {
           className="field-input"
           dir="auto"
           data-option
-          aria-label={form.option(index + 1)}
-          placeholder={form.option(index + 1)}
+          aria-label={form.option(first + index)}
+          placeholder={form.option(first + index)}
           value={option.label}
           onChange={({ target }) => props.onChange({ ...option, label: target.value }, index)}
         />,
@@ -123,7 +126,7 @@ function Options(props: {
           key={`seats ${index}`}
           className="field-input"
           inputMode="numeric"
-          aria-label={form.seatsOf(index + 1)}
+          aria-label={form.seatsOf(first + index)}
           placeholder={form.noLimit}
           value={option.seats}
           onChange={({ target }) => props.onChange({ ...option, seats: target.value }, index)}

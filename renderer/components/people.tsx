@@ -221,7 +221,8 @@ function PersonRow({ person }: { readonly person: Person }) {
     </li>
   );
 }
-/** What is known of somebody, a line each. */
+
+/** What is known of somebody. */
 function PersonNotes({ person }: { readonly person: Person }) {
   const { isAdmin, isHere, isUninvited, key } = person;
   const now = useChat((state) => describeReading(state, key));
@@ -234,5 +235,5 @@ function PersonNotes({ person }: { readonly person: Person }) {
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const lines = [belonging, namesake, since, reading];
   const notes = lines.filter((note) => note !== '');
-  return notes.length === 0 ? null : <span className="person-note">{notes.join('\n')}</span>;
+  return notes.length === 0 ? null : <span className="person-note">{notes.join(' · ')}</span>;
 }

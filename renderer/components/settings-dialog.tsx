@@ -54,15 +54,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           hint={t.settings.showHint}
         />
       </fieldset>
-      <fieldset className="settings-part">
-        <legend className="section-title">{t.settings.writing}</legend>
-        <Option
-          checked={settings.linkPreviews}
-          onChange={(linkPreviews) => choose({ linkPreviews })}
-          words={t.settings.linkPreviews}
-          hint={t.settings.linkPreviewsHint}
-        />
-      </fieldset>
+      <Writing settings={settings} choose={choose} />
       <Computer settings={settings} choose={choose} />
       <fieldset className="settings-part">
         <legend className="section-title">{t.alwaysOn.title}</legend>
@@ -88,11 +80,31 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function Computer(props: {
+interface PartProps {
   readonly settings: Settings;
   readonly choose: (part: Partial<Settings>) => void;
-}) {
-  const { choose, settings } = props;
+}
+
+function Writing({ choose, settings }: PartProps) {
+  return (
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.settings.writing}</legend>
+      <Option
+        checked={settings.spelling}
+        onChange={(spelling) => choose({ spelling })}
+        words={t.settings.spelling}
+      />
+      <Option
+        checked={settings.linkPreviews}
+        onChange={(linkPreviews) => choose({ linkPreviews })}
+        words={t.settings.linkPreviews}
+        hint={t.settings.linkPreviewsHint}
+      />
+    </fieldset>
+  );
+}
+
+function Computer({ choose, settings }: PartProps) {
   const lacksTray = useTray() === false;
   // That includes the first two options.
   const isAlwaysOn = settings.alwaysOn === true;
@@ -118,20 +130,11 @@ function Computer(props: {
         words={t.settings.nearby}
         hint={t.settings.nearbyHint}
       />
-      <Option
-        checked={settings.spelling}
-        onChange={(spelling) => choose({ spelling })}
-        words={t.settings.spelling}
-      />
     </fieldset>
   );
 }
 
-function Appearance(props: {
-  readonly settings: Settings;
-  readonly choose: (part: Partial<Settings>) => void;
-}) {
-  const { choose, settings } = props;
+function Appearance({ choose, settings }: PartProps) {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.appearance}</legend>

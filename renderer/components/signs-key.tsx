@@ -4,6 +4,8 @@ import { useChat } from '../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { TickSign } from './row-number.tsx';
 
+const EXAMPLE = '#12';
+
 export function SignsKey() {
   const today = useToday();
   const isNeeded = useChat(({ app }) => {
@@ -23,7 +25,7 @@ export function SignsKey() {
         {t.signs.read}
       </p>
       <p>
-        <span>#12</span>
+        <span>{EXAMPLE}</span>
         {t.signs.number}
       </p>
     </section>

@@ -60,6 +60,8 @@ export function Viewer(props: ViewerProps) {
   useEffect(() => {
     const element = dialog.current;
     element?.showModal();
+    // Else the first button would have a ring around it.
+    element?.focus();
     return () => element?.close();
   }, []);
   const file = row && isText(row) ? row.said.file : undefined;

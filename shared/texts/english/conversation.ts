@@ -127,7 +127,7 @@ export const conversation = {
     title: 'Beside the messages',
     arrived: 'Your message is sent.',
     read: 'Everybody has read it.',
-    number: 'Its place in the chat, the same for everybody. Numbers jump, and nothing is missing.',
+    number: 'The order, the same for everybody. If numbers jump, nothing is missing.',
   },
 
   forwarding: {
@@ -163,8 +163,8 @@ export const conversation = {
           }),
     words: (messages: number) =>
       plural(messages, {
-        one: 'Its text will be gone from the computers of all members, for good.',
-        other: 'Their texts will be gone from the computers of all members, for good.',
+        one: 'It will be gone from the computers of all members, for good.',
+        other: 'They will be gone from the computers of all members, for good.',
       }),
     /** Of the selected messages. */
     others: (messages: number) =>

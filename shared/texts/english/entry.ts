@@ -159,7 +159,7 @@ export const entry = {
     allDone: 'You have done your part',
     /** `by`: who has made the invitation; empty if it does not say. */
     whoHelps: (by: string) =>
-      `It seems that nobody is online just now. As soon as ${by === '' ? 'somebody from the group' : `${by} or somebody else from the group`} opens Lockstep, you are in and see the conversation.`,
+      `Nobody seems to be online just now. As soon as ${by === '' ? 'somebody from the group' : `${by} or somebody else from the group`} opens Lockstep, you are in.`,
     /** What else has to be so, by how far the address reaches. */
     needed: {
       computer:

@@ -128,7 +128,7 @@ export const conversation = {
     title: 'Neben den Nachrichten',
     arrived: 'Deine Nachricht ist gesendet.',
     read: 'Alle haben sie gelesen.',
-    number: 'Ihr Platz im Chat, für alle derselbe. Nummern springen, aber es fehlt nichts.',
+    number: 'Die Reihenfolge, für alle dieselbe. Wenn Nummern springen, fehlt nichts.',
   },
 
   forwarding: {
@@ -161,8 +161,8 @@ export const conversation = {
           }),
     words: (messages: number) =>
       plural(messages, {
-        one: 'Ihr Text verschwindet von den Computern aller Mitglieder, für immer.',
-        other: 'Ihre Texte verschwinden von den Computern aller Mitglieder, für immer.',
+        one: 'Sie verschwindet von den Computern aller Mitglieder, für immer.',
+        other: 'Sie verschwinden von den Computern aller Mitglieder, für immer.',
       }),
     others: (messages: number) =>
       plural(messages, {

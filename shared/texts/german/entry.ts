@@ -163,7 +163,7 @@ export const entry = {
     waitingFor: (by: string) => `Warten auf ${by}`,
     allDone: 'Du hast alles erledigt',
     whoHelps: (by: string) =>
-      `Gerade scheint niemand online zu sein. Sobald ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep öffnet, bist du dabei und siehst die Unterhaltung.`,
+      `Gerade scheint niemand online zu sein. Sobald ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep öffnet, bist du dabei.`,
     needed: {
       computer:
         'Diese Einladung gilt nur auf dem Computer, auf dem sie gemacht wurde. Auf einem anderen brauchst du eine neue.',
