@@ -19,7 +19,7 @@ const talk = [
   ['Ada', 'Then I bring the stove and coffee.'],
   ['Ben', PHOTO],
   ['Cleo', 'And we eat fish from the lake, or Käsespätzle if nobody catches any.'],
-  ['Ben', 'So **Käsespätzle**.'],
+  ['Cleo', 'So **Käsespätzle**.'],
   ['Ada', 'See you at the station, half past two.'],
 ] as const;
 
