@@ -84,6 +84,8 @@ test(
     const menu = await app.page.getByRole('menu').boundingBox();
     expect((menu?.y ?? 0) + (menu?.height ?? 0)).toBeLessThanOrEqual(SMALLEST.height);
     await check('menu');
+    await show('joining-written', SMALLEST);
+    await check('joining');
     await show('first', LARGE_TEXT);
     await check('first-card');
     expect(found).toEqual([]);

@@ -269,7 +269,10 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'message-menu': () => fromMenu('m2'),
   'first-day': () => {
     const newest = { author: 'Ann', isSelf: true, text: 'The river.', sentAt: Date.now() };
-    return { ...talk(14), app: appView({ groups: [groupCard({ newest, joinedAt: Date.now() })] }) };
+    return {
+      ...sceneOf('club'),
+      app: appView({ groups: [groupCard({ newest, joinedAt: Date.now() })] }),
+    };
   },
   empty: () => ({
     snapshot: snapshot({
