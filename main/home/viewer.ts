@@ -38,6 +38,7 @@ import { Outbox } from './outbox.ts';
 import { FIRST_PORT } from './ports.ts';
 import { EVERYWHERE, type Prefill, proposeIdentity } from './start-view.ts';
 import { Unsent } from './unsent.ts';
+import { SharedTimer } from '../links/together.ts';
 
 /** What a viewer needs around it. */
 export interface ViewerOptions {
@@ -62,7 +63,7 @@ export interface ViewerOptions {
 /** Changes of the cards are sent after this time, milliseconds. By then the page has said what it has read. */
 const cardsMs = 100;
 /** The panel's latency, phi and lag are renewed this often, milliseconds. */
-const statusPollMs = 1_000;
+const statusPolls = new SharedTimer(1_000);
 /** After new entries, the status follows within this time, milliseconds. */
 const statusSoonMs = 50;
 
@@ -87,7 +88,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   #told = '';
   #isVisible = true;
   #cardsTimer: NodeJS.Timeout | null = null;
-  #poll: NodeJS.Timeout | null = null;
+  #stopPolling: (() => void) | null = null;
   #soon: NodeJS.Timeout | null = null;
 
   constructor(options: ViewerOptions) {
@@ -387,7 +388,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     if (group === null || group !== this.#selected) return;
     this.#outbox.push({ ...event, group });
     if (event.kind === 'phase-changed') this.#outbox.flush();
-    if (NEWS.has(event.kind) && this.#poll !== null) {
+    if (NEWS.has(event.kind) && this.#stopPolling !== null) {
       this.#soon ??= setTimeout(() => this.#renewStatus(), statusSoonMs);
     }
   }
@@ -479,7 +480,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     this.#stopWatching();
     if (!this.#isVisible || this.#selected === null) return;
     this.#renewStatus();
-    this.#poll = setInterval(() => this.#renewStatus(), statusPollMs);
+    this.#stopPolling = statusPolls.add(() => this.#renewStatus());
   }
 
   #renewStatus(): void {
@@ -491,9 +492,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   }
 
   #stopWatching(): void {
-    if (this.#poll !== null) clearInterval(this.#poll);
+    this.#stopPolling?.();
     if (this.#soon !== null) clearTimeout(this.#soon);
-    this.#poll = null;
+    this.#stopPolling = null;
     this.#soon = null;
   }
 

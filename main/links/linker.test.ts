@@ -524,6 +524,11 @@ test('many reads are one sign of life, and each message is told at once', async 
 });
 
 describe('silence on a link', () => {
+  function ownTheClock(): void {
+    const toFake = ['setTimeout', 'clearTimeout', 'performance'] as const;
+    vi.useFakeTimers({ toFake: [...toFake], shouldAdvanceTime: true });
+  }
+
   /** Lets so many seconds pass for the watch over links, with time for the sockets in between. */
   async function pass(seconds: number): Promise<void> {
     for (let i = 0; i < seconds; i++) {
@@ -533,7 +538,7 @@ describe('silence on a link', () => {
   }
 
   test('of a peer that answers means nothing', async () => {
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+    ownTheClock();
     const { peers } = await cabled();
     await pass((3 * SILENT_MS) / 1_000);
     for (const peer of peers) {
@@ -543,7 +548,7 @@ describe('silence on a link', () => {
   });
 
   test('without an answer ends it, and it is made again', async () => {
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+    ownTheClock();
     const { peers, cables } = await cabled();
     await pass(1);
     for (const cable of cables) cable.freeze();

@@ -4,23 +4,25 @@
  */
 import { machineHosts } from '../networks.ts';
 import { NETWORK_LOOK_MS } from './limits.ts';
+import { SharedTimer } from './together.ts';
 
 type Listener = (hosts: readonly string[]) => void;
 
 const listeners = new Set<Listener>();
-let timer: NodeJS.Timeout | undefined;
+const looks = new SharedTimer(NETWORK_LOOK_MS);
+let stopLooking = (): void => undefined;
 let hosts: readonly string[] = [];
 
 /** Calls `listener` with this machine's addresses whenever there are others; returns what ends that. */
 export function watchNetwork(listener: Listener): () => void {
   if (listeners.size === 0) {
     hosts = machineHosts();
-    timer = setInterval(look, NETWORK_LOOK_MS);
+    stopLooking = looks.add(look);
   }
   listeners.add(listener);
   return () => {
     listeners.delete(listener);
-    if (listeners.size === 0) clearInterval(timer);
+    if (listeners.size === 0) stopLooking();
   };
 }
 

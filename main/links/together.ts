@@ -1,9 +1,10 @@
 /**
  * Timers that all groups of this process share. A process that wakes up costs far more than what it then does, so it looks
- * after all of its groups at once.
+ * after all of its groups at once, at the moment at which the heartbeats of quiet groups leave.
  */
+import { commonNow } from '../node/clock.ts';
 
-/** Calls each of its listeners every so many milliseconds, one after the other. */
+/** Calls its listeners one after the other, whenever the clock shows a multiple of so many milliseconds. */
 export class SharedTimer {
   readonly #ms: number;
   readonly #listeners = new Set<() => void>();
@@ -15,15 +16,23 @@ export class SharedTimer {
 
   /** Calls `listener` from now on; returns what ends that. */
   add(listener: () => void): () => void {
-    if (this.#listeners.size === 0) this.#timer = setInterval(() => this.#ring(), this.#ms);
+    if (this.#listeners.size === 0) this.#set();
     this.#listeners.add(listener);
     return () => {
       this.#listeners.delete(listener);
-      if (this.#listeners.size === 0) clearInterval(this.#timer);
+      if (this.#listeners.size === 0) clearTimeout(this.#timer);
     };
   }
 
+  /** A timer may ring a little early, so the next multiple is half an interval away at least. */
+  #set(): void {
+    const now = commonNow();
+    const next = Math.ceil(now / this.#ms + 0.5) * this.#ms;
+    this.#timer = setTimeout(() => this.#ring(), Math.ceil(next - now));
+  }
+
   #ring(): void {
+    this.#set();
     for (const listener of this.#listeners) listener();
   }
 }

@@ -11,6 +11,7 @@ import { Alarm, commonNow, wallNow } from './clock.ts';
 import { NOT_READY } from './own-messages.ts';
 import type { Parts } from './parts.ts';
 import type { Recorder } from './recorder.ts';
+import { isBusy } from '../../shared/protocol/quiet.ts';
 
 type Needs = Pick<Parts, 'facts' | 'links' | 'news' | 'own' | 'store'>;
 
@@ -75,7 +76,13 @@ export class CoreRunner {
   input(input: Input): void {
     if (this.#isStopped) return;
     this.queue(input);
-    this.schedule();
+    if (isBusy(input)) this.schedule();
+    else if (this.#inbox.length === 1) queueMicrotask(() => this.#drainUnlessScheduled());
+  }
+
+  /** Heartbeats, ticks and answers of the disk bring nothing to write. A turn of their own would wake the process again. */
+  #drainUnlessScheduled(): void {
+    if (!this.#isScheduled) this.drain();
   }
 
   /** Gives the core an own message, for which it runs soon in any case. */
