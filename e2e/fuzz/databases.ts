@@ -154,7 +154,7 @@ function contentOf(database: Uint8Array, wal: Uint8Array): Content | string {
   try {
     const stored = db.load(TAIL);
     if (!stored.ok) return stored.error.code;
-    const check = new BackgroundCheck(db.handle, db.lastSeq);
+    const check = new BackgroundCheck(db);
     for (let step = check.step(); step.kind !== 'done'; step = check.step()) {
       if (step.kind === 'damaged') return 'CORRUPT';
     }

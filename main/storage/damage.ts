@@ -192,28 +192,42 @@ function followsFrom(previous: Uint8Array, row: LogRow): boolean {
   return hash.equals(chainHash(previous, unhashed));
 }
 
-/** Entries looked at in one go, about a millisecond of work. */
-const BACKGROUND_STEP = 256;
+/** Entries looked at in one go, a few milliseconds of work. */
+const CHECKED_IN_A_STEP = 256;
+
+interface CheckedLog {
+  readonly handle: Database;
+  /** Highest seq in it now. */
+  readonly lastSeq: number;
+}
 
 /**
- * Walks the part of the log that opening did not check, newest first, in small steps: `step` returns
- * `more`, `done`, or what is wrong.
+ * Walks the part of the log that opening did not check, in small steps: `step` returns `more`, `done`, or what is wrong.
+ * It goes round once, towards older entries.
  */
 export class BackgroundCheck {
-  readonly #db: Database;
+  readonly #log: CheckedLog;
+  readonly #end: number;
   #to: number;
+  #left: number;
 
-  constructor(db: Database, lastSeq: number) {
-    this.#db = db;
-    this.#to = lastSeq - CHECKED_AT_OPENING;
+  /** `place`: where it begins, from 0 for the newest entry to below 1 for the oldest. */
+  constructor(log: CheckedLog, place = 0) {
+    this.#log = log;
+    this.#end = log.lastSeq - CHECKED_AT_OPENING;
+    this.#to = this.#end - Math.floor(place * this.#end);
+    this.#left = this.#end;
   }
 
   step(): { readonly kind: 'more' | 'done' } | { readonly kind: 'damaged'; readonly what: string } {
-    if (this.#to <= 0) return { kind: 'done' };
-    const from = Math.max(1, this.#to - BACKGROUND_STEP + 1);
-    const what = checkChain(this.#db, from, this.#to);
+    if (this.#left <= 0) return { kind: 'done' };
+    const count = Math.min(CHECKED_IN_A_STEP, this.#to, this.#left);
+    // Entries that were not final may have been cut meanwhile.
+    const [from, to] = [this.#to - count + 1, Math.min(this.#to, this.#log.lastSeq)];
+    const what = from > to ? null : checkChain(this.#log.handle, from, to);
     if (what !== null) return { kind: 'damaged', what };
-    this.#to = from - 1;
-    return { kind: this.#to > 0 ? 'more' : 'done' };
+    this.#left -= count;
+    this.#to = this.#to > count ? this.#to - count : this.#end;
+    return { kind: this.#left > 0 ? 'more' : 'done' };
   }
 }

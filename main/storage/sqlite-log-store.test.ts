@@ -38,6 +38,9 @@ import {
   testStore,
   wideTail,
 } from './store.acceptance.ts';
+import { BackgroundCheck } from './damage.ts';
+import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
+import { packOp } from './write-codec.ts';
 
 /** Bits that are flipped, one at a time; with this seed some of them make exceptions. */
 const FLIPS = 1_000;
@@ -345,6 +348,40 @@ describe('damage', () => {
     const folder = await folderWith(1_500);
     tamper(folder, "UPDATE log SET body = x'00' WHERE seq = 100");
     expect(await backgroundFinds(folder)).toMatchObject({ code: 'CORRUPT', fatal: true });
+  });
+
+  test.each([1, 300, 600])('wherever that check begins, it comes to entry %i', async (seq) => {
+    const folder = await folderWith(1_600);
+    tamper(folder, `UPDATE log SET sent_at = 7 WHERE seq = ${seq}`);
+    const opened = LogDatabase.open(folder);
+    if (!opened.ok) throw new Error(opened.error.message);
+    for (const place of [0, 0.3, 0.5, 0.999]) {
+      const check = new BackgroundCheck(opened.value, place);
+      let step = check.step();
+      while (step.kind === 'more') step = check.step();
+      expect(step).toEqual({ kind: 'damaged', what: `entry ${seq} does not match its hash` });
+    }
+    opened.value.close();
+  });
+
+  test('that check takes entries that were cut since it began for no damage', async () => {
+    const opened = LogDatabase.open(await folderWith(1_600));
+    if (!opened.ok) throw new Error(opened.error.message);
+    const db = opened.value;
+    const check = new BackgroundCheck(db);
+    const cut = new ByteWriter();
+    packOp(cut, { kind: 'cut', after: 100 });
+    const work = (): void => {
+      db.saveGroup(group, 100);
+      db.apply(Buffer.from(cut.take()));
+    };
+    expect(db.transaction(work)).toBeNull();
+    expect([check.step(), check.step(), check.step()].map(({ kind }) => kind)).toEqual([
+      'more',
+      'more',
+      'done',
+    ]);
+    db.close();
   });
 
   test.each([

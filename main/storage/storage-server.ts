@@ -36,8 +36,13 @@ export type Reply =
   | { readonly kind: 'answered'; readonly token: number; readonly bytes: Uint8Array }
   | { readonly kind: 'failed'; readonly error: NodeError };
 
-/** Pause between two steps of the background check, milliseconds: a tenth of one core. */
+/** The background check begins when the conversation is on screen, milliseconds after opening. */
+const CHECK_AFTER_MS = 2_000;
+/** Pause between two steps of it, milliseconds. */
 const CHECK_PAUSE_MS = 10;
+/** After so many steps, 20,000 entries, it rests for five minutes: a long log must not keep a computer busy. */
+const CHECK_STEPS = 80;
+const CHECK_REST_MS = 300_000;
 
 /**
  * Within this time what was erased leaves the write-ahead log too, milliseconds. Not with every write: then a flood of
@@ -108,9 +113,10 @@ export class StorageServer {
     return 'closed';
   }
 
-  /** Looks through the older part of the log, a little at a time. */
+  /** Looks through the older part of the log, a little at a time. It begins anywhere, so short runs reach all entries, too. */
   checkInBackground(): void {
-    const check = new BackgroundCheck(this.#db.handle, this.#db.lastSeq);
+    const check = new BackgroundCheck(this.#db, Math.random());
+    let steps = 0;
     const step = (): void => {
       let damage: string | null = null;
       try {
@@ -121,10 +127,12 @@ export class StorageServer {
         this.#fail(readingError(error, this.#folder));
         return;
       }
+      steps += 1;
+      const pauseMs = steps % CHECK_STEPS === 0 ? CHECK_REST_MS : CHECK_PAUSE_MS;
       if (damage !== null) this.#fail(corrupt(this.#folder, damage));
-      else this.#checkTimer = setTimeout(step, CHECK_PAUSE_MS);
+      else this.#checkTimer = setTimeout(step, pauseMs);
     };
-    this.#checkTimer = setTimeout(step, CHECK_PAUSE_MS);
+    this.#checkTimer = setTimeout(step, CHECK_AFTER_MS);
   }
 
   #perform(writes: boolean, work: () => void): void {
