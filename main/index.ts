@@ -69,6 +69,7 @@ import { forgetInvite } from './keys/invite-store.ts';
 import { createLogger, type Logger } from './log.ts';
 import { asksPeople } from './node/firewall.ts';
 import { openPeer } from './node/peer.ts';
+import { prepareThread } from './storage/storage-threads.ts';
 import { Views } from './view/views.ts';
 import { lookAt } from './web/page-look.ts';
 import { WAYS_OUT } from './web/ways-out.ts';
@@ -126,16 +127,19 @@ function start(line: CommandLine): void {
     app.exit(1);
     return;
   }
+  // These threads get ready while Electron does.
+  if (groups.groups().length > 0) prepareThread();
+  const views = new Views(log);
   const links: string[] = [];
-  const early = (event: { preventDefault: () => void }, url: string): void => {
+  const keepLink = (event: { preventDefault: () => void }, url: string): void => {
     event.preventDefault();
     links.push(url);
   };
-  app.on('open-url', early);
+  app.on('open-url', keepLink);
   void app.whenReady().then(() => {
-    app.off('open-url', early);
+    app.off('open-url', keepLink);
     const link = links.find(isInviteLink) ?? line.link;
-    boot({ ...line, link }, root, groups);
+    boot({ ...line, link }, root, { groups, views });
   });
 }
 
@@ -152,8 +156,15 @@ function openerFor(
   return (options, onEvent) => openPeer({ opensLate, ...options, ...forTests, ...around }, onEvent);
 }
 
+/** What is opened before Electron is ready. */
+interface Early {
+  readonly groups: Groups;
+  readonly views: Views;
+}
+
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, groups: Groups): void {
+function boot(line: CommandLine, root: string, early: Early): void {
+  const { groups } = early;
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = groups.settings().theme;
   speak(groups.settings().language, app.getLocale(), systemRegion());
@@ -167,7 +178,7 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
     if (window !== null) sendEvent(window, event);
   };
   const isFocused = (): boolean => window?.isFocused() === true;
-  const parts = openHome(line, groups, { isFocused, tell, toFront });
+  const parts = openHome(line, early, { isFocused, tell, toFront });
   const { home, neighbours, room, viewer } = parts;
   const findFile: FindFile = (group, message) =>
     home.get(group)?.participant?.files.whole(message) ?? null;
@@ -206,7 +217,7 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
   serveRequests({ groups: home, viewer, computer }, log);
   const hidden = isStartedAtLogin(line);
   window = openWindow({ groups, preload, icon: developmentIcon(), hidden, log });
-  leaveOnClose(window, { ...parts, groups, tray });
+  leaveOnClose(window, { ...parts, ...early, tray });
   followLinks(window, viewer);
   // An app without a window and without an icon could not be reached.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
@@ -220,7 +231,7 @@ interface WindowAhead {
 }
 
 /** Opens the groups of this user, and finds others in the same network. */
-function openHome(line: CommandLine, groups: Groups, window: WindowAhead) {
+function openHome(line: CommandLine, { groups, views }: Early, window: WindowAhead) {
   const notifications = new Notifications((group, message) => {
     window.toFront();
     if (message === null) viewer.select(group);
@@ -246,7 +257,6 @@ function openHome(line: CommandLine, groups: Groups, window: WindowAhead) {
   const sleeper = new Sleeper(openerFor(line, { nearby: neighbours, room }));
   const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   const { openNode } = sleeper;
-  const views = new Views(log);
   const home = new Home({ openNode, views, groups, log, announcer, site, forgetInvite });
   const updates = openUpdates(() => home.changed());
   const viewer = new Viewer({
@@ -259,7 +269,7 @@ function openHome(line: CommandLine, groups: Groups, window: WindowAhead) {
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = takeFirstStep({ home, viewer, groups, readClipboard }, line);
   viewer.wait(within(firstStep, patienceMs));
-  return { home, neighbours, notifications, rest, room, updates, viewer, views };
+  return { home, neighbours, notifications, rest, room, updates, viewer };
 }
 
 /** Hears of new versions, if this build names a place for them. */

@@ -81,6 +81,8 @@ export function registerPageScheme(): void {
         ...{ standard: true, secure: true, supportFetchAPI: false, stream: true },
         // Without it no answer can allow the page to read the pixels of a picture.
         corsEnabled: true,
+        // Chromium keeps the page's scripts compiled for the next start.
+        codeCache: true,
       },
     },
   ]);

@@ -32,6 +32,13 @@ interface Thread {
 }
 
 const threads = new Set<Thread>();
+/** Runs already, and has no disk yet. */
+let spare: Worker | null = null;
+
+/** Starts the first thread, for a folder that is about to be opened. It gets ready while the caller does other work. */
+export function prepareThread(): void {
+  spare ??= startWorker();
+}
 
 /** Lets a thread open a folder. `disk`: from {@link diskOf}. */
 export function openLine(folder: string, tail: TailLimits, disk: number): Line {
@@ -73,6 +80,17 @@ function threadFor(disk: number): Thread {
 }
 
 function startThread(disk: number): Thread {
+  const worker = spare ?? startWorker();
+  spare = null;
+  const exited = new Promise<void>((resolve) => {
+    worker.once('exit', () => resolve());
+  });
+  const thread = { worker, disk, exited, folders: 0 };
+  threads.add(thread);
+  return thread;
+}
+
+function startWorker(): Worker {
   // The worker lies beside this module, as source in development and as a bundle in dist.
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   const file = `./storage-worker.${extension}`;
@@ -83,12 +101,7 @@ function startThread(disk: number): Thread {
   worker.once('error', (error) => {
     throw error;
   });
-  const exited = new Promise<void>((resolve) => {
-    worker.once('exit', () => resolve());
-  });
-  const thread = { worker, disk, exited, folders: 0 };
-  threads.add(thread);
-  return thread;
+  return worker;
 }
 
 /** A thread ends with its last folder. */
