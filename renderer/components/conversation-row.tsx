@@ -1,12 +1,21 @@
 /** One position of the conversation, with the dividers that stand above it. */
 import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
+import { memo } from 'react';
 import type { PersonKey } from '../../shared/model.ts';
-import type { ProtocolRun } from '../../shared/view/row.ts';
+import type { Place, ProtocolRun } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Tile } from '../store/albums.ts';
+import type { Conversation } from '../store/conversation.ts';
 import { isOnlyHere, isReadByAll } from '../store/holders.ts';
-import { awaitedBy, continuesGroup, describeRow, describeRun, stateIn } from '../store/rows.ts';
-import type { NoteRow, ShownRow } from '../store/rows.ts';
+import {
+  awaitedBy,
+  continuesGroup,
+  describeRow,
+  describeRun,
+  rowAt,
+  stateIn,
+} from '../store/rows.ts';
+import type { NoteRow } from '../store/rows.ts';
 import { authorIn, colourIn } from '../store/selectors.ts';
 import { useChat } from '../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../text/dates.ts';
@@ -14,9 +23,8 @@ import { MessageLine } from './message-line.tsx';
 import { RowNumber } from './row-number.tsx';
 
 interface ConversationRowProps {
-  readonly row: ShownRow;
-  /** The row above it; null for the first of all. */
-  readonly above: ShownRow | null;
+  readonly conversation: Conversation;
+  readonly place: Place;
   readonly self: PersonKey;
   /** The newest time at which any row above it was written, but for times to come; 0 if there is none. */
   readonly newestAbove: number;
@@ -28,8 +36,6 @@ interface ConversationRowProps {
   readonly fresh: boolean;
   /** Elections and changes of the voters have lines. */
   readonly protocol: boolean;
-  /** Below it stands what has happened in the protocol since; null if nothing did. */
-  readonly end: ProtocolRun | null;
   /** Its long text is shown in full. */
   readonly unfolded: boolean;
   readonly onToggle: (id: string) => void;
@@ -37,9 +43,13 @@ interface ConversationRowProps {
   readonly isLast: boolean;
 }
 
-/** A row with its dividers. */
-export function ConversationRow(props: ConversationRowProps) {
-  const { above, end, fresh, newestAbove, protocol, row, today } = props;
+/** A row with its dividers. Scrolling draws the list again and again, and leaves the props of most rows as they are. */
+export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
+  const { conversation, fresh, newestAbove, place, protocol, today } = props;
+  const row = rowAt(conversation, place);
+  const above = place === 1 ? null : rowAt(conversation, place - 1);
+  // Below the last row stands what has happened in the protocol since.
+  const end = place === conversation.places ? conversation.end : null;
   const author = row.kind === 'message' ? row.author : '';
   const name = useChat((state) => authorIn(state.status, author));
   const colour = useChat((chat) => colourIn(chat.status, author));
@@ -100,7 +110,7 @@ export function ConversationRow(props: ConversationRowProps) {
       {protocol && end !== null && <RunLine run={end} />}
     </>
   );
-}
+});
 
 function DayDivider({ day }: { readonly day: string }) {
   return (

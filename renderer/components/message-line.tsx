@@ -247,7 +247,10 @@ function useActive(id: string) {
   const [isFocused, setFocused] = useState(false);
   return {
     isActive: isPointed || isFocused || openFor === id,
-    onPointerEnter: () => setPointed(true),
+    // Rows that scroll past a resting pointer are entered, too, and buttons for each would cost frames.
+    onPointerMove: () => setPointed(true),
+    // A finger does not move before it taps.
+    onPointerDown: () => setPointed(true),
     onPointerLeave: () => setPointed(false),
     onFocus: () => setFocused(true),
     onBlur: ({ currentTarget, relatedTarget }: FocusEvent) => {

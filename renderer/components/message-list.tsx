@@ -220,15 +220,14 @@ function Rows(props: {
           >
             <Boundary instead={<BrokenLine seq={row.kind === 'gap' ? null : row.seq} />}>
               <ConversationRow
-                row={row}
-                above={place === 1 ? null : rowAt(conversation, place - 1)}
+                conversation={conversation}
+                place={place}
                 newestAbove={newest[place - from] ?? 0}
                 tile={tiles[place - from] ?? ALONE}
                 today={today}
                 self={props.self}
                 fresh={place === freshFrom}
                 protocol={protocol}
-                end={place === conversation.places ? conversation.end : null}
                 unfolded={id !== null && unfolded.has(id)}
                 onToggle={toggle}
                 isLast={place === lastMessage}
