@@ -3,7 +3,7 @@
  * while a file fills their line.
  */
 import { spawn } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,6 +25,8 @@ const TRANSFER_MS = 600_000;
 interface Turn {
   readonly file: number;
   readonly stream: number;
+  /** The same stream, hashed and written to a file, with no protocol at all. */
+  readonly kept: number;
   readonly memoryMb: number;
 }
 
@@ -45,8 +47,9 @@ export async function compareWithStream(
     }, 100);
     const seconds = await fetchFile(to, message);
     clearInterval(look);
-    const stream = megabytes / (await bareStream(megabytes));
-    turns.push({ file: megabytes / seconds, stream, memoryMb });
+    const stream = megabytes / (await bareStream(megabytes, () => undefined));
+    const kept = megabytes / (await keptStream(megabytes));
+    turns.push({ file: megabytes / seconds, stream, kept, memoryMb });
     from.send({ cmd: 'delete', message });
   }
   return turns;
@@ -83,7 +86,7 @@ async function fetchFile(peer: PeerProcess, message: string): Promise<number> {
 }
 
 /** How long as many bytes take over TLS alone, seconds. */
-async function bareStream(megabytes: number): Promise<number> {
+async function bareStream(megabytes: number, take: (bytes: Buffer) => void): Promise<number> {
   const program = fileURLToPath(new URL('bare-stream.ts', import.meta.url));
   const sender = spawn(projectNode, [program, String(megabytes * MEGABYTE)], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -91,9 +94,24 @@ async function bareStream(megabytes: number): Promise<number> {
   const [port] = (await once(sender.stdout, 'data')) as [Buffer];
   const begun = performance.now();
   const socket = connect({ host: '127.0.0.1', port: Number(port), rejectUnauthorized: false });
-  socket.resume();
+  socket.on('data', take);
   await once(socket, 'end');
   return (performance.now() - begun) / 1_000;
+}
+
+/** The same if the bytes are hashed and written to a file. */
+async function keptStream(megabytes: number): Promise<number> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  const [file, hash] = [openSync(join(folder, 'kept'), 'w'), createHash('sha256')];
+  try {
+    return await bareStream(megabytes, (bytes) => {
+      hash.update(bytes);
+      writeSync(file, bytes);
+    });
+  } finally {
+    closeSync(file);
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /** How long texts take on a narrow line while a file fills it. */

@@ -174,6 +174,14 @@ async function measureFiles(): Promise<void> {
       turns,
     );
     report('their ratio', round(median((turn) => turn.file / turn.stream)), turns);
+    report(
+      'that stream hashed and on disk, MB/s',
+      round(
+        median((turn) => turn.kept),
+        0,
+      ),
+      turns,
+    );
     const memory = Math.max(...turns.map((turn) => turn.memoryMb));
     report('memory of a peer meanwhile, MB more, highest', round(memory, 0), memory);
   });

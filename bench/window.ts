@@ -18,6 +18,8 @@ const STARTS = 5;
 const TEXTS = 100;
 const WORDS = 10;
 const SCROLL_MS = 5_000;
+/** A wheel that is flung, and one that is turned notch by notch. */
+const WHEEL_PIXELS = [400, 120];
 /** Longer than this a frame has lost others, milliseconds. */
 const FRAME_MS = 25;
 
@@ -103,22 +105,28 @@ async function measureLong(messages: number): Promise<void> {
     const ms = performance.now() - begun;
     if (n === 0) report(`${name} messages: first start → newest on screen`, [ms]);
     else starts.push(ms);
-    if (n === STARTS) await measureWays(app, name);
+    if (n === STARTS) {
+      for (const pixels of WHEEL_PIXELS) await measureScrolling(app, name, pixels);
+      await measureSearch(app, name);
+    }
     await app.terminate();
   }
   report(`${name} messages: start → newest on screen`, starts);
 }
 
-async function measureWays(app: App, name: string): Promise<void> {
+async function measureScrolling(app: App, name: string, pixels: number): Promise<void> {
   const list = app.page.getByRole('log', { name: 'Conversation' });
   await list.hover();
   const frames = app.page.evaluate(watchFrames, SCROLL_MS);
   const end = performance.now() + SCROLL_MS;
-  while (performance.now() < end) await app.page.mouse.wheel(0, -400);
+  while (performance.now() < end) await app.page.mouse.wheel(0, -pixels);
   const gaps = await frames;
   const lost = gaps.filter((gap) => gap > FRAME_MS).length;
-  report(`${name} messages: between two frames while scrolling`, gaps);
+  report(`${name} messages: between two frames, ${pixels} px a step`, gaps);
   console.log(`${`${name} messages: frames that came late`.padEnd(64)} ${lost} of ${gaps.length}`);
+}
+
+async function measureSearch(app: App, name: string): Promise<void> {
   const shown = (await app.page.locator('article .text').allInnerTexts()).join(' ');
   const words = [...new Set(shown.match(/[a-z]{6,}/g))].slice(0, WORDS);
   await app.page.getByRole('button', { name: 'Search' }).first().click();
