@@ -1,61 +1,51 @@
 /**
- * What each further group costs an app: memory, and processor time while nobody writes. It measures the main
- * process of one and the same app with one group and with many, by what Linux counts, and prints the difference:
- * `npx node e2e/app/cost.ts [--groups 10] [--seconds 30] [--company]` (after `npm run build`). With `--company` a
- * headless peer is up in each group; else the app is alone in all of them.
+ * What an app at rest costs: memory and processor time of all of its processes, by what Linux counts, a minute after its
+ * start. `npx node e2e/app/cost.ts [--groups 10] [--seconds 120] [--alone]` (after `npm run build`). A headless peer is up in
+ * each group, unless the app is `--alone`.
  */
-import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
+import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { processorMsOf } from '../usage.ts';
 import { type App, Desk } from './electron-app.ts';
 
 /** What a process has used. */
 interface Use {
+  readonly name: string;
   /** Memory that is its own, and its share of the rest, MB. */
   readonly megabytes: number;
   /** Share of one core, percent. */
   readonly percent: number;
 }
 
-/**
- * After the last group has opened, memory is still being tidied. So the measurement begins this much later,
- * milliseconds.
- */
-const settleMs = 60_000;
-const limitMs = 120_000;
+const SETTLE_MS = 60_000;
 
 const { values } = readOptions({
   options: {
     groups: { type: 'string', default: '10' },
-    seconds: { type: 'string', default: '30' },
-    company: { type: 'boolean', default: false },
+    seconds: { type: 'string', default: '120' },
+    alone: { type: 'boolean', default: false },
   },
 });
-const further = wholeNumber('groups', values.groups);
+const groups = wholeNumber('groups', values.groups);
 const seconds = wholeNumber('seconds', values.seconds);
 
 const desk = new Desk();
 const clusters: Cluster[] = [];
 try {
-  const begun = await desk.open();
-  await begun.page.getByRole('button', { name: 'Start a group' }).waitFor();
-  await enterGroups(begun, 1);
-  await begun.closeWindow();
-  const one = await measure(begun.data, 1);
-  const again = await desk.open({ data: begun.data });
-  await again.untilOpen();
-  await enterGroups(again, further);
-  await again.closeWindow();
-  const many = await measure(begun.data, 1 + further);
-  report('1 group', one);
-  report(`${1 + further} groups`, many);
-  report('each further one', {
-    megabytes: (many.megabytes - one.megabytes) / further,
-    percent: (many.percent - one.percent) / further,
+  const first = await desk.open();
+  await first.page.getByRole('button', { name: 'Start a group' }).waitFor();
+  for (let at = 0; at < groups; at += 1) await enterGroup(first);
+  await first.closeWindow();
+  const uses = await measure(await startAgain(first.data));
+  for (const use of uses) report(use);
+  const sum = (pick: (use: Use) => number): number => uses.reduce((all, use) => all + pick(use), 0);
+  report({
+    name: 'all',
+    megabytes: sum((use) => use.megabytes),
+    percent: sum((use) => use.percent),
   });
 } finally {
   await desk.close();
@@ -63,22 +53,20 @@ try {
 }
 
 /** By the bridge of the page, as the first card does it. */
-async function enterGroups(app: App, count: number): Promise<void> {
-  for (let at = 0; at < count; at += 1) {
-    const self = { id: null, name: 'Ada', host: '127.0.0.1', port: 0 };
-    const invite = values.company ? await inviteOfAnother() : null;
-    await app.page.evaluate(
-      async ([form, link]) => {
-        const { lockstep } = window as unknown as {
-          lockstep: Record<'startGroup' | 'joinGroup', (form: object) => Promise<unknown>>;
-        };
-        if (link === null) await lockstep.startGroup({ ...form, groupName: 'A group' });
-        else await lockstep.joinGroup({ ...form, seed: '', invite: link, code: '' });
-      },
-      [self, invite] as const,
-    );
-    await app.untilOpen();
-  }
+async function enterGroup(app: App): Promise<void> {
+  const self = { id: null, name: 'Ada', host: '127.0.0.1', port: 0 };
+  const invite = values.alone ? null : await inviteOfAnother();
+  await app.page.evaluate(
+    async ([form, link]) => {
+      const { lockstep } = window as unknown as {
+        lockstep: Record<'startGroup' | 'joinGroup', (form: object) => Promise<unknown>>;
+      };
+      if (link === null) await lockstep.startGroup({ ...form, groupName: 'A group' });
+      else await lockstep.joinGroup({ ...form, seed: '', invite: link, code: '' });
+    },
+    [self, invite] as const,
+  );
+  await app.untilOpen();
 }
 
 async function inviteOfAnother(): Promise<string> {
@@ -88,31 +76,49 @@ async function inviteOfAnother(): Promise<string> {
   return peer.invite();
 }
 
-async function measure(data: string, groups: number): Promise<Use> {
-  const opened = (): number =>
-    readFileSync(join(data, 'logs', 'lockstep.log'), 'utf8').split('"group-open"').length;
-  const before = opened();
-  const app = await desk.openBare(data);
-  for (const end = Date.now() + limitMs; opened() < before + groups; await wait(200)) {
-    if (Date.now() > end) throw new Error(`${opened() - before} of ${groups} groups are open`);
+/** Starts the app without a debugger, and answers the id of its main process a minute later. */
+async function startAgain(data: string): Promise<number> {
+  const settled = wait(SETTLE_MS);
+  const app = await desk.openDetached(await freePort(), [], {}, data);
+  // Electron 33 can't let the caret rest (renderer/resting-caret.ts), so the field loses the focus.
+  const leaveField = (): Promise<boolean> =>
+    app.onPage(false, async (page) => {
+      await page.locator('textarea:focus').blur();
+      return true;
+    });
+  const end = performance.now() + SETTLE_MS / 2;
+  while (!(await leaveField())) {
+    if (performance.now() > end) throw new Error('The app shows no conversation.');
+    await wait(200);
   }
-  await wait(settleMs);
-  const used = (): number => processorMsOf(app.pid ?? 0);
-  const [from, begin] = [used(), performance.now()];
-  await wait(seconds * 1_000);
-  const percent = ((used() - from) / (performance.now() - begin)) * 100;
-  const memory = readFileSync(`/proc/${app.pid}/smaps_rollup`, 'utf8');
-  const megabytes = Number(/^Pss:\s+(\d+)/m.exec(memory)?.[1]) / 1024;
-  app.kill('SIGTERM');
-  await once(app, 'exit');
-  return { megabytes, percent };
+  await settled;
+  return app.pid;
 }
 
-function report(what: string, { megabytes, percent }: Use): void {
-  const cells = [
-    what.padEnd(20),
-    `${megabytes.toFixed(1)} MB`,
-    `${percent.toFixed(3)} % of a core`,
-  ];
-  console.log(cells.join('  '));
+async function measure(main: number): Promise<readonly Use[]> {
+  const pids = withDescendants(main);
+  const [before, begun] = [pids.map(processorMsOf), performance.now()];
+  await wait(seconds * 1_000);
+  const ms = performance.now() - begun;
+  return pids.map((pid, at) => ({
+    name: /--type=([\w-]+)/.exec(factOf(pid, 'cmdline'))?.[1] ?? 'main',
+    megabytes: Number(/^Pss:\s+(\d+)/m.exec(factOf(pid, 'smaps_rollup'))?.[1]) / 1024,
+    percent: ((processorMsOf(pid) - (before[at] ?? 0)) / ms) * 100,
+  }));
+}
+
+function withDescendants(pid: number): readonly number[] {
+  const children = readdirSync(`/proc/${pid}/task`).flatMap(
+    (thread) => factOf(pid, `task/${thread}/children`).match(/\d+/g) ?? [],
+  );
+  return [pid, ...children.map(Number).flatMap(withDescendants)];
+}
+
+function factOf(pid: number, name: string): string {
+  return readFileSync(`/proc/${pid}/${name}`, 'utf8');
+}
+
+function report({ megabytes, name, percent }: Use): void {
+  const memory = `${megabytes.toFixed(0)} MB`.padStart(8);
+  console.log(`${name.padEnd(12)} ${memory}  ${percent.toFixed(2)} % of a core`);
 }

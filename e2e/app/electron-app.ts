@@ -19,6 +19,7 @@ import {
 import { expect } from 'vitest';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
+import { must } from '../../shared/assert.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
@@ -115,28 +116,13 @@ export class Desk {
     return new Promise((resolve) => second.once('exit', resolve));
   }
 
-  /** Starts an app on this data that no debugger ever sees, as people do; for measuring it. */
-  async openBare(data: string): Promise<ChildProcess> {
-    const started = spawn(
-      executable(),
-      ['--no-sandbox', ENGLISH, repository, LEADS_AT_ONCE, '--data', data],
-      {
-        env: await this.#environment(),
-        stdio: 'ignore',
-      },
-    );
-    this.#detached.push(started);
-    return started;
-  }
-
   /** Starts an app to which a debugger is attached only while a test asks it something. */
   async openDetached(
     debuggingPort: number,
     args: readonly string[],
     env: Readonly<Record<string, string>> = {},
+    data = join(this.folder, `app-${++this.#opened}`),
   ): Promise<DetachedApp> {
-    this.#opened += 1;
-    const data = join(this.folder, `app-${this.#opened}`);
     const debugging = `--remote-debugging-port=${debuggingPort}`;
     const common = [ENGLISH, debugging, repository, LEADS_AT_ONCE];
     const words = ['--no-sandbox', ...common, '--data', data, ...args];
@@ -451,6 +437,10 @@ class DetachedApp {
   constructor(debuggingPort: number, process: ChildProcess) {
     this.#address = `http://127.0.0.1:${debuggingPort}`;
     this.#process = process;
+  }
+
+  get pid(): number {
+    return must(this.#process.pid, 'the app has started');
   }
 
   /** What the page shows; empty while there is none to ask. */
