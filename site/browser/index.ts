@@ -20,7 +20,6 @@ addEventListener('DOMContentLoaded', () => {
   for (const download of document.querySelectorAll('.download')) {
     // From now on the pages say what to do with the file.
     download.addEventListener('click', () => {
-      dataset['taken'] = 'yes';
       download.parentElement?.classList.add('download-taken');
     });
   }

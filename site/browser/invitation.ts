@@ -1,6 +1,7 @@
 /** Fills the page for invitations with the one that stands behind `#` in its address. Nobody else gets to know it. */
 import { favouriteOf } from '../../renderer/store/colours.ts';
 import { initialsOf } from '../../renderer/text/initials.ts';
+import { reachOf } from '../../renderer/text/reach.ts';
 import { must } from '../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
 import { oneLine } from '../../shared/one-line.ts';
@@ -21,6 +22,7 @@ export function showInvitation(isOnPhone: boolean): void {
     return;
   }
   showFace(invite.value);
+  find('#only-near').hidden = reachOf(invite.value.seeds) !== 'network';
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
   title.textContent = titleFor(invite.value, { title: title.innerText, both, by, group });

@@ -3,7 +3,8 @@ import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'l
 import type { Build } from '../build.ts';
 import type { Texts } from '../texts/english.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type Place } from './page-frame.tsx';
+import { PageFrame, type Place, topFrom } from './page-frame.tsx';
+import { WindowPicture } from './window-picture.tsx';
 
 /** In the order of the reasons. */
 const ICONS: readonly LucideIcon[] = [Lock, MonitorCheck, MessageCircle, UserRound];
@@ -14,8 +15,7 @@ export function FrontPage(props: {
   readonly texts: Texts;
 }) {
   const { build, place, texts } = props;
-  const { curious, friends, picture, reasons, steps, title, toPlayground, words } = texts.front;
-  const toTop = place.path === '' ? './' : '../';
+  const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
   return (
     <PageFrame {...{ build, place, texts, title }}>
       <main>
@@ -31,10 +31,7 @@ export function FrontPage(props: {
             </p>
           )}
         </section>
-        <picture className="window">
-          <source media="(prefers-color-scheme: dark)" srcSet={`${toTop}pictures/dark.webp`} />
-          <img src={`${toTop}pictures/light.webp`} alt={picture} width="1440" height="900" />
-        </picture>
+        <WindowPicture place={place} texts={texts} />
         <ul className="reasons">
           {reasons.map(([reason, why], index) => {
             const Icon = ICONS[index] ?? Lock;
@@ -61,7 +58,7 @@ export function FrontPage(props: {
         <section className="curious">
           <h2>{texts.playground}</h2>
           <p>{curious}</p>
-          <a className="button" href={`${toTop}playground/`}>
+          <a className="button" href={`${topFrom(place)}playground/`}>
             {toPlayground}
           </a>
         </section>

@@ -6,6 +6,7 @@ import type { Build } from '../build.ts';
 import type { Texts } from '../texts/english.ts';
 import { Downloads } from './downloads.tsx';
 import { PageFrame, type Place } from './page-frame.tsx';
+import { WindowPicture } from './window-picture.tsx';
 
 export function InvitationPage(props: {
   readonly build: Build;
@@ -24,6 +25,9 @@ export function InvitationPage(props: {
             {t.title}
           </h1>
           <p className="lead">{t.words}</p>
+          <p id="only-near" className="warning" hidden>
+            {t.onlyNear}
+          </p>
         </div>
         <div id="damaged" role="alert" hidden>
           <h1>{t.damaged}</h1>
@@ -65,6 +69,7 @@ export function InvitationPage(props: {
             <p>{t.byHand}</p>
           </li>
         </ol>
+        <WindowPicture place={place} texts={texts} />
       </main>
     </PageFrame>
   );

@@ -19,7 +19,7 @@ export function PageFrame(props: {
   readonly children: ReactNode;
 }) {
   const { build, place, texts, title } = props;
-  const toTop = '../'.repeat(place.path.split('/').length - 1) || './';
+  const toTop = topFrom(place);
   const home = texts.language === 'de' ? `${toTop}de/` : toTop;
   return (
     <html lang={texts.language}>
@@ -68,4 +68,9 @@ export function PageFrame(props: {
       </body>
     </html>
   );
+}
+
+/** The relative address of the site's top folder. */
+export function topFrom({ path }: Place): string {
+  return '../'.repeat(path.split('/').length - 1) || './';
 }

@@ -19,12 +19,12 @@ export const english = {
       ['Nobody reads along', 'Everything is encrypted on its way. Only your group can open it.'],
       ['Everybody has all of it', 'Each computer keeps the whole conversation, in the same order.'],
       ['You can always write', 'Also while others are away, or while the internet is down.'],
-      ['Nobody asks who you are', 'No phone number and no mail address. Any name will do.'],
+      ['Nobody asks who you are', 'No phone number and no email address. Any name will do.'],
     ],
     friends: 'How the others get in',
     steps: [
       ['Start a group', 'Give it a name. It is there at once.'],
-      ['Press “Invite”', 'Copy the invitation, and send it by mail or in another chat.'],
+      ['Press “Invite”', 'Copy the invitation, and send it by email or in another chat.'],
       ['They open it', 'The invitation shows them the way, step by step.'],
     ],
     curious:
@@ -37,12 +37,12 @@ export const english = {
       windows: {
         short: 'Windows',
         long: 'Download for Windows',
-        note: 'Open the downloaded file and install it. Windows may warn you, because it doesn’t know who made Lockstep. In that case press “More info”, then “Run anyway”.',
+        note: 'Open the downloaded file. Lockstep is new, so Windows may say “Windows protected your PC”. Then press “More info” and “Run anyway”.',
       },
       mac: {
         short: 'macOS',
         long: 'Download for Mac',
-        note: 'For Macs since 2020. Open the downloaded file, and drag Lockstep into the applications. If macOS refuses to open it, choose “Open Anyway” in the System Settings, under “Privacy & Security”.',
+        note: 'For Macs since 2020. Open the downloaded file, and drag Lockstep into Applications. If macOS refuses to open it, choose “Open Anyway” in the System Settings, under “Privacy & Security”.',
       },
       debian: {
         short: 'Ubuntu, Debian, Mint',
@@ -67,12 +67,16 @@ export const english = {
     named: 'You are invited to “{group}”',
     byName: '{by} invites you to a group',
     byNameNamed: '{by} invites you to “{group}”',
-    words: 'The group talks in Lockstep, a chat for your computer. No account needed.',
+    words:
+      'The group talks in Lockstep, a chat for your computer. It is free and open source, and needs no account.',
+    onlyNear:
+      'This invitation works only on the same Wi-Fi or network as the person who sent it. If you are somewhere else, ask for a new one.',
     get: 'Get Lockstep',
     open: 'Open your invitation',
     openWords:
       'Come back here when Lockstep is installed. Do you have it already? Then start here.',
-    carried: 'Start Lockstep: it finds your invitation by itself. Or press this button.',
+    carried:
+      'Once Lockstep is installed, start it: it finds your invitation by itself. Or press this button.',
     openButton: 'Open in Lockstep',
     paste: 'Nothing happens?',
     pasteWords: 'Copy the invitation, start Lockstep, and paste it there.',
@@ -87,7 +91,7 @@ export const english = {
     phoneWords:
       'Lockstep runs on computers, not on phones. Send this invitation to yourself, and open it there.',
     sendButton: 'Send to my computer',
-    sent: 'Copied. Paste it into a mail to yourself.',
+    sent: 'Copied. Paste it into an email to yourself.',
   },
 };
 

@@ -37,7 +37,7 @@ export const german: Texts = {
       windows: {
         short: 'Windows',
         long: 'Für Windows herunterladen',
-        note: 'Öffne die heruntergeladene Datei, und installiere Lockstep. Vielleicht warnt Windows, weil es den Herausgeber nicht kennt. Klick in dem Fall auf „Weitere Informationen“ und dann auf „Trotzdem ausführen“.',
+        note: 'Öffne die heruntergeladene Datei. Lockstep ist neu, darum sagt Windows vielleicht „Der Computer wurde durch Windows geschützt“. Klick dann auf „Weitere Informationen“ und „Trotzdem ausführen“.',
       },
       mac: {
         short: 'macOS',
@@ -68,12 +68,15 @@ export const german: Texts = {
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
     words:
-      'Die Gruppe chattet in Lockstep, einem Chat für deinen Computer. Du brauchst kein Konto.',
+      'Die Gruppe chattet in Lockstep, einem Chat für deinen Computer. Es ist kostenlos und quelloffen, und du brauchst kein Konto.',
+    onlyNear:
+      'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',
     open: 'Öffne deine Einladung',
     openWords:
       'Komm hierher zurück, wenn Lockstep installiert ist. Du hast es schon? Dann fang hier an.',
-    carried: 'Starte Lockstep: Es findet deine Einladung von selbst. Oder klick hier.',
+    carried:
+      'Ist Lockstep installiert, dann starte es: Es findet deine Einladung von selbst. Oder klick hier.',
     openButton: 'In Lockstep öffnen',
     paste: 'Nichts passiert?',
     pasteWords: 'Kopiere die Einladung, starte Lockstep, und füge sie dort ein.',

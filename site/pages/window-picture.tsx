@@ -1,0 +1,18 @@
+/** The window of the app, light or dark as the visitor's system is. */
+import type { Texts } from '../texts/english.ts';
+import { type Place, topFrom } from './page-frame.tsx';
+
+export function WindowPicture({ place, texts }: { readonly place: Place; readonly texts: Texts }) {
+  const toTop = topFrom(place);
+  return (
+    <picture className="window">
+      <source media="(prefers-color-scheme: dark)" srcSet={`${toTop}pictures/dark.webp`} />
+      <img
+        src={`${toTop}pictures/light.webp`}
+        alt={texts.front.picture}
+        width="1440"
+        height="900"
+      />
+    </picture>
+  );
+}
