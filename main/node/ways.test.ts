@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { computersOf } from './ways.ts';
+import { answerAt, computersOf } from './ways.ts';
 
 test('a computer with several addresses is one, whatever stands between them', () => {
   const seeds = ['7:10.0.0.5:6001', '8:10.0.0.6:6001', '7:[fd00::5]:6001', '10.0.0.9:6001'];
@@ -8,4 +8,9 @@ test('a computer with several addresses is one, whatever stands between them', (
     '10.0.0.6:6001',
     '10.0.0.9:6001',
   ]);
+});
+
+test('an address that this peer has itself belongs to a computer in another network', async () => {
+  const place = { host: '192.0.2.7', port: 6001 };
+  expect(await answerAt(place, place)).toBe('other-network');
 });

@@ -11,6 +11,7 @@ import {
   formatAddress,
   isElsewhere,
   isForItself,
+  isOwn,
   parseAddressList,
 } from '../addresses.ts';
 import { examine } from '../links/examine.ts';
@@ -52,8 +53,10 @@ interface Missed {
 }
 
 /** A computer that listens for itself only tells others an address that leads them to their own. */
-async function answerAt(place: Address): Promise<Answer> {
-  const answer = await examine(place);
+export async function answerAt(place: Address, listening: Address | null): Promise<Answer> {
+  // Many homes have the same addresses, and this peer would answer itself.
+  const isThisPeer = listening !== null && isOwn(place, listening);
+  const answer = isThisPeer ? 'other-network' : await examine(place);
   return isForItself(place) && answer !== 'answers' ? 'for-itself' : answer;
 }
 
@@ -131,7 +134,10 @@ export class Ways {
   async #outward({ address, who }: Missed): Promise<Finding> {
     const places = parseAddressList(address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(
-      places.map(async (place) => ({ place: formatAddress(place), answer: await answerAt(place) })),
+      places.map(async (place) => ({
+        place: formatAddress(place),
+        answer: await answerAt(place, this.#peer.listening()),
+      })),
     );
     const [best] = answers.toSorted(
       (a, b) => TELLING.indexOf(a.answer) - TELLING.indexOf(b.answer),
