@@ -85,7 +85,7 @@ describe('the first card', () => {
       /Lake weekend Ben invites you\. Press Join/,
     );
     await userEvent.clear(field('Your name'));
-    expect(screen.getByRole('status').textContent).toMatch(/Enter your name and press Join/);
+    expect(screen.getByRole('status').textContent).toMatch(/Enter your name, and press Join/);
     await userEvent.type(field('Your name'), 'Ann');
     await press('Join Lake weekend');
     const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
@@ -162,7 +162,7 @@ describe('the first card', () => {
 
   test('says where a copied invitation leads, and asks for a name alone', async () => {
     const fake = show(firstCard({ invite: 'lockstep://join/x', isCopied: true }));
-    await screen.findByText(/^Lockstep found this invitation on your clipboard/);
+    await screen.findByText(/^Lockstep has found your invitation/);
     expect(screen.getAllByRole('textbox')).toEqual([field('Your name')]);
     expect(document.activeElement).toBe(field('Your name'));
     await userEvent.keyboard('Zoe{Enter}');
@@ -189,11 +189,11 @@ describe('the first card', () => {
 });
 
 test.each([
-  ['silent', /^Your computers have to be in the same network/],
+  ['silent', /^You also have to be on the same Wi-Fi/],
   ['no-peer', /leads to another program\. Ask whoever invited you/],
   ['joining', /Somebody else is waiting there, too/],
-  ['itself', /is this computer’s own\..*invited again, as somebody who is “Somewhere else”/],
-  ['others', /somebody else has the address.*invited again, as somebody who is “Somewhere else”/],
+  ['itself', /^This one works only on the same Wi-Fi.*ask for a new one/],
+  ['others', /^Your invitation works only on your Wi-Fi.*“Somewhere else”/],
 ] as const)(
   'joining says what helps where the address leads nowhere: %s',
   async (deadEnd, words) => {
@@ -212,14 +212,15 @@ test('joining asks nobody for help if this computer is offline', async () => {
 });
 
 test('joining names who can help, and has a message for them', async () => {
-  const invited = { by: 'Ada', to: 'Lake weekend' };
+  const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
-  await screen.findByRole('heading', { name: 'You have done your part' });
-  screen.getByText('Waiting for Ada');
-  screen.getByText(/As soon as Ada or somebody else from the group opens Lockstep/);
+  await screen.findByRole('heading', { name: 'Almost in' });
+  screen.getByText(/Your invitation works until .*2099/);
+  screen.getByText(/you and Ada, or anybody else in it, have Lockstep open at the same time/);
   await userEvent.click(screen.getByRole('button', { name: 'Copy this message' }));
-  const text = 'Please open Lockstep. I am waiting at the door of “Lake weekend”!';
+  const text =
+    'I’d like to join “Lake weekend”. Could you open Lockstep, and leave it open for a while?';
   expect(asked(fake, 'copyText')).toEqual([{ text }]);
   expect(await screen.findByRole('button', { name: 'Copied' })).toBeDefined();
 });
@@ -234,14 +235,41 @@ test('somebody who waits to be let in writes already, and can delete that again'
   act(() => fake.change(appView({ groups: [groupCard({ early: ['Hello'] })] })));
   const early = screen.getByRole('list', { name: 'Messages that are sent when you are in' });
   within(early).getByText('Hello');
+  screen.getByRole('button', { name: 'Cancel, and delete my messages' });
   await userEvent.click(screen.getByRole('button', { name: 'Delete this message' }));
   expect(asked(fake, 'deleteEarly')).toEqual([{ group: 'here', index: 0 }]);
 });
 
+test('an invitation that is pasted while somebody waits is opened, and is no message', async () => {
+  const phase = { kind: 'joining', target: '10.0.0.2:6001', notice: 'words' } as const;
+  const fake = show({ snapshot: snapshot({ phase }) });
+  const url = `lockstep://join?group=${'A'.repeat(22)}&invite=${'A'.repeat(184)}&seed=a.example:1`;
+  await userEvent.click(await screen.findByRole('textbox'));
+  await userEvent.paste(`Here is a new one:\n\n${url}`);
+  await userEvent.keyboard('{Enter}');
+  expect(asked(fake, 'openLink')).toEqual([{ url }]);
+  expect(asked(fake, 'sendEarly')).toEqual([]);
+});
+
+test.each([
+  ['words', 1],
+  [null, 0],
+])('somebody is welcomed if they had to wait (notice: %s)', async (notice, lines) => {
+  const fake = show({ snapshot: snapshot({ phase: { kind: 'joining', target: 'a:1', notice } }) });
+  await screen.findByRole('button', { name: 'Cancel joining' });
+  fake.answers.snapshot = conversation();
+  await act(async () => fake.emit('phase-changed', conversation().phase));
+  await screen.findByRole('log', { name: 'Conversation' });
+  expect(screen.queryAllByText('You are in. Welcome!')).toHaveLength(lines);
+  await userEvent.type(screen.getByRole('textbox'), 'Hi');
+  expect(screen.queryByText('You are in. Welcome!')).toBeNull();
+  expect(screen.getByDisplayValue('Hi')).toBeDefined();
+});
+
 test.each([
   [true, true, /^You can close this window/],
-  [true, false, /^You can minimise this window/],
-  [false, true, /^You can minimise this window/],
+  [true, false, /^Leave Lockstep open/],
+  [false, true, /^Leave Lockstep open/],
 ])(
   'joining says whether the window may be closed (tray: %s, keeps running: %s)',
   async (hasTray, keepRunning, words) => {
@@ -512,7 +540,7 @@ describe('the details', () => {
     });
     const panel = within(await screen.findByRole('tabpanel', { name: 'People' }));
     expect(panel.getByRole('status').textContent).toBe(
-      'You and P3 are here. P3’s computer keeps the messages in order.',
+      'You and P3 are online. P3’s computer keeps the messages in order.',
     );
     const people = (list: string) =>
       within(panel.getByRole('list', { name: list }))

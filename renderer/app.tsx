@@ -16,6 +16,7 @@ import type { TypedForm } from './components/start-form.ts';
 import { useShortcuts } from './components/use-shortcuts.ts';
 import { useSides } from './components/use-sides.ts';
 import type { Sides } from './components/use-sides.ts';
+import { useHasWaited } from './components/welcome-line.tsx';
 import { titleOf } from './store/selectors.ts';
 import { useChat } from './store/store-context.tsx';
 
@@ -64,6 +65,7 @@ function Screen({ sides }: { readonly sides: Sides }) {
   const { selected, start } = useChat((state) => state.app);
   // Kept here, so that a refused or cancelled attempt finds the form as it was filled in.
   const [typed, setTyped] = useState<Partial<TypedForm>>({});
+  const hasWaited = useHasWaited();
   // A link that the system hands over counts as typed, over whatever stands there.
   const { invite } = start;
   useEffect(() => {
@@ -85,7 +87,7 @@ function Screen({ sides }: { readonly sides: Sides }) {
     case 'joining':
       return <JoiningWindow key={selected} phase={phase} sides={sides} />;
     case 'open':
-      return <ChatWindow key={selected} phase={phase} sides={sides} />;
+      return <ChatWindow key={selected} phase={phase} sides={sides} hasWaited={hasWaited} />;
     case 'ended':
       return <EndedCard error={phase.error} onJoin={() => setTyped({ way: 'invite' })} />;
     default:

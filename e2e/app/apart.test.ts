@@ -32,7 +32,7 @@ test('whoever has strangers at the address of his invitation is told so, and com
   const neighbour = await cluster.startPeer(2, ['--name', 'Eve', ...at], { env, joinBy: [] });
   const bill = await openAt('Bill', await freePort());
   await bill.joinByLink(link);
-  await bill.page.getByText('somebody else has the address that you were given').waitFor();
+  await bill.page.getByRole('heading', { name: 'You need another invitation' }).waitFor();
   await bill.photograph('apart-strangers');
   await neighbour.quit();
   await bill.page.getByText('Details').click();

@@ -23,7 +23,7 @@ function linkIn(app: App): Promise<string> {
 
 /** The digits that people compare. */
 async function codeIn(app: App): Promise<string> {
-  await app.page.getByRole('button', { name: 'Check that it is really them…' }).click();
+  await app.page.getByRole('button', { name: 'Safety check (optional)…' }).click();
   return app.page.getByRole('list', { name: 'The code in digits' }).innerText();
 }
 

@@ -95,7 +95,7 @@ test('Ada pastes a picture; Ben sees it, takes it off his computer, gets it agai
   await ben.photograph('taken-off');
   await ben.page.getByRole('button', { name: 'Settings' }).click();
   await ben.page.getByText('They take 0 bytes now.').waitFor();
-  await ben.choose('They may take', '50 GB');
+  await ben.choose('Space for them', '50 GB');
   await ben.page.getByText('They take 0 bytes now.').scrollIntoViewIfNeeded();
   await ben.photograph('room-for-files');
   await ben.page.keyboard.press('Escape');

@@ -63,7 +63,7 @@ test(
     await cleoAgain.say('Not me.');
     said.push('Not me.');
     await expectSameConversation([benAgain, cleoAgain], said);
-    await cleoAgain.page.getByRole('banner').getByText('2 here, 1 away').waitFor();
+    await cleoAgain.page.getByRole('banner').getByText('2 online, 1 away').waitFor();
     await cleoAgain.photograph('morning');
 
     const adaAgain = await desk.open({ data: ada.data });

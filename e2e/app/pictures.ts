@@ -58,7 +58,7 @@ async function planTheWeekend(): Promise<App> {
   await follow(dina, 'Dina', invitation);
   await ada.conversation.getByText('Dina joined').waitFor();
   await dina.kill();
-  await ada.page.getByRole('banner').getByText('3 here, 1 away').waitFor();
+  await ada.page.getByRole('banner').getByText('3 online, 1 away').waitFor();
   const people = { Ada: ada, Ben: ben, Cleo: cleo };
   for (const [index, [author, text]] of talk.entries()) {
     if (text === PHOTO) await sendPhoto(people[author], 'The view from the hut');

@@ -151,7 +151,7 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
   await dialog.getByRole('button', { name: 'Copy invitation' }).click();
   await dialog.getByText('Copied.').waitFor();
   const cleo = await desk.open({ args: [...who, '--port', String(await freePort())] });
-  await cleo.page.getByText('Lockstep found this invitation on your clipboard').waitFor();
+  await cleo.page.getByText('Lockstep has found your invitation').waitFor();
   await cleo.photograph('invited');
   await cleo.page.getByRole('button', { name: 'Join', exact: true }).click();
   await cleo.untilOpen();

@@ -65,6 +65,7 @@ import type { GroupRecord, Groups } from './groups.ts';
 import { newcomerId } from '../node/ids.ts';
 import {
   groupOf,
+  endOf,
   inviterIn,
   type Opening,
   type Reopening,
@@ -530,7 +531,9 @@ export class OpenGroup implements GroupAnswers {
   /** Somebody of the group is looked for. */
   #look({ obstacle, opening }: OpeningAttempt): void {
     const { invite, target } = opening;
-    const invited = invite !== null && { invited: { by: inviterIn(invite), to: titleIn(invite) } };
+    const invited = invite !== null && {
+      invited: { by: inviterIn(invite), to: titleIn(invite), until: endOf(invite) },
+    };
     this.#setPhase({ kind: 'joining', target, ...invited, ...obstacle });
   }
 

@@ -127,6 +127,12 @@ export function inviterIn(invite: string): string {
   return parsed.ok ? (parsed.value.by ?? '') : '';
 }
 
+/** When an invite ends, milliseconds since 1970; 0 if it never does, or can't be read. */
+export function endOf(invite: string): number {
+  const parsed = parseInvite(invite);
+  return parsed.ok ? parsed.value.ticket.invite.until : 0;
+}
+
 /** The id of the group that an invite is for, hex; null for one that can't be read. */
 export function groupOf(invite: string): string | null {
   const parsed = parseInvite(invite);

@@ -362,7 +362,11 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
 
   /** An invite from outside the app: shows the group that it leads to, or fills the first card with it. */
   async showInvite(invite: string): Promise<void> {
-    if (!(await this.#showGroupOf(invite))) this.showForm({ invite });
+    if (await this.#showGroupOf(invite)) return;
+    // Whoever waits with an older invite has said their name.
+    const id = groupOf(invite);
+    const older = this.#options.groups.joins().find((join) => groupOf(join.invite ?? '') === id);
+    this.showForm({ invite, ...(id !== null && older !== undefined && { name: older.name }) });
   }
 
   /** Joins the group whose member has let this user in. The first card has said before what a way through the internet means. */

@@ -19,9 +19,12 @@ import { SearchPanel } from './search-panel.tsx';
 import { TopicBar } from './topic-bar.tsx';
 import { useHeldBack } from './use-held-back.ts';
 import type { Sides } from './use-sides.ts';
+import { WelcomeLine } from './welcome-line.tsx';
 import './chat-window.css';
 
 export function ChatWindow(props: {
+  /** This user has just been let in, after nobody had answered. */
+  readonly hasWaited: boolean;
   readonly phase: Extract<Phase, { readonly kind: 'open' }>;
   readonly sides: Sides;
 }) {
@@ -60,6 +63,7 @@ export function ChatWindow(props: {
           {isClosed && !isChoosing && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>
+              {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
               <Composer hint={situation?.composerHint ?? ''} />
             </>

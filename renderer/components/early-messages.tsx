@@ -1,7 +1,9 @@
 /** What somebody writes before the group has let them in. The main process keeps it, and sends it then. */
 import { Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
+import { findInvite } from '../../shared/invites/link.ts';
 import { TEXT_BYTES_MAX } from '../../shared/model.ts';
+import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import { groupTitle } from '../store/selectors.ts';
@@ -9,7 +11,7 @@ import { useActions, useChat } from '../store/store-context.tsx';
 import { placeholderIn, SendButton } from './composer.tsx';
 import { useStrayTyping } from './use-stray-typing.ts';
 
-function earlyIn({ app }: ChatState): readonly string[] | undefined {
+export function earlyIn({ app }: ChatState): readonly string[] | undefined {
   return app.groups.find(({ ref }) => ref === app.selected)?.early;
 }
 
@@ -50,7 +52,7 @@ export function EarlyMessages() {
 
 /** A composer for texts alone: files and lists need a group that is open. */
 export function EarlyComposer() {
-  const { saveDraft, sendEarly } = useActions();
+  const { openLink, saveDraft, sendEarly } = useActions();
   const group = useChat(groupTitle);
   const hasWritten = useChat((state) => earlyIn(state) !== undefined);
   const [text, setText] = useState(useChat((state) => state.draft));
@@ -69,6 +71,13 @@ export function EarlyComposer() {
   function change(next: string): void {
     setText(next);
     void saveDraft({ text: next });
+  }
+
+  /** Whoever waits and pastes an invitation wants to use it. It is no message for the group. */
+  function type(next: string): void {
+    const invite = findInvite(next, ok);
+    if (invite.ok) void openLink({ url: invite.value.link });
+    else change(next);
   }
 
   function send(event: { readonly preventDefault: () => void }): void {
@@ -90,7 +99,7 @@ export function EarlyComposer() {
           aria-describedby={line}
           placeholder={placeholderIn(group)}
           value={text}
-          onChange={({ target }) => change(target.value)}
+          onChange={({ target }) => type(target.value)}
           onKeyDown={(event) => {
             if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing)
               send(event);

@@ -4,9 +4,10 @@ import type { Friends } from '../../shared/ipc/contract.ts';
 import { t } from '../../shared/texts/texts.ts';
 import './friends-question.css';
 
+/** The answer that works for everybody comes first. */
 const PLACES = [
-  ['here', Wifi],
   ['elsewhere', Globe],
+  ['here', Wifi],
 ] as const;
 
 export function FriendsQuestion(props: {

@@ -7,7 +7,7 @@ import { useActions, useChat } from '../store/store-context.tsx';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { Avatar } from './avatar.tsx';
-import { isInPublicNetwork } from '../text/reach.ts';
+import { isInPublicNetwork, reachOf } from '../text/reach.ts';
 import { Field } from './field.tsx';
 import type { FieldsProps } from './start-form.ts';
 
@@ -44,10 +44,12 @@ export function InvitationField(props: InvitationFieldProps) {
   );
 }
 
-/** Says who learns of this computer, if the invitation leads through the public network. */
-export function ElsewhereHint({ reading }: { readonly reading: Reading }) {
-  const isFar = reading.kind === 'read' && reading.invite.seeds.some(isInPublicNetwork);
-  return isFar && <p className="field-hint">{t.invitation.elsewhere}</p>;
+/** Says who learns of this computer if the invitation leads through the public network, and warns if it leads less far. */
+export function ReachHint({ reading }: { readonly reading: Reading }) {
+  if (reading.kind !== 'read') return null;
+  const { seeds } = reading.invite;
+  if (seeds.some(isInPublicNetwork)) return <p className="field-hint">{t.invitation.elsewhere}</p>;
+  return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
 }
 
 function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasName: boolean }) {

@@ -2,17 +2,20 @@
  * The window of a group that has not let this user in yet. It looks like the conversation that will take its place. It says
  * who has to come online, and takes messages already.
  */
-import { Check, DoorClosed, LoaderCircle } from 'lucide-react';
-import { useState } from 'react';
+import { Clock, DoorClosed, LoaderCircle } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
 import { isStuck, type Joining } from '../../shared/ipc/contract.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { groupTitle } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { formatSince } from '../text/dates.ts';
 import { reachOf } from '../text/reach.ts';
-import { EarlyComposer, EarlyMessages } from './early-messages.tsx';
+import { useToday } from './conversation-hooks.ts';
+import { EarlyComposer, earlyIn, EarlyMessages } from './early-messages.tsx';
 import { GroupsButton } from './groups-button.tsx';
 import type { Sides } from './use-sides.ts';
+import { Option } from './option.tsx';
 import { useTray } from './use-tray.ts';
 import './joining-window.css';
 
@@ -20,7 +23,7 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
   const { phase, sides } = props;
   const { cancelJoin } = useActions();
   const title = useChat(groupTitle);
-  const by = inviterIn(phase);
+  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
   return (
     <div className="window">
       <div className="window-centre">
@@ -30,12 +33,10 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
             <h1 className="header-title">
               <bdi>{title}</bdi>
             </h1>
-            <p className="header-words joining-state">
-              {by === '' || isStuck(phase) ? t.joining.inList : t.joining.waitingFor(by)}
-            </p>
+            <p className="header-words joining-state">{t.joining.inList}</p>
           </div>
           <button type="button" className="joining-cancel" onClick={() => void cancelJoin()}>
-            {t.joining.cancel}
+            {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
           </button>
         </header>
         <main className="window-main">
@@ -57,36 +58,90 @@ function inviterIn({ invited }: Joining): string {
 }
 
 function Explanation({ phase }: { readonly phase: Joining }) {
-  const { invited, isHere, notice, target } = phase;
-  const isWaiting = notice !== null;
-  const canHelp = isWaiting && !isStuck(phase);
+  const { deadEnd, invited, isHere, notice, target } = phase;
   const reach = reachOf([target]);
-  // An address that leads less far may be the reason why nobody answers.
-  const isAllDone = canHelp && reach === 'everywhere';
-  const title = isAllDone ? t.joining.allDone : t.joining.noAnswer;
+  const leadsToOthers = deadEnd === 'itself' || deadEnd === 'others';
+  const isTooFar = leadsToOthers && isHere !== true && reach !== 'everywhere';
   return (
     <div className="plain-card joining-card">
-      <span className="joining-sign" data-done={isAllDone} aria-hidden>
-        {!isWaiting && <LoaderCircle className="spinner" size={24} />}
-        {isWaiting && (isAllDone ? <Check size={24} /> : <DoorClosed size={24} />)}
-      </span>
-      <div className="plain-card-words" role="status">
-        <h2>{isWaiting ? title : t.joining.title}</h2>
-        <p>{adviceFor(phase)}</p>
-      </div>
-      {canHelp && <p>{t.joining.needed[reach]}</p>}
-      {isWaiting && <Meanwhile />}
-      {canHelp && <MessageToSend to={inviterIn(phase)} group={oneLine(invited?.to ?? '')} />}
-      {isWaiting && !isAllDone && <WaysButton />}
+      {notice === null && (
+        <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
+          {t.joining.words}
+        </Head>
+      )}
+      {notice !== null && (isTooFar ? <TooFar by={inviterIn(phase)} /> : <Waiting phase={phase} />)}
       {/* Whoever has typed an address wants to see it. */}
       {isHere !== true && (
         <details className="plain-card-small" open={invited === undefined}>
           <summary>{t.words.details}</summary>
           <p>{notice ?? target}</p>
-          {isAllDone && <WaysButton />}
+          {notice !== null && isAlmostIn(phase) && <WaysButton />}
         </details>
       )}
     </div>
+  );
+}
+
+function Head(props: {
+  readonly sign: ReactNode;
+  readonly isGood?: boolean;
+  readonly title: string;
+  readonly children: string;
+}) {
+  return (
+    <>
+      <span className="joining-sign" data-good={props.isGood} aria-hidden>
+        {props.sign}
+      </span>
+      <div className="plain-card-words" role="status">
+        <h2>{props.title}</h2>
+        <p>{props.children}</p>
+      </div>
+    </>
+  );
+}
+
+/** Only a member is missing. An address that leads less far may itself be the reason why nobody answers. */
+function isAlmostIn(phase: Joining): boolean {
+  return !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
+}
+
+function Waiting({ phase }: { readonly phase: Joining }) {
+  const { invited, target } = phase;
+  const [isGood, canHelp] = [isAlmostIn(phase), !isStuck(phase)];
+  const today = useToday();
+  const until = invited?.until ?? 0;
+  return (
+    <>
+      <Head
+        sign={isGood ? <Clock size={24} /> : <DoorClosed size={24} />}
+        isGood={isGood}
+        title={isGood ? t.joining.almostIn : t.joining.noAnswer}
+      >
+        {adviceFor(phase)}
+      </Head>
+      {canHelp && !isGood && <p>{t.joining.needed[reachOf([target])]}</p>}
+      {canHelp && (
+        <MessageToSend
+          words={t.joining.tellThem(inviterIn(phase))}
+          text={t.joining.toSend(oneLine(invited?.to ?? ''))}
+        />
+      )}
+      <Meanwhile more={until === 0 ? '' : t.joining.until(formatSince(until, today))} />
+      {!isGood && <WaysButton />}
+    </>
+  );
+}
+
+function TooFar({ by }: { readonly by: string }) {
+  const { tellThem, title, toSend, words } = t.joining.tooFar;
+  return (
+    <>
+      <Head sign={<DoorClosed size={24} />} title={title}>
+        {words(by)}
+      </Head>
+      <MessageToSend words={tellThem(by)} text={toSend} />
+    </>
   );
 }
 
@@ -99,31 +154,44 @@ function WaysButton() {
   );
 }
 
-/** Says whether the app goes on waiting when its window is closed. */
-function Meanwhile() {
+/** Says whether the app goes on waiting when its window is closed, and offers to go on after a restart of the computer. */
+function Meanwhile({ more }: { readonly more: string }) {
   const hasTray = useTray();
-  const { alwaysOn, keepRunning } = useChat((state) => state.app.settings);
-  const goesOn = alwaysOn === true || (hasTray === true && keepRunning);
-  return <p>{goesOn ? t.joining.mayClose : t.joining.mayMinimise}</p>;
+  const { chooseSettings } = useActions();
+  const settings = useChat((state) => state.app.settings);
+  const isAlwaysOn = settings.alwaysOn === true;
+  const goesOn = isAlwaysOn || (hasTray === true && settings.keepRunning);
+  return (
+    <div className="joining-meanwhile">
+      <p>
+        {goesOn ? t.joining.mayClose : t.joining.mayMinimise} {more}
+      </p>
+      {!isAlwaysOn && (
+        <Option
+          words={t.joining.startAtLogin}
+          checked={settings.startAtLogin}
+          onChange={(startAtLogin) => chooseSettings({ ...settings, startAtLogin })}
+        />
+      )}
+    </div>
+  );
 }
 
 /** What has to be so for this user to get in. */
 function adviceFor(phase: Joining): string {
-  const { deadEnd = 'silent', isHere, notice } = phase;
-  if (notice === null) return t.joining.words;
-  if (isHere === true) return notice;
-  if (deadEnd !== 'silent') return t.joining.leads[deadEnd];
+  const { deadEnd, isHere, notice } = phase;
+  if (isHere === true) return notice ?? '';
+  if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
   return t.joining.whoHelps(inviterIn(phase));
 }
 
 /** Words for the members, who are reached in other ways than this one. */
-function MessageToSend({ group, to }: { readonly to: string; readonly group: string }) {
+function MessageToSend({ text, words }: { readonly words: string; readonly text: string }) {
   const { copyText } = useActions();
   const [isCopied, setCopied] = useState(false);
-  const text = t.joining.toSend(group);
   return (
     <div className="joining-message">
-      <p>{t.joining.tellThem(to)}</p>
+      <p>{words}</p>
       <blockquote>{text}</blockquote>
       <button
         type="button"

@@ -13,7 +13,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { AdvancedFields } from './advanced-fields.tsx';
 import { Field } from './field.tsx';
-import { ElsewhereHint, InvitationField, useInvite } from './invitation-field.tsx';
+import { ReachHint, InvitationField, useInvite } from './invitation-field.tsx';
 import type { Reading } from './invitation-field.tsx';
 import { NearbyGroups } from './nearby.tsx';
 import { Sentence } from './sentence.tsx';
@@ -93,7 +93,7 @@ export function StartCard(props: StartCardProps) {
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
             <WayFields {...fields} reading={reading} isGiven={isGiven} />
-            <ElsewhereHint reading={reading} />
+            <ReachHint reading={reading} />
             <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
             <AdvancedFields {...fields} version={start.version} />
           </form>

@@ -12,12 +12,12 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
   [
     {},
     'established',
-    'You, Ben Okafor and Chiara are here. Chiara’s computer keeps the messages in order.',
+    'You, Ben Okafor and Chiara are online. Chiara’s computer keeps the messages in order.',
   ],
   [
     { id: 3, key: keyOf(3), role: 'leader', peers: [peer(1), peer(2)] },
     'established',
-    'You, Ann and Ben Okafor are here. Your computer keeps the messages in order.',
+    'You, Ann and Ben Okafor are online. Your computer keeps the messages in order.',
   ],
   [
     // There is nobody yet to whom anything could have been sent.
@@ -70,7 +70,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       peers: [peer(2), peer(3, gone), peer(4, gone), peer(5, gone)],
     },
     'few',
-    'You and Ben Okafor can talk. Write as usual. The order is settled by itself when more of the others are back.',
+    'You and Ben Okafor are online. The others get your messages when they are back.',
   ],
   [
     // Ann has come back with somebody new, and without Ben nothing can be decided.
@@ -82,7 +82,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3].map((id) => ({ ...member(id), voter: id < 3 })),
     },
     'few',
-    'You and Chiara can talk. Write as usual. The order is settled by itself as soon as Ben Okafor is back.',
+    'You and Chiara are online. The others get your messages when they are back.',
   ],
   [
     // One of two is enough.
@@ -93,7 +93,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id < 4 })),
     },
     'few',
-    'You and Dmitri can talk. Write as usual. The order is settled by itself as soon as Ben Okafor or Chiara is back.',
+    'You and Dmitri are online. The others get your messages when they are back.',
   ],
   [
     // Dmitri completes the quorum that Ann knows. But Ben, Chiara and he may have dropped her vote.
@@ -105,13 +105,13 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4, 5].map((id) => ({ ...member(id), voter: id < 5 })),
     },
     'few',
-    'You and Edda can talk. Write as usual. The order is settled by itself when more of the others are back.',
+    'You and Edda are online. The others get your messages when they are back.',
   ],
   [
     // A newcomer, whom no list has, among two of five voters.
     { established: false, leader: 3, voters: [2, 3, 4, 5, 6], peers: [peer(2), peer(3)] },
     'few',
-    'You, Ben Okafor and Chiara can talk. Write as usual. The order is settled by itself when more of the others are back.',
+    'You, Ben Okafor and Chiara are online. The others get your messages when they are back.',
   ],
   [
     {
@@ -122,7 +122,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id === 4 })),
     },
     'few',
-    'You and 3 others can talk. Write as usual. The order is settled by itself when more of the others are back.',
+    'You and 3 others are online. The others get your messages when they are back.',
   ],
   [
     {
@@ -135,7 +135,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       leader: 2,
     },
     'established',
-    'You and Ben Okafor are here. Ben Okafor’s computer keeps the messages in order.',
+    'You and Ben Okafor are online. Ben Okafor’s computer keeps the messages in order.',
   ],
   [
     { role: 'candidate', ...unled },
@@ -171,7 +171,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
   [
     { progress: { at: 9, target: 9 } },
     'established',
-    'You, Ben Okafor and Chiara are here. Chiara’s computer keeps the messages in order.',
+    'You, Ben Okafor and Chiara are online. Chiara’s computer keeps the messages in order.',
   ],
   [
     { diverged: true, progress: { at: 1, target: 9 } },
@@ -189,8 +189,8 @@ test.each(cases)('case %#', (part, kind, sentence) => {
 
 describe('beside the sentence', () => {
   test.each([
-    [{}, 'calm', '3 here', ''],
-    [{ peers: [peer(2, gone), peer(3)] }, 'calm', '2 here, 1 away', ''],
+    [{}, 'calm', '3 online', ''],
+    [{ peers: [peer(2, gone), peer(3)] }, 'calm', '2 online, 1 away', ''],
     [{ progress: { at: 12_400, target: 80_000 } }, 'busy', 'Catching up 15%', ''],
     [
       { diverged: true },
@@ -207,8 +207,8 @@ describe('beside the sentence', () => {
     [
       { established: false, leader: 2, voters: [1, 2, 3, 4, 5], peers: [peer(2)] },
       'calm',
-      '2 here, 1 away',
-      'Everybody here sees your messages at once. The others get them later.',
+      '2 online, 1 away',
+      'Whoever is online sees your messages at once. The others get them later.',
     ],
     [
       { id: 1, leader: 1, voters: [1], peers: [], members: [{ ...member(1), voter: true }] },

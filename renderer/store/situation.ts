@@ -6,7 +6,7 @@
 import type { NodeStatus } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
-import { awaitedAmong, awaitedVoters, nameOf, peopleOf, removerIn } from './selectors.ts';
+import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
 import type { Person } from './selectors.ts';
 
 /** `calm`: all well. `busy`: under way. `waiting`: messages have to wait for others. `alarm`: stopped. */
@@ -62,11 +62,11 @@ export function describeSituation(status: NodeStatus): Situation {
   if (status.established) return established(status, label, others);
   if (status.voters.length === 0) return opening(label);
   if (status.synchronising) return synchronising(status, label);
-  if (!quorum.isQuorum) return few(others, label, awaitedVoters(status));
+  if (!quorum.isQuorum) return few(others, label);
   return status.leader === null ? electing(label) : takingOver(status, label);
 }
 
-/** “3 here, 1 away”. */
+/** “3 online, 1 away”. */
 function whoIsHere(here: number, away: number): string {
   if (here <= 1) return away === 0 ? t.situation.onlyYou : t.situation.nobodyElse;
   return t.situation.here(here, away);
@@ -126,15 +126,15 @@ function opening(label: string): Situation {
   };
 }
 
-/** Too few are here for final numbers. `awaited` are those whose return is enough, if that is known. */
-function few(others: readonly Person[], label: string, awaited: string): Situation {
+/** Too few are here for final numbers. The sign beside a message says whose return helps. */
+function few(others: readonly Person[], label: string): Situation {
   const words = t.situation.few;
   return {
     kind: 'few',
     tone: 'calm',
     label,
     headline: words.headline(namesOf(others)),
-    detail: words.detail(awaited),
+    detail: words.detail,
     composerHint: words.composer,
     progress: null,
     patienceMs: PASSING_MS,

@@ -223,8 +223,8 @@ export type Phase =
       /** Dialling a seed; `notice` says what is not answering. Cancel is possible. */
       readonly kind: 'joining';
       readonly target: string;
-      /** Who has made the invitation, and what it calls the group; each empty if it does not say. */
-      readonly invited?: { readonly by: string; readonly to: string };
+      /** Who has made the invitation, and what it calls the group; each empty if it does not say. It ends at `until`, or never if that is 0. */
+      readonly invited?: { readonly by: string; readonly to: string; readonly until?: number };
       readonly notice: string | null;
       /** Where that address leads; missing while nothing is known of one. */
       readonly deadEnd?: DeadEnd;

@@ -117,7 +117,7 @@ export const app = {
     writing: 'Writing',
     linkPreviews: 'Offer previews of links that you write',
     linkPreviewsHint:
-      'If you add one, the site sees the address of your computer, and that somebody looks at the page. Whoever reads your message asks the site for nothing.',
+      'If you add one, that website sees your internet address. It learns nothing of the people who read your message.',
     keepRunning: 'Stay online when the window is closed',
     keepRunningHint: 'You go on getting messages, until you quit Lockstep or the computer sleeps.',
     noTray:
@@ -125,9 +125,9 @@ export const app = {
     startAtLogin: 'Start with the computer',
     files: {
       title: 'Photos and files',
-      room: 'They may take',
+      room: 'Space for them',
       taken: (bytes: number) =>
-        `They take ${fileSize(bytes)} now. When there is no more room, those go that nobody has used for longest, and that others have.`,
+        `They take ${fileSize(bytes)} now. When there is no more room, Lockstep removes the ones that were used longest ago, if others still have them.`,
       full: (bytes: number) =>
         `They take ${fileSize(bytes)}, and none can go: you have sent them, or too few others who are here have them. New files wait until you fetch them.`,
     },
@@ -137,7 +137,7 @@ export const app = {
   alwaysOn: {
     switch: 'Keep Lockstep running on this computer',
     means:
-      'For a computer that hands on your groups’ messages day and night. Lockstep starts with it, goes on when you close the window, and keeps it awake while it is plugged in. The screen may go dark, but a laptop has to stay open.',
+      'For a computer that passes on your groups’ messages day and night. Lockstep starts with it, goes on when you close the window, and keeps it awake while it is plugged in. The screen may go dark, but a laptop has to stay open.',
     offer: 'Want messages to arrive while others are away? A computer that is always on helps.',
     explain: 'How?',
     title: 'A computer that is always on',

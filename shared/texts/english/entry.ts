@@ -3,10 +3,6 @@ import { grammarOf, sentence } from '../grammar.ts';
 
 const { count } = grammarOf('en-GB');
 
-const elsewhere = 'If they are not, ask to be invited again, as somebody who is “Somewhere else”.';
-
-const sameAddresses = `Many networks use the same addresses. You are in as soon as your computer and one from the group are in the same network: the same Wi-Fi, office or VPN. ${elsewhere}`;
-
 const notInvited = {
   title: 'The group has not let you in',
   words: 'Your invitation does not count any more. Ask for a new one, and join again.',
@@ -69,14 +65,14 @@ export const entry = {
     complete: 'The invitation is complete.',
     join: <Part>(group: Part) => sentence`Join ${group}`,
     invites: (who: string) => `${who} invites you.`,
-    pressJoin: 'Press Join. You are in as soon as somebody of the group is online.',
-    nameAndJoin:
-      'Enter your name and press Join. You are in as soon as somebody of the group is online.',
-    copied: 'Lockstep found this invitation on your clipboard.',
+    pressJoin: 'Press Join.',
+    nameAndJoin: 'Enter your name, and press Join.',
+    copied: 'Lockstep has found your invitation.',
     another: 'Use another invitation',
     known: 'You are in this group already. Join shows it.',
     elsewhere:
-      'To find the group, Lockstep asks other computers on the internet. They and the group see your internet address, as every website does. Only the group can read what you write.',
+      'Only the group can read your messages. Like any website, the group and the computers that help you find it see your internet address.',
+    onlyNear: 'This invitation works only on the same Wi-Fi or network as the person who sent it.',
     damaged: 'A part of this link is missing or wrong. Copy all of it, or ask for a new one.',
     none: 'This is not an invitation. Paste the whole message that somebody sent you.',
   },
@@ -154,34 +150,46 @@ export const entry = {
     words: 'Looking for somebody from the group.',
     noAnswer: 'Nobody from the group answers yet',
     /** Below the name of the group: in the list, and in the head. */
-    inList: 'Waiting to be let in',
-    waitingFor: (by: string) => `Waiting for ${by}`,
-    allDone: 'You have done your part',
+    inList: 'Waiting to join',
+    almostIn: 'Almost in',
     /** `by`: who has made the invitation; empty if it does not say. */
     whoHelps: (by: string) =>
-      `Nobody seems to be online just now. As soon as ${by === '' ? 'somebody from the group' : `${by} or somebody else from the group`} opens Lockstep, you are in.`,
+      `Nobody from the group is online right now. You join automatically as soon as you and ${by === '' ? 'somebody in it' : `${by}, or anybody else in it,`} have Lockstep open at the same time.`,
     /** What else has to be so, by how far the address reaches. */
     needed: {
       computer:
         'This invitation works only on the computer that it was made on. On another one, ask for a new invitation.',
-      network: `Your computers have to be in the same network: the same Wi-Fi, office or VPN. ${elsewhere}`,
+      network:
+        'You also have to be on the same Wi-Fi or network. If you are not, ask for an invitation for “Somewhere else”.',
       everywhere: '',
     },
-    tellThem: (by: string) =>
-      `In a hurry? Send ${by || 'somebody'} this by mail or in another chat:`,
+    until: (day: string) => `Your invitation works until ${day}.`,
+    tellThem: (by: string) => `To get in sooner, send ${by || 'somebody'} this by email or chat:`,
     toSend: (group: string) =>
-      group === ''
-        ? 'Please open Lockstep. I am waiting at the door!'
-        : `Please open Lockstep. I am waiting at the door of “${group}”!`,
+      `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?`,
+    /** The address of the invitation leads to somebody else here, so its maker is in another network. */
+    tooFar: {
+      title: 'You need another invitation',
+      words: (by: string) =>
+        `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. There you join automatically. To join from here, ask for a new one, and paste it below.`,
+      tellThem: (by: string) => `Send ${by || 'them'} this by email or chat:`,
+      toSend:
+        'Your invitation works only on your Wi-Fi. Could you send me a new one? In Lockstep, press “Invite” and choose “Somewhere else”.',
+    },
     copyMessage: 'Copy this message',
-    mayClose: 'You can close this window. Lockstep goes on waiting, and tells you when you are in.',
+    mayClose:
+      'You can close this window. Lockstep keeps trying while your computer is on, and tells you when you are in.',
     mayMinimise:
-      'You can minimise this window: Lockstep tells you when you are in. If you close it, nothing is lost, and it goes on waiting at its next start.',
+      'Leave Lockstep open, or minimise it: it tells you when you are in. If you close it, it tries again when you open it.',
+    startAtLogin: 'Open Lockstep when this computer starts',
     cancel: 'Cancel joining',
+    cancelAndDelete: 'Cancel, and delete my messages',
+    /** Above the composer, for somebody who had to wait. */
+    welcome: 'You are in. Welcome!',
     /** Messages of somebody whom the group has not let in yet. */
     early: {
       title: 'Messages that are sent when you are in',
-      invite: 'You can write already. Your messages are sent as soon as you are in.',
+      invite: 'Say hello now, if you like. It is sent as soon as you are in.',
       kept: 'Kept on this computer, and sent as soon as you are in.',
       waits: 'goes out when you are in',
       delete: 'Delete this message',
@@ -207,8 +215,6 @@ export const entry = {
         'The address that you were given leads to another program. Ask whoever invited you for a new invitation.',
       joining:
         'Somebody else is waiting there, too. You are both in as soon as somebody from the group opens Lockstep.',
-      itself: `The address that you were given is this computer’s own. ${sameAddresses}`,
-      others: `In your network, somebody else has the address that you were given. ${sameAddresses}`,
     },
     yourGroup: 'your group',
     anInvitation: 'an invite',

@@ -152,7 +152,7 @@ export const group = {
     /** Their name is not known yet. */
     newcomer: 'Somebody new',
     compared: 'checked',
-    compare: 'Check that it is really them…',
+    compare: 'Safety check (optional)…',
     way: {
       direct: 'Your computers are connected directly.',
       internet: 'Your computers are connected through the internet.',
@@ -168,7 +168,7 @@ export const group = {
     onlyYou: 'Only you so far',
     nobodyElse: 'Nobody else is here',
     here: (here: number, away: number) =>
-      away === 0 ? `${here} here` : `${here} here, ${away} away`,
+      away === 0 ? `${here} online` : `${here} online, ${away} away`,
     goOn: 'You can go on writing.',
     waits: 'Your messages wait for their numbers.',
     diverged: {
@@ -193,12 +193,9 @@ export const group = {
     },
     others: (people: number) => `${people} others`,
     few: {
-      headline: (others: readonly string[]) => `${and(['You', ...others])} can talk.`,
-      detail: (who: string) =>
-        who === ''
-          ? 'Write as usual. The order is settled by itself when more of the others are back.'
-          : `Write as usual. The order is settled by itself as soon as ${who} is back.`,
-      composer: 'Everybody here sees your messages at once. The others get them later.',
+      headline: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
+      detail: 'The others get your messages when they are back.',
+      composer: 'Whoever is online sees your messages at once. The others get them later.',
     },
     catchingUp: {
       label: (percent: number) => `Catching up ${percent}%`,
@@ -217,7 +214,7 @@ export const group = {
       nobody: 'Nobody leads.',
       you: 'Your computer keeps the messages in order.',
       other: (name: string) => `${name}’s computer keeps the messages in order.`,
-      allSent: (others: readonly string[]) => `${and(['You', ...others])} are here.`,
+      allSent: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
       first: 'Nobody else is here yet.',
       onlyYou: 'People who join later can read what you write now.',
       sending: (messages: number) =>

@@ -11,11 +11,11 @@ export const invite = {
     places: {
       here: {
         name: 'Here with me',
-        hint: 'In the same network as you: at home, at school, in the office.',
+        hint: 'On the same Wi-Fi or network as you, right now. Not for people who open the invitation somewhere else.',
       },
       elsewhere: {
         name: 'Somewhere else',
-        hint: 'Other computers on the internet help them to find yours, and see its internet address, but nothing that you write.',
+        hint: 'The invitation works from anywhere. Computers on the internet help to connect you: they see your internet address, but nothing that you write.',
       },
     },
     offline: 'It works on this computer only, because this computer is not connected to a network.',
@@ -43,7 +43,7 @@ export const invite = {
           ? 'This link shows you the way'
           : 'Start Lockstep, and paste this whole message there'
       }:\n\n${link}`,
-    copied: 'Copied. Paste it into a mail or another chat.',
+    copied: 'Copied. Paste it into an email or another chat.',
     notCopied: 'The link could not be copied; select it and copy it by hand.',
     /** “It is for 10 people, until 25 December.” Both parts can be chosen. */
     terms: <Part>(people: Part, time: Part) => sentence`It is for ${people} ${time}`,
@@ -105,12 +105,12 @@ export const invite = {
     ask: 'Ask to join',
     /** Nobody knows before asking whether the group is open to people elsewhere. */
     elsewhere:
-      'If the group has people elsewhere, other computers on the internet help to reach them. They and the group see your internet address. Only the group can read what you write.',
+      'Only the group can read your messages. If it has people elsewhere, they and the computers that connect you see your internet address.',
     nameFirst: 'Enter your name first. The group sees it, and knows who asks.',
-    waiting: 'was asked. Somebody in the group has to let you in.',
+    waiting: 'has your request. Waiting for somebody there to let you in.',
     refused: 'has not let you in.',
     'no-answer': 'does not answer any more.',
-    sameNumber: 'They see the same number:',
+    sameNumber: 'Tell them this number:',
     wantsIn: (name: string, group: string) => `${name} would like to join ${group}.`,
     compare: (number: string) => `Is ${number} on their screen? Then it is really them.`,
     letIn: 'Let them in',

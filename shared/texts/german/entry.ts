@@ -4,10 +4,6 @@ import { grammarOf, sentence } from '../grammar.ts';
 
 const { count } = grammarOf('de');
 
-const elsewhere = 'Sind sie das nicht, dann lass dich noch einmal einladen, als jemand „Woanders“.';
-
-const sameAddresses = `Viele Netze benutzen dieselben Adressen. Du bist dabei, sobald dein Computer und einer aus der Gruppe im selben Netz sind: im selben WLAN, Büro oder VPN. ${elsewhere}`;
-
 const notInvited = {
   title: 'Die Gruppe hat dich nicht aufgenommen',
   words: 'Deine Einladung gilt nicht mehr. Bitte um eine neue, und tritt neu bei.',
@@ -69,14 +65,15 @@ export const entry = {
     complete: 'Die Einladung ist vollständig.',
     join: <Part>(group: Part) => sentence`${group} beitreten`,
     invites: (who: string) => `${who} lädt dich ein.`,
-    pressJoin: 'Klick auf „Beitreten“. Du bist dabei, sobald jemand aus der Gruppe online ist.',
-    nameAndJoin:
-      'Gib deinen Namen ein, und klick auf „Beitreten“. Du bist dabei, sobald jemand aus der Gruppe online ist.',
-    copied: 'Lockstep hat diese Einladung in deiner Zwischenablage gefunden.',
+    pressJoin: 'Klick auf „Beitreten“.',
+    nameAndJoin: 'Gib deinen Namen ein, und klick auf „Beitreten“.',
+    copied: 'Lockstep hat deine Einladung gefunden.',
     another: 'Eine andere Einladung nehmen',
     known: 'Du bist schon in dieser Gruppe. „Beitreten“ zeigt sie dir.',
     elsewhere:
-      'Um die Gruppe zu finden, fragt Lockstep andere Computer im Internet. Sie und die Gruppe sehen deine Internetadresse, wie jede Website. Was du schreibst, kann nur die Gruppe lesen.',
+      'Deine Nachrichten kann nur die Gruppe lesen. Wie jede Website sehen die Gruppe und die Computer, die sie finden helfen, deine Internetadresse.',
+    onlyNear:
+      'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt.',
     damaged:
       'An diesem Link fehlt etwas, oder etwas darin stimmt nicht. Kopiere ihn ganz, oder bitte um einen neuen.',
     none: 'Das ist keine Einladung. Füge die ganze Nachricht ein, die du bekommen hast.',
@@ -159,29 +156,39 @@ export const entry = {
     title: 'Du trittst bei …',
     words: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
-    inList: 'Wartet auf Einlass',
-    waitingFor: (by: string) => `Warten auf ${by}`,
-    allDone: 'Du hast alles erledigt',
+    inList: 'Wartet auf den Beitritt',
+    almostIn: 'Fast geschafft',
     whoHelps: (by: string) =>
-      `Gerade scheint niemand online zu sein. Sobald ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep öffnet, bist du dabei.`,
+      `Gerade ist niemand aus der Gruppe online. Du trittst automatisch bei, sobald du und ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep gleichzeitig geöffnet habt.`,
     needed: {
       computer:
         'Diese Einladung gilt nur auf dem Computer, auf dem sie gemacht wurde. Auf einem anderen brauchst du eine neue.',
-      network: `Eure Computer müssen im selben Netz sein: im selben WLAN, Büro oder VPN. ${elsewhere}`,
+      network:
+        'Außerdem müsst ihr im selben WLAN oder Netz sein. Seid ihr das nicht, dann bitte um eine Einladung für „Woanders“.',
       everywhere: '',
     },
+    until: (day: string) => `Deine Einladung gilt bis ${day}.`,
     tellThem: (by: string) =>
-      `Eilt es? Schick ${by || 'jemandem'} das per Mail oder in einem anderen Chat:`,
+      `Schneller geht es, wenn du ${by || 'jemandem'} das per Mail oder Chat schickst:`,
     toSend: (group: string) =>
-      group === ''
-        ? 'Öffne bitte Lockstep, ich warte vor der Tür!'
-        : `Öffne bitte Lockstep, ich warte vor der Tür von „${group}“!`,
+      `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?`,
+    tooFar: {
+      title: 'Du brauchst eine andere Einladung',
+      words: (by: string) =>
+        `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Dort trittst du automatisch bei. Willst du von hier aus beitreten, dann bitte um eine neue, und füge sie unten ein.`,
+      tellThem: (by: string) => `Schick ${by || 'ihr'} das per Mail oder Chat:`,
+      toSend:
+        'Deine Einladung gilt nur in deinem WLAN. Schickst du mir eine neue? Klick in Lockstep auf „Einladen“, und wähl „Woanders“.',
+    },
     copyMessage: 'Diese Nachricht kopieren',
     mayClose:
-      'Du kannst dieses Fenster schließen. Lockstep wartet weiter und sagt dir, wenn du dabei bist.',
+      'Du kannst dieses Fenster schließen. Lockstep versucht es weiter, solange dein Computer läuft, und sagt dir, wenn du dabei bist.',
     mayMinimise:
-      'Du kannst dieses Fenster minimieren: Lockstep sagt dir, wenn du dabei bist. Schließt du es, geht nichts verloren, und es wartet beim nächsten Start weiter.',
+      'Lass Lockstep offen, oder minimiere es: Es sagt dir, wenn du dabei bist. Schließt du es, dann versucht es das beim nächsten Öffnen wieder.',
+    startAtLogin: 'Lockstep öffnen, wenn dieser Computer startet',
     cancel: 'Beitritt abbrechen',
+    cancelAndDelete: 'Abbrechen und meine Nachrichten löschen',
+    welcome: 'Du bist dabei. Willkommen!',
     early: {
       title: 'Nachrichten, die rausgehen, sobald du dabei bist',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
@@ -206,8 +213,6 @@ export const entry = {
         'Die Adresse, die du bekommen hast, führt zu einem anderen Programm. Bitte um eine neue Einladung.',
       joining:
         'Auch dort wartet jemand auf die Gruppe. Ihr seid beide dabei, sobald jemand aus der Gruppe Lockstep öffnet.',
-      itself: `Die Adresse, die du bekommen hast, ist die dieses Computers. ${sameAddresses}`,
-      others: `Die Adresse, die du bekommen hast, gehört in deinem Netz jemand anderem. ${sameAddresses}`,
     },
     yourGroup: 'deine Gruppe',
     anInvitation: 'eine Einladung',

@@ -144,7 +144,7 @@ export const group = {
     nobody: 'So heißt hier niemand.',
     newcomer: 'Jemand Neues',
     compared: 'geprüft',
-    compare: 'Prüfen, ob sie es wirklich sind …',
+    compare: 'Sicherheitscheck (freiwillig) …',
     way: {
       direct: 'Eure Computer sind direkt verbunden.',
       internet: 'Eure Computer sind übers Internet verbunden.',
@@ -158,7 +158,8 @@ export const group = {
   situation: {
     onlyYou: 'Bisher nur du',
     nobodyElse: 'Sonst ist niemand da',
-    here: (here: number, away: number) => (away === 0 ? `${here} da` : `${here} da, ${away} weg`),
+    here: (here: number, away: number) =>
+      away === 0 ? `${here} online` : `${here} online, ${away} weg`,
     goOn: 'Schreib einfach weiter.',
     waits: 'Deine Nachrichten warten auf ihre Nummern.',
     diverged: {
@@ -185,12 +186,9 @@ export const group = {
     },
     others: (people: number) => `${people} andere`,
     few: {
-      headline: (others: readonly string[]) => `${and(['Du', ...others])} könnt euch schreiben.`,
-      detail: (who: string) =>
-        who === ''
-          ? 'Schreibt wie immer. Die Reihenfolge klärt sich von selbst, sobald mehr von den anderen zurück sind.'
-          : `Schreibt wie immer. Die Reihenfolge klärt sich von selbst, sobald ${who} zurück ist.`,
-      composer: 'Wer da ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
+      headline: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
+      detail: 'Die anderen bekommen eure Nachrichten, wenn sie zurück sind.',
+      composer: 'Wer online ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
     },
     catchingUp: {
       label: (percent: number) => `Holt auf: ${percent} %`,
@@ -209,7 +207,7 @@ export const group = {
       nobody: 'Niemand leitet.',
       you: 'Dein Computer ordnet die Nachrichten.',
       other: (name: string) => `Der Computer von ${name} ordnet die Nachrichten.`,
-      allSent: (others: readonly string[]) => `${and(['Du', ...others])} seid da.`,
+      allSent: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
       first: 'Außer dir ist noch niemand da.',
       onlyYou: 'Wer später beitritt, kann lesen, was du jetzt schreibst.',
       sending: (messages: number) =>

@@ -12,11 +12,11 @@ export const invite = {
     places: {
       here: {
         name: 'Hier bei mir',
-        hint: 'Im selben Netz wie du: zu Hause, in der Schule, im Büro.',
+        hint: 'Jetzt gerade im selben WLAN oder Netz wie du. Nicht für Leute, die die Einladung woanders öffnen.',
       },
       elsewhere: {
         name: 'Woanders',
-        hint: 'Andere Computer im Internet helfen ihnen, deinen zu finden, und sehen dabei seine Internetadresse, aber nichts von dem, was du schreibst.',
+        hint: 'Die Einladung gilt überall. Computer im Internet helfen, euch zu verbinden: Sie sehen deine Internetadresse, aber nichts von dem, was du schreibst.',
       },
     },
     offline: 'Die Einladung gilt nur auf diesem Computer, denn er ist mit keinem Netz verbunden.',
@@ -100,12 +100,12 @@ export const invite = {
       'Hier ist noch keine Gruppe sichtbar. Jemand daraus muss auf „Einladen“ und „Hier bei mir“ klicken.',
     ask: 'Beitritt anfragen',
     elsewhere:
-      'Hat die Gruppe Leute anderswo, helfen andere Computer im Internet, sie zu erreichen. Diese und die Gruppe sehen deine Internetadresse. Was du schreibst, kann nur die Gruppe lesen.',
+      'Deine Nachrichten kann nur die Gruppe lesen. Hat sie Leute anderswo, dann sehen diese und die Computer, die euch verbinden, deine Internetadresse.',
     nameFirst: 'Gib zuerst deinen Namen ein. Die Gruppe sieht ihn und weiß dann, wer fragt.',
-    waiting: 'wurde gefragt. Jemand aus der Gruppe muss dich hereinlassen.',
+    waiting: 'hat deine Anfrage. Jetzt muss dich jemand von dort hereinlassen.',
     refused: 'hat dich nicht hereingelassen.',
     'no-answer': 'antwortet nicht mehr.',
-    sameNumber: 'Dort steht dieselbe Zahl auf dem Bildschirm:',
+    sameNumber: 'Nenn ihnen diese Zahl:',
     wantsIn: (name: string, group: string) => `${name} möchte ${group} beitreten.`,
     compare: (number: string) =>
       `Steht dort ${number} auf dem Bildschirm? Dann ist es die richtige Person.`,

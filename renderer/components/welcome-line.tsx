@@ -1,0 +1,42 @@
+/** Tells somebody who had to wait that the group has let them in. Without a quorum no line of the conversation says so. */
+import { Check, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { t } from '../../shared/texts/texts.ts';
+import { useChat } from '../store/store-context.tsx';
+import './always-on-line.css';
+
+/** Whether the group on screen has opened after this page showed that nobody answered. */
+export function useHasWaited(): boolean {
+  const selected = useChat((state) => state.app.selected);
+  const isWaiting = useChat(({ phase }) => phase.kind === 'joining' && phase.notice !== null);
+  const [waited, setWaited] = useState<string | null>(null);
+  const now = isWaiting || waited === selected ? selected : null;
+  if (now !== waited) setWaited(now);
+  return now !== null;
+}
+
+/** It stays until its reader types something, or closes it. */
+export function WelcomeLine() {
+  const [isClosed, setClosed] = useState(false);
+  useEffect(() => {
+    const close = (): void => setClosed(true);
+    document.addEventListener('input', close, { once: true });
+    return () => document.removeEventListener('input', close);
+  }, []);
+  if (isClosed) return null;
+  return (
+    <div className="always-on" role="status">
+      <Check size={16} aria-hidden />
+      <p>{t.joining.welcome}</p>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.header.dismiss}
+        title={t.header.dismiss}
+        onClick={() => setClosed(true)}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </div>
+  );
+}
