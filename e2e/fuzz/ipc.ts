@@ -267,6 +267,7 @@ function isInRange(name: string, value: number): boolean {
   const [least, most] = {
     id: [1, PEER_ID_MAX],
     port: [0, 65_535],
+    index: [0, Number.MAX_SAFE_INTEGER],
     limit: [1, 500],
     option: [1, OPTIONS_MAX],
     seats: [0, SEATS_MAX],
