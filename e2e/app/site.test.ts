@@ -64,14 +64,20 @@ interface Visitor {
   /** Of the window, in pixels. */
   readonly width?: number;
   readonly hasScripts?: boolean;
+  readonly system?: string;
 }
 
 async function visit(
   address: string,
-  { hasScripts = true, languages = 'en-US', width = 1280 }: Visitor = {},
+  {
+    hasScripts = true,
+    languages = 'en-US',
+    system = 'Windows NT 10.0; Win64; x64',
+    width = 1280,
+  }: Visitor = {},
 ): Promise<void> {
   await browser.send('Emulation.setScriptExecutionDisabled', { value: !hasScripts });
-  const userAgent = 'Mozilla/5.0 (Windows NT 10.0; Win64; x64) Chrome/143.0.0.0';
+  const userAgent = `Mozilla/5.0 (${system}) Chrome/143.0.0.0`;
   await browser.send('Emulation.setUserAgentOverride', { userAgent, acceptLanguage: languages });
   await page.setViewportSize({ width, height: 800 });
   await page.goto('about:blank');
@@ -94,6 +100,13 @@ test('an invitation says who invites to what, and is copied whole', async () => 
   await page.getByText('Copied. Now paste it').waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
   expect(await findings({ page })).toEqual([]);
+});
+
+test('on a phone it offers to send the link on, and says if that works in one network only', async () => {
+  await visit(onSite(site, link), { system: 'Linux; Android 14; Mobile', width: 360 });
+  await page.getByRole('button', { name: 'Send this link to myself' }).waitFor();
+  await page.getByText('works only on the same Wi-Fi').waitFor();
+  expect([await beyond(), await findings({ page })]).toEqual([0, []]);
 });
 
 test('a laptop shows both steps at once', async () => {

@@ -54,6 +54,7 @@ export function InvitationPage(props: {
             <a id="open" className="button" href="lockstep://join">
               {t.openButton}
             </a>
+            <p>{t.whenIn}</p>
           </li>
           <li className="with-script help">
             <h2>{t.paste}</h2>

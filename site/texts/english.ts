@@ -77,6 +77,7 @@ export const english = {
       'Come back here when Lockstep is installed. Do you have it already? Then start here.',
     carried:
       'Once Lockstep is installed, start it: it finds your invitation by itself. Or press this button.',
+    whenIn: 'You get in as soon as somebody from the group has Lockstep open, too.',
     openButton: 'Open in Lockstep',
     paste: 'Nothing happens?',
     pasteWords: 'Copy the invitation, start Lockstep, and paste it there.',
@@ -90,7 +91,7 @@ export const english = {
     phone: 'Now to your computer',
     phoneWords:
       'Lockstep runs on computers, not on phones. Send this invitation to yourself, and open it there.',
-    sendButton: 'Send to my computer',
+    sendButton: 'Send this link to myself',
     sent: 'Copied. Paste it into an email to yourself.',
   },
 };

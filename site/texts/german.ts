@@ -77,6 +77,7 @@ export const german: Texts = {
       'Komm hierher zurück, wenn Lockstep installiert ist. Du hast es schon? Dann fang hier an.',
     carried:
       'Ist Lockstep installiert, dann starte es: Es findet deine Einladung von selbst. Oder klick hier.',
+    whenIn: 'Du bist dabei, sobald auch jemand aus der Gruppe Lockstep geöffnet hat.',
     openButton: 'In Lockstep öffnen',
     paste: 'Nichts passiert?',
     pasteWords: 'Kopiere die Einladung, starte Lockstep, und füge sie dort ein.',
@@ -91,7 +92,7 @@ export const german: Texts = {
     phone: 'Jetzt an deinen Computer',
     phoneWords:
       'Lockstep läuft auf Computern, nicht auf Handys. Schick dir diese Einladung selbst, und öffne sie dort.',
-    sendButton: 'An meinen Computer schicken',
+    sendButton: 'Diesen Link an mich schicken',
     sent: 'Kopiert. Füge sie in eine Mail an dich selbst ein.',
   },
 };
