@@ -66,6 +66,7 @@ import { speak, t } from '../shared/texts/texts.ts';
 import { makePrivateFolder } from './folders.ts';
 import { GIGABYTE, Room } from './files/room.ts';
 import { forgetInvite } from './keys/invite-store.ts';
+import { SharedTimer } from './links/together.ts';
 import { createLogger, type Logger } from './log.ts';
 import { asksPeople } from './node/firewall.ts';
 import { openPeer } from './node/peer.ts';
@@ -82,6 +83,8 @@ const releases = app.isPackaged ? releasesOf(process.resourcesPath) : null;
 const site = app.isPackaged ? siteOf(app.getAppPath()) : process.env['LOCKSTEP_SITE'] || null;
 /** The window waits this long for its first group before it shows that it is opening, milliseconds. */
 const patienceMs = 1_000;
+/** How often the status on screen is renewed, milliseconds. */
+const statusPollMs = 1_000;
 
 let log: Logger = createLogger({ level: 'info' });
 let logFile: string | null = null;
@@ -263,6 +266,7 @@ function openHome(line: CommandLine, { groups, views }: Early, window: WindowAhe
     ...{ home, groups, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),
+    statusPolls: new SharedTimer(statusPollMs),
     send: window.tell,
   });
   neighbours.renew();

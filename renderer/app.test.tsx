@@ -215,9 +215,11 @@ test('joining names who can help, and has a message for them', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
-  await screen.findByRole('heading', { name: 'Almost in' });
+  await screen.findByRole('heading', { name: 'Waiting for Ada to come online' });
   screen.getByText(/Your invitation works until .*2099/);
-  screen.getByText(/you and Ada, or anybody else in it, have Lockstep open at the same time/);
+  screen.getByText(
+    /you and Ada, or anybody else from the group, have Lockstep open at the same time/,
+  );
   await userEvent.click(screen.getByRole('button', { name: 'Copy this message' }));
   const text =
     'I’d like to join “Lake weekend”. Could you open Lockstep, and leave it open for a while?';
@@ -235,7 +237,7 @@ test('somebody who waits to be let in writes already, and can delete that again'
   act(() => fake.change(appView({ groups: [groupCard({ early: ['Hello'] })] })));
   const early = screen.getByRole('list', { name: 'Messages that are sent when you are in' });
   within(early).getByText('Hello');
-  screen.getByRole('button', { name: 'Cancel, and delete my messages' });
+  screen.getByRole('button', { name: 'Cancel and delete' });
   await userEvent.click(screen.getByRole('button', { name: 'Delete this message' }));
   expect(asked(fake, 'deleteEarly')).toEqual([{ group: 'here', index: 0 }]);
 });

@@ -484,6 +484,15 @@ describe('joining', () => {
     expect(shown()).toMatchObject({ notice, deadEnd: 'silent' });
   });
 
+  test('an invitation that leads through the internet is not given up for a stranger nearby', async () => {
+    const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
+    const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
+    await viewer.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
+    const error = { ...noAnswer, about: '10.0.0.2:6001', deadEnd: 'itself' } as const;
+    node.tell({ kind: 'error', error });
+    expect(shown()).toMatchObject({ kind: 'joining', notice: null });
+  });
+
   test('the first reason why a node fails while it starts goes back to the form', async () => {
     node.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
@@ -918,24 +927,31 @@ describe('an open group', () => {
   });
 
   test('asks for its status again and again while it is on screen, for nobody tells of latencies', async () => {
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     const ref = await openGroup();
+    const polls = new Set<() => void>();
+    const add = (poll: () => void) => {
+      polls.add(poll);
+      return () => void polls.delete(poll);
+    };
+    viewer.select(null);
+    viewer = lookAt(home, groups, { statusPolls: { add }, send: (event) => void sent.push(event) });
+    viewer.select(ref);
     const told = () => sent.filter(({ kind }) => kind === 'status-changed');
     await viewer.getSnapshot({ group: ref });
     sent.length = 0;
-    vi.advanceTimersByTime(1_000);
+    for (const poll of polls) poll();
     await viewer.getSnapshot({ group: ref });
     expect(told()).toEqual([]);
     node.stored = [entryAt(1)];
-    vi.advanceTimersByTime(1_000);
+    for (const poll of polls) poll();
     expect((await viewer.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
     expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);
     viewer.setVisible(false);
-    expect(vi.getTimerCount()).toBe(0);
+    expect(polls.size).toBe(0);
     viewer.setVisible(true);
-    expect(vi.getTimerCount()).toBe(1);
+    expect(polls.size).toBe(1);
     viewer.select(null);
-    expect(vi.getTimerCount()).toBe(0);
+    expect(polls.size).toBe(0);
   });
 
   test('one that cannot be left in time is given up, and holds up no other', async () => {

@@ -1,5 +1,5 @@
 /** A group as the list of groups shows it, from what is known of it. Pure. */
-import { isStuck, type NewestMessage, type Phase } from '../../shared/ipc/contract.ts';
+import { isStuck, isTooFar, type NewestMessage, type Phase } from '../../shared/ipc/contract.ts';
 import { belongs, type NodeStatus, personOf } from '../../shared/model.ts';
 import { endingOf } from '../../shared/texts/endings.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -33,6 +33,7 @@ export function troubleIn(
   const self = status?.members.find(({ key }) => key === status.key);
   if (self?.removed === true) return t.groups.removed;
   if (diverged) return t.groups.differs;
+  if (phase.kind === 'joining' && isTooFar(phase)) return t.joining.tooFar.inList;
   if (phase.kind === 'joining') return isStuck(phase) ? t.groups.noAnswer : null;
   if (phase.kind !== 'ended') return null;
   return endingOf(phase.error).short;

@@ -40,7 +40,7 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
-import { isForItself } from '../addresses.ts';
+import { isElsewhere, isForItself } from '../addresses.ts';
 import type { Logger } from '../log.ts';
 import type { Belonging } from '../node/belonging.ts';
 import { decisionOf, type GoingOn } from '../node/going-on.ts';
@@ -66,6 +66,7 @@ import { newcomerId } from '../node/ids.ts';
 import {
   groupOf,
   endOf,
+  seedsOf,
   inviterIn,
   type Opening,
   type Reopening,
@@ -669,6 +670,9 @@ export class OpenGroup implements GroupAnswers {
   /** A warning that came while the group is looked for. */
   #onObstacle(attempt: OpeningAttempt, error: NodeError): void {
     if (error.code === 'UNREACHABLE') {
+      // The way through the internet answers later than an address that leads to a stranger nearby.
+      const isAstray = error.deadEnd === 'itself' || error.deadEnd === 'others';
+      if (isAstray && seedsOf(attempt.opening.invite ?? '').some(isElsewhere)) return;
       attempt.unreachable.set(error.about ?? '', error);
       const likeliest = likeliestOf(attempt.unreachable.values()) ?? error;
       const { deadEnd } = likeliest;

@@ -38,7 +38,7 @@ import { Outbox } from './outbox.ts';
 import { FIRST_PORT } from './ports.ts';
 import { EVERYWHERE, type Prefill, proposeIdentity } from './start-view.ts';
 import { Unsent } from './unsent.ts';
-import { SharedTimer } from '../links/together.ts';
+import type { SharedTimer } from '../links/together.ts';
 
 /** What a viewer needs around it. */
 export interface ViewerOptions {
@@ -56,14 +56,14 @@ export interface ViewerOptions {
   readonly region: string;
   /** The values that the command line gives to the form. */
   readonly prefill: Prefill;
+  /** Rings whenever the panel's latency, phi and lag shall be renewed. */
+  readonly statusPolls: Pick<SharedTimer, 'add'>;
   /** Tells the window, if there is one. */
   readonly send: (event: PageEvent) => void;
 }
 
 /** Changes of the cards are sent after this time, milliseconds. By then the page has said what it has read. */
 const cardsMs = 100;
-/** The panel's latency, phi and lag are renewed this often, milliseconds. */
-const statusPolls = new SharedTimer(1_000);
 /** After new entries, the status follows within this time, milliseconds. */
 const statusSoonMs = 50;
 
@@ -484,7 +484,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     this.#stopWatching();
     if (!this.#isVisible || this.#selected === null) return;
     this.#renewStatus();
-    this.#stopPolling = statusPolls.add(() => this.#renewStatus());
+    this.#stopPolling = this.#options.statusPolls.add(() => this.#renewStatus());
   }
 
   #renewStatus(): void {

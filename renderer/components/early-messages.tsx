@@ -51,7 +51,7 @@ export function EarlyMessages() {
 }
 
 /** A composer for texts alone: files and lists need a group that is open. */
-export function EarlyComposer() {
+export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
   const { openLink, saveDraft, sendEarly } = useActions();
   const group = useChat(groupTitle);
   const hasWritten = useChat((state) => earlyIn(state) !== undefined);
@@ -97,7 +97,7 @@ export function EarlyComposer() {
           dir="auto"
           aria-label={t.composer.field}
           aria-describedby={line}
-          placeholder={placeholderIn(group)}
+          placeholder={wantsInvitation ? t.joining.tooFar.paste : placeholderIn(group)}
           value={text}
           onChange={({ target }) => type(target.value)}
           onKeyDown={(event) => {
@@ -113,7 +113,7 @@ export function EarlyComposer() {
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
           </p>
         ) : (
-          <p>{hasWritten ? t.joining.early.kept : t.joining.early.invite}</p>
+          <p>{hasWritten ? t.joining.early.kept : !wantsInvitation && t.joining.early.invite}</p>
         )}
       </div>
     </form>

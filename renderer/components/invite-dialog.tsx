@@ -156,7 +156,7 @@ function InviteLink(props: {
   readonly onCopy: () => void;
 }) {
   const { isOfUse, link, onCopy } = props;
-  const { copied, copy } = useInvitationCopy(link);
+  const { copied, copy, done } = useInvitationCopy(link);
   const id = useId();
   return (
     <div className="invite-link">
@@ -184,7 +184,7 @@ function InviteLink(props: {
         </button>
       </div>
       <p className="field-hint" role="status">
-        {copied === 'yes' && t.invite.copied}
+        {copied === 'yes' && done}
         {copied === 'failed' && t.invite.notCopied}
       </p>
     </div>

@@ -4,7 +4,7 @@
  */
 import { Clock, DoorClosed, LoaderCircle } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { isStuck, type Joining } from '../../shared/ipc/contract.ts';
+import { isStuck, isTooFar, type Joining } from '../../shared/ipc/contract.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { groupTitle } from '../store/selectors.ts';
@@ -33,7 +33,9 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
             <h1 className="header-title">
               <bdi>{title}</bdi>
             </h1>
-            <p className="header-words joining-state">{t.joining.inList}</p>
+            <p className="header-words joining-state">
+              {isTooFar(phase) ? t.joining.tooFar.inList : t.joining.inList}
+            </p>
           </div>
           <button type="button" className="joining-cancel" onClick={() => void cancelJoin()}>
             {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
@@ -46,7 +48,7 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
               <EarlyMessages />
             </div>
           </div>
-          <EarlyComposer />
+          <EarlyComposer wantsInvitation={isTooFar(phase)} />
         </main>
       </div>
     </div>
@@ -58,10 +60,7 @@ function inviterIn({ invited }: Joining): string {
 }
 
 function Explanation({ phase }: { readonly phase: Joining }) {
-  const { deadEnd, invited, isHere, notice, target } = phase;
-  const reach = reachOf([target]);
-  const leadsToOthers = deadEnd === 'itself' || deadEnd === 'others';
-  const isTooFar = leadsToOthers && isHere !== true && reach !== 'everywhere';
+  const { invited, isHere, notice, target } = phase;
   return (
     <div className="plain-card joining-card">
       {notice === null && (
@@ -69,13 +68,14 @@ function Explanation({ phase }: { readonly phase: Joining }) {
           {t.joining.words}
         </Head>
       )}
-      {notice !== null && (isTooFar ? <TooFar by={inviterIn(phase)} /> : <Waiting phase={phase} />)}
+      {notice !== null &&
+        (isTooFar(phase) ? <TooFar by={inviterIn(phase)} /> : <Waiting phase={phase} />)}
       {/* Whoever has typed an address wants to see it. */}
       {isHere !== true && (
         <details className="plain-card-small" open={invited === undefined}>
           <summary>{t.words.details}</summary>
           <p>{notice ?? target}</p>
-          {notice !== null && isAlmostIn(phase) && <WaysButton />}
+          {notice !== null && lacksOnlyMember(phase) && <WaysButton />}
         </details>
       )}
     </div>
@@ -102,13 +102,13 @@ function Head(props: {
 }
 
 /** Only a member is missing. An address that leads less far may itself be the reason why nobody answers. */
-function isAlmostIn(phase: Joining): boolean {
+function lacksOnlyMember(phase: Joining): boolean {
   return !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }
 
 function Waiting({ phase }: { readonly phase: Joining }) {
   const { invited, target } = phase;
-  const [isGood, canHelp] = [isAlmostIn(phase), !isStuck(phase)];
+  const [isGood, canHelp] = [lacksOnlyMember(phase), !isStuck(phase)];
   const today = useToday();
   const until = invited?.until ?? 0;
   return (
@@ -116,7 +116,7 @@ function Waiting({ phase }: { readonly phase: Joining }) {
       <Head
         sign={isGood ? <Clock size={24} /> : <DoorClosed size={24} />}
         isGood={isGood}
-        title={isGood ? t.joining.almostIn : t.joining.noAnswer}
+        title={isGood ? t.joining.waitsFor(inviterIn(phase)) : t.joining.noAnswer}
       >
         {adviceFor(phase)}
       </Head>

@@ -93,9 +93,10 @@ test('somebody who is alone sees that the invitation is open, and copies it agai
   const fake = show({ snapshot: snapshot({ status: alone }), invites: [invite] });
   await screen.findByText(/^Your invitation is open until .*2099. Nobody has used it yet/);
   await press('Copy it again');
-  await screen.findByText('Copied. Paste it into an email or another chat.');
+  await screen.findByText(/^Copied. It works only on your Wi-Fi/);
   const [copied] = asked(fake, 'copyText') as readonly { readonly text: string }[];
   expect(copied?.text).toContain(invite.link);
+  expect(copied?.text).toContain('works only while you are on my Wi-Fi');
   act(() => fake.emit('status-changed', status()));
   expect(screen.queryByText(/^Your invitation is open/)).toBeNull();
 });

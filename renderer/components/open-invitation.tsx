@@ -13,7 +13,7 @@ import './open-invitation.css';
 export function OpenInvitation({ status }: { readonly status: NodeStatus }) {
   const { own } = useOpenInvites();
   const [now] = useState(() => Date.now());
-  const { copied, copy } = useInvitationCopy(own?.link ?? '');
+  const { copied, copy, done } = useInvitationCopy(own?.link ?? '');
   if (own === null || own.used > 0 || !isOfUse(own.link, status)) return null;
   return (
     <section className="open-invitation" aria-label={t.invite.yours}>
@@ -23,7 +23,7 @@ export function OpenInvitation({ status }: { readonly status: NodeStatus }) {
         {t.invite.copyAgain}
       </button>
       <p className="field-hint" role="status">
-        {copied === 'yes' && t.invite.copied}
+        {copied === 'yes' && done}
         {copied === 'failed' && t.invite.notCopiedHere}
       </p>
     </section>

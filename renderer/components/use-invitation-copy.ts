@@ -1,9 +1,10 @@
 /** Copies an invitation as a message that tells people what to do with it. */
 import { useEffect, useState } from 'react';
+import { t } from '../../shared/texts/texts.ts';
 import { useActions } from '../store/store-context.tsx';
-import { invitationWith } from '../text/invite-link.ts';
+import { invitationWith, isNear } from '../text/invite-link.ts';
 
-/** `copied` says how that went with this link. */
+/** `copied` says how that went with this link, and `done` what people are told if it went well. */
 export function useInvitationCopy(link: string) {
   const { copyText } = useActions();
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
@@ -12,5 +13,5 @@ export function useInvitationCopy(link: string) {
     const isDone = await copyText({ text: invitationWith(link) });
     setCopied(isDone ? 'yes' : 'failed');
   };
-  return { copied, copy };
+  return { copied, copy, done: isNear(link) ? t.invite.copiedNear : t.invite.copied };
 }

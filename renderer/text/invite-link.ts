@@ -2,15 +2,21 @@
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { reachOf } from './reach.ts';
 
 /** Where it leads, each `ID:HOST:PORT`. */
 export function seedsIn(link: string): readonly string[] {
   return read(link)?.seeds ?? [];
 }
 
+/** Whether it works in its maker's network only. */
+export function isNear(link: string): boolean {
+  return reachOf(seedsIn(link)) === 'network';
+}
+
 /** A bare link tells nobody what to do with it. */
 export function invitationWith(link: string): string {
-  return t.invite.toSend(read(link)?.name ?? '', link);
+  return t.invite.toSend(read(link)?.name ?? '', link, isNear(link));
 }
 
 function read(link: string): InviteLink | null {

@@ -244,6 +244,11 @@ export type Phase =
 
 export type Joining = Extract<Phase, { readonly kind: 'joining' }>;
 
+/** Whether the address leads to somebody else here. Then the group is in another network. */
+export function isTooFar({ deadEnd, isHere }: Joining): boolean {
+  return isHere !== true && (deadEnd === 'itself' || deadEnd === 'others');
+}
+
 /** Whether something else is in the way than that no member has the app open. */
 export function isStuck({ deadEnd = 'silent', isHere }: Joining): boolean {
   return isHere === true || (deadEnd !== 'silent' && deadEnd !== 'joining');

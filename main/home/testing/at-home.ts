@@ -44,6 +44,7 @@ export function lookAt(home: Home, groups: Groups, given: Partial<ViewerOptions>
     version: '0.0.0',
     update: () => null,
     prefill: {},
+    statusPolls: { add: () => nothing },
     send: nothing,
     ...given,
   });

@@ -124,10 +124,10 @@ export const conversation = {
 
   /** Explains the signs beside messages to somebody who is new in a group. */
   signs: {
-    title: 'Beside the messages',
-    arrived: 'Your message is sent.',
-    read: 'Everybody has read it.',
-    number: 'The order, the same for everybody. If numbers jump, nothing is missing.',
+    title: 'What the signs mean',
+    arrived: 'Sent',
+    read: 'Read by everybody',
+    number: 'A place in the order. Joining and other events take places, too.',
   },
 
   forwarding: {

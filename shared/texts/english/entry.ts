@@ -151,10 +151,10 @@ export const entry = {
     noAnswer: 'Nobody from the group answers yet',
     /** Below the name of the group: in the list, and in the head. */
     inList: 'Waiting to join',
-    almostIn: 'Almost in',
+    waitsFor: (by: string) => `Waiting for ${by || 'somebody'} to come online`,
     /** `by`: who has made the invitation; empty if it does not say. */
     whoHelps: (by: string) =>
-      `Nobody from the group is online right now. You join automatically as soon as you and ${by === '' ? 'somebody in it' : `${by}, or anybody else in it,`} have Lockstep open at the same time.`,
+      `You join automatically as soon as you and ${by === '' ? 'somebody from the group' : `${by}, or anybody else from the group,`} have Lockstep open at the same time.`,
     /** What else has to be so, by how far the address reaches. */
     needed: {
       computer:
@@ -170,6 +170,8 @@ export const entry = {
     /** The address of the invitation leads to somebody else here, so its maker is in another network. */
     tooFar: {
       title: 'You need another invitation',
+      inList: 'Needs a new invitation',
+      paste: 'Paste the new invitation here',
       words: (by: string) =>
         `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. There you join automatically. To join from here, ask for a new one, and paste it below.`,
       tellThem: (by: string) => `Send ${by || 'them'} this by email or chat:`,
@@ -183,7 +185,7 @@ export const entry = {
       'Leave Lockstep open, or minimise it: it tells you when you are in. If you close it, it tries again when you open it.',
     startAtLogin: 'Open Lockstep when this computer starts',
     cancel: 'Cancel joining',
-    cancelAndDelete: 'Cancel, and delete my messages',
+    cancelAndDelete: 'Cancel and delete',
     /** Above the composer, for somebody who had to wait. */
     welcome: 'You are in. Welcome!',
     /** Messages of somebody whom the group has not let in yet. */

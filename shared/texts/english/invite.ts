@@ -37,13 +37,15 @@ export const invite = {
      * What people are sent. The link stands at the end, so that no other word can become a part of it. If it leads to a page,
      * that page explains the rest.
      */
-    toSend: (group: string, link: string) =>
-      `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a chat for your computer. ${
+    toSend: (group: string, link: string, isNear: boolean) =>
+      `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a chat for your computer. ${isNear ? 'The invitation works only while you are on my Wi-Fi or network. ' : ''}${
         /^https?:/.test(link)
           ? 'This link shows you the way'
           : 'Start Lockstep, and paste this whole message there'
       }:\n\n${link}`,
     copied: 'Copied. Paste it into an email or another chat.',
+    copiedNear:
+      'Copied. It works only on your Wi-Fi or network. For anybody else, choose “Somewhere else” under “Invite”.',
     notCopied: 'The link could not be copied; select it and copy it by hand.',
     /** “It is for 10 people, until 25 December.” Both parts can be chosen. */
     terms: <Part>(people: Part, time: Part) => sentence`It is for ${people} ${time}`,

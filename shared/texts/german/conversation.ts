@@ -125,10 +125,10 @@ export const conversation = {
   },
 
   signs: {
-    title: 'Neben den Nachrichten',
-    arrived: 'Deine Nachricht ist gesendet.',
-    read: 'Alle haben sie gelesen.',
-    number: 'Die Reihenfolge, für alle dieselbe. Wenn Nummern springen, fehlt nichts.',
+    title: 'Was die Zeichen bedeuten',
+    arrived: 'Gesendet',
+    read: 'Von allen gelesen',
+    number: 'Ein Platz in der Reihenfolge. Auch Beitritte und andere Ereignisse haben welche.',
   },
 
   forwarding: {

@@ -157,9 +157,9 @@ export const entry = {
     words: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
     inList: 'Wartet auf den Beitritt',
-    almostIn: 'Fast geschafft',
+    waitsFor: (by: string) => `Warten, bis ${by || 'jemand'} online ist`,
     whoHelps: (by: string) =>
-      `Gerade ist niemand aus der Gruppe online. Du trittst automatisch bei, sobald du und ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep gleichzeitig geöffnet habt.`,
+      `Du trittst automatisch bei, sobald du und ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep gleichzeitig geöffnet habt.`,
     needed: {
       computer:
         'Diese Einladung gilt nur auf dem Computer, auf dem sie gemacht wurde. Auf einem anderen brauchst du eine neue.',
@@ -174,6 +174,8 @@ export const entry = {
       `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?`,
     tooFar: {
       title: 'Du brauchst eine andere Einladung',
+      inList: 'Braucht eine neue Einladung',
+      paste: 'Füge hier die neue Einladung ein',
       words: (by: string) =>
         `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Dort trittst du automatisch bei. Willst du von hier aus beitreten, dann bitte um eine neue, und füge sie unten ein.`,
       tellThem: (by: string) => `Schick ${by || 'ihr'} das per Mail oder Chat:`,
@@ -187,7 +189,7 @@ export const entry = {
       'Lass Lockstep offen, oder minimiere es: Es sagt dir, wenn du dabei bist. Schließt du es, dann versucht es das beim nächsten Öffnen wieder.',
     startAtLogin: 'Lockstep öffnen, wenn dieser Computer startet',
     cancel: 'Beitritt abbrechen',
-    cancelAndDelete: 'Abbrechen und meine Nachrichten löschen',
+    cancelAndDelete: 'Abbrechen und löschen',
     welcome: 'Du bist dabei. Willkommen!',
     early: {
       title: 'Nachrichten, die rausgehen, sobald du dabei bist',

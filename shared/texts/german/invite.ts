@@ -34,13 +34,15 @@ export const invite = {
     },
     link: 'Einladungslink',
     copy: 'Einladung kopieren',
-    toSend: (group: string, link: string) =>
-      `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem Chat für deinen Computer. ${
+    toSend: (group: string, link: string, isNear: boolean) =>
+      `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem Chat für deinen Computer. ${isNear ? 'Die Einladung gilt nur, solange du in meinem WLAN oder Netz bist. ' : ''}${
         /^https?:/.test(link)
           ? 'Dieser Link zeigt dir den Weg'
           : 'Starte Lockstep, und füge dort diese ganze Nachricht ein'
       }:\n\n${link}`,
     copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
+    copiedNear:
+      'Kopiert. Sie gilt nur in deinem WLAN oder Netz. Für alle anderen wähl unter „Einladen“ „Woanders“.',
     notCopied: 'Der Link ließ sich nicht kopieren. Markier ihn, und kopiere ihn von Hand.',
     terms: <Part>(people: Part, time: Part) => sentence`Er gilt für ${people} ${time}`,
     people: 'Für wie viele',
