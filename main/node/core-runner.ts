@@ -1,7 +1,7 @@
 /**
  * Runs the pure core of one peer. Whatever happens is queued. At the end of a turn of the event loop the core is stepped
  * through the queue, and then what it has decided is carried out in the order that ready.ts demands: persist, send, read,
- * tell. No event is ever handled inside the handler of another one.
+ * tell. Signs of life alone don't wait for that end. No event is ever handled inside the handler of another one.
  */
 import type { PeerId, PeerKey } from '../../shared/model.ts';
 import type { Input, KnownPeer, Read, Ready } from '../../shared/protocol/ready.ts';
@@ -11,7 +11,6 @@ import { Alarm, commonNow, wallNow } from './clock.ts';
 import { NOT_READY } from './own-messages.ts';
 import type { Parts } from './parts.ts';
 import type { Recorder } from './recorder.ts';
-import { isBusy } from '../../shared/protocol/quiet.ts';
 
 type Needs = Pick<Parts, 'facts' | 'links' | 'news' | 'own' | 'store'>;
 
@@ -76,11 +75,11 @@ export class CoreRunner {
   input(input: Input): void {
     if (this.#isStopped) return;
     this.queue(input);
-    if (isBusy(input)) this.schedule();
+    if (!isSignOfLife(input)) this.schedule();
     else if (this.#inbox.length === 1) queueMicrotask(() => this.#drainUnlessScheduled());
   }
 
-  /** Heartbeats, ticks and answers of the disk bring nothing to write. A turn of their own would wake the process again. */
+  /** Waiting for the end of the turn would wake a resting process a second time. */
   #drainUnlessScheduled(): void {
     if (!this.#isScheduled) this.drain();
   }
@@ -183,4 +182,10 @@ export class CoreRunner {
       if (event.kind === 'accepted') this.#peer.own.accepted(event.message);
     }
   }
+}
+
+/** All that a quiet group brings. None of it has to be written together with anything else. */
+function isSignOfLife(input: Input): boolean {
+  if (input.kind === 'message') return input.message.kind === 'heartbeat';
+  return input.kind === 'tick' || input.kind === 'bytes';
 }
