@@ -27,7 +27,7 @@ test(
     said.push(plan);
     await expectSameConversation([ada, ben, cleo], said);
     for (const app of [ada, ben, cleo]) {
-      await expect.poll(() => app.situation(), patient).toMatch(/^You.* are here\./);
+      await expect.poll(() => app.situation(), patient).toMatch(/^You.* are online\./);
     }
     const fingerprints = await Promise.all([ada, ben, cleo].map((app) => app.fingerprint()));
     expect(new Set(fingerprints).size).toBe(1);

@@ -99,7 +99,7 @@ test('people answer, react, edit and mention, whoever of the others dies and com
   await back.untilOpen();
   await expectSameConversation([ada, back], [...said, 'Cleo again', 'Anybody?']);
   await expectShown([ada, back], 'On Friday', edited.replace('👍 1', '👍 2'));
-  await expect.poll(() => ada.situation(), patient).toMatch(/^You.* are here\./);
+  await expect.poll(() => ada.situation(), patient).toMatch(/^You.* are online\./);
   expect(await ada.voters()).toContain('2 of 3 connected');
 
   await ada.page.getByRole('button', { name: 'edited' }).click();

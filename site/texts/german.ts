@@ -67,8 +67,7 @@ export const german: Texts = {
     named: 'Du bist zu „{group}“ eingeladen',
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
-    words:
-      'Die Gruppe chattet in Lockstep, einem Chat für deinen Computer. Es ist kostenlos und quelloffen, und du brauchst kein Konto.',
+    words: 'Lockstep ist ein Chat für deinen Computer: kostenlos, quelloffen, ohne Konto.',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',

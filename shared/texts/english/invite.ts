@@ -11,7 +11,7 @@ export const invite = {
     places: {
       here: {
         name: 'Here with me',
-        hint: 'On the same Wi-Fi or network as you, right now. Not for people who open the invitation somewhere else.',
+        hint: 'On the same Wi-Fi or network as you, right now. Not for people who open the invitation later, in another place.',
       },
       elsewhere: {
         name: 'Somewhere else',

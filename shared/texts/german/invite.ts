@@ -12,7 +12,7 @@ export const invite = {
     places: {
       here: {
         name: 'Hier bei mir',
-        hint: 'Jetzt gerade im selben WLAN oder Netz wie du. Nicht für Leute, die die Einladung woanders öffnen.',
+        hint: 'Jetzt gerade im selben WLAN oder Netz wie du. Nicht für Leute, die die Einladung später an einem anderen Ort öffnen.',
       },
       elsewhere: {
         name: 'Woanders',
