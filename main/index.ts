@@ -159,15 +159,15 @@ function openerFor(
   return (options, onEvent) => openPeer({ opensLate, ...options, ...forTests, ...around }, onEvent);
 }
 
-/** What is opened before Electron is ready. */
-interface Early {
+/** The app opens these before Electron is ready. */
+interface Prepared {
   readonly groups: Groups;
   readonly views: Views;
 }
 
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, early: Early): void {
-  const { groups } = early;
+function boot(line: CommandLine, root: string, prepared: Prepared): void {
+  const { groups } = prepared;
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = groups.settings().theme;
   speak(groups.settings().language, app.getLocale(), systemRegion());
@@ -181,7 +181,7 @@ function boot(line: CommandLine, root: string, early: Early): void {
     if (window !== null) sendEvent(window, event);
   };
   const isFocused = (): boolean => window?.isFocused() === true;
-  const parts = openHome(line, early, { isFocused, tell, toFront });
+  const parts = openHome(line, prepared, { isFocused, tell, toFront });
   const { home, neighbours, room, viewer } = parts;
   const findFile: FindFile = (group, message) =>
     home.get(group)?.participant?.files.whole(message) ?? null;
@@ -220,7 +220,7 @@ function boot(line: CommandLine, root: string, early: Early): void {
   serveRequests({ groups: home, viewer, computer }, log);
   const hidden = isStartedAtLogin(line);
   window = openWindow({ groups, preload, icon: developmentIcon(), hidden, log });
-  leaveOnClose(window, { ...parts, ...early, tray });
+  leaveOnClose(window, { ...parts, ...prepared, tray });
   followLinks(window, viewer);
   // An app without a window and without an icon could not be reached.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
@@ -234,7 +234,7 @@ interface WindowAhead {
 }
 
 /** Opens the groups of this user, and finds others in the same network. */
-function openHome(line: CommandLine, { groups, views }: Early, window: WindowAhead) {
+function openHome(line: CommandLine, { groups, views }: Prepared, window: WindowAhead) {
   const notifications = new Notifications((group, message) => {
     window.toFront();
     if (message === null) viewer.select(group);

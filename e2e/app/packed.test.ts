@@ -25,7 +25,7 @@ const output = join(root, 'release', findElectron()?.kind === 'stand-in' ? 'not-
 let folder: string;
 let program: ChildProcess | null = null;
 let display: Awaited<ReturnType<typeof openDisplay>>;
-/** What the program has written to its standard error. */
+/** The standard error of the program so far. */
 let complaints = '';
 let browser: Browser | null = null;
 let network: PublicNetwork;

@@ -15,6 +15,7 @@ import type {
   Snapshot,
   PresenceView,
 } from '../../shared/ipc/contract.ts';
+import { isAstray } from '../../shared/ipc/contract.ts';
 import type {
   Asked,
   BelongingAnswers,
@@ -65,11 +66,10 @@ import type { GroupRecord, Groups } from './groups.ts';
 import { newcomerId } from '../node/ids.ts';
 import {
   groupOf,
-  endOf,
-  seedsOf,
-  inviterIn,
+  invitedBy,
   type Opening,
   type Reopening,
+  seedsOf,
   titleIn,
   toReopen,
   wishedIn,
@@ -532,9 +532,7 @@ export class OpenGroup implements GroupAnswers {
   /** Somebody of the group is looked for. */
   #look({ obstacle, opening }: OpeningAttempt): void {
     const { invite, target } = opening;
-    const invited = invite !== null && {
-      invited: { by: inviterIn(invite), to: titleIn(invite), until: endOf(invite) },
-    };
+    const invited = invite !== null && { invited: invitedBy(invite) };
     this.#setPhase({ kind: 'joining', target, ...invited, ...obstacle });
   }
 
@@ -671,8 +669,8 @@ export class OpenGroup implements GroupAnswers {
   #onObstacle(attempt: OpeningAttempt, error: NodeError): void {
     if (error.code === 'UNREACHABLE') {
       // The way through the internet answers later than an address that leads to a stranger nearby.
-      const isAstray = error.deadEnd === 'itself' || error.deadEnd === 'others';
-      if (isAstray && seedsOf(attempt.opening.invite ?? '').some(isElsewhere)) return;
+      if (isAstray(error.deadEnd) && seedsOf(attempt.opening.invite ?? '').some(isElsewhere))
+        return;
       attempt.unreachable.set(error.about ?? '', error);
       const likeliest = likeliestOf(attempt.unreachable.values()) ?? error;
       const { deadEnd } = likeliest;

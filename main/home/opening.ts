@@ -2,7 +2,7 @@
  * The ways into a group: starting one, joining one, and opening one that this machine knows. Each says who
  * this peer is there, where it listens, and what leads to the others. Pure but for the ids that it draws.
  */
-import type { Identity, NewIdentity, StartForm } from '../../shared/ipc/contract.ts';
+import type { Identity, Joining, NewIdentity, StartForm } from '../../shared/ipc/contract.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { isElsewhere } from '../addresses.ts';
 import { parseInvite } from '../keys/invite.ts';
@@ -121,16 +121,12 @@ export function titleIn(invite: string): string {
   return parsed.ok ? parsed.value.name : '';
 }
 
-/** Who has made an invite, as it says; empty if it says nothing. */
-export function inviterIn(invite: string): string {
+/** An invite's maker, its name for the group, and its end. One that can't be read says none of them. */
+export function invitedBy(invite: string): NonNullable<Joining['invited']> {
   const parsed = parseInvite(invite);
-  return parsed.ok ? (parsed.value.by ?? '') : '';
-}
-
-/** When an invite ends, milliseconds since 1970; 0 if it never does, or can't be read. */
-export function endOf(invite: string): number {
-  const parsed = parseInvite(invite);
-  return parsed.ok ? parsed.value.ticket.invite.until : 0;
+  if (!parsed.ok) return { by: '', to: '', until: 0 };
+  const { by = '', name, ticket } = parsed.value;
+  return { by, to: name, until: ticket.invite.until };
 }
 
 /** The id of the group that an invite is for, hex; null for one that can't be read. */

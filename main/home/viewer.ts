@@ -29,7 +29,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { hexOf } from '../bytes.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { forwardFile } from './forwarding.ts';
-import type { Groups } from './groups.ts';
+import type { Groups, JoinRecord } from './groups.ts';
 import type { Home } from './home.ts';
 import type { Neighbours } from './neighbours.ts';
 import type { OpenGroup } from './open-group.ts';
@@ -363,10 +363,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   /** An invite from outside the app: shows the group that it leads to, or fills the first card with it. */
   async showInvite(invite: string): Promise<void> {
     if (await this.#showGroupOf(invite)) return;
-    // Whoever waits with an older invite has said their name.
-    const id = groupOf(invite);
-    const older = this.#options.groups.joins().find((join) => groupOf(join.invite ?? '') === id);
-    this.showForm({ invite, ...(id !== null && older !== undefined && { name: older.name }) });
+    // The user has typed a name already if an older invite to this group still waits.
+    const [older] = this.#joinsTo(groupOf(invite));
+    this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
   /** Joins the group whose member has let this user in. The first card has said before what a way through the internet means. */
@@ -452,12 +451,17 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
 
   /** This user has a newer invite to the group. With both they would become two members. */
   #endJoins(id: string | null): void {
-    const { groups, home } = this.#options;
-    for (const { invite, ref } of groups.joins()) {
+    const { home } = this.#options;
+    for (const { ref } of this.#joinsTo(id)) {
       const group = home.get(ref);
-      const isOlder = id !== null && groupOf(invite ?? '') === id;
-      if (isOlder && group !== null) void home.drop(group);
+      if (group !== null) void home.drop(group);
     }
+  }
+
+  /** The joins that wait with an invite to the group with this id. */
+  #joinsTo(id: string | null): readonly JoinRecord[] {
+    if (id === null) return [];
+    return this.#options.groups.joins().filter(({ invite }) => groupOf(invite ?? '') === id);
   }
 
   /** Nothing came of a join: the form shows the reason at its field. */

@@ -2,11 +2,11 @@
  * Offers to explain what helps a group whose people are seldom online at the same time. It stands above the composer when a
  * message has to wait for somebody, and never again after a click.
  */
-import { Plug, X } from 'lucide-react';
+import { Plug } from 'lucide-react';
 import { t } from '../../shared/texts/texts.ts';
 import type { Situation } from '../store/situation.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import './always-on-line.css';
+import { ComposerNote } from './composer-note.tsx';
 
 export function AlwaysOnLine({ situation }: { readonly situation: Situation | null }) {
   const { chooseSettings, openDialog } = useActions();
@@ -16,30 +16,18 @@ export function AlwaysOnLine({ situation }: { readonly situation: Situation | nu
   if (!isOfUse) return null;
   const end = () => chooseSettings({ ...settings, alwaysOn: false });
   return (
-    <div className="always-on" role="status">
-      <Plug size={16} aria-hidden />
-      <p>
-        {t.alwaysOn.offer}{' '}
-        <button
-          type="button"
-          className="link-button"
-          onClick={() => {
-            end();
-            openDialog({ kind: 'always-on' });
-          }}
-        >
-          {t.alwaysOn.explain}
-        </button>
-      </p>
+    <ComposerNote Icon={Plug} onClose={end}>
+      {t.alwaysOn.offer}{' '}
       <button
         type="button"
-        className="icon-button"
-        aria-label={t.header.dismiss}
-        title={t.header.dismiss}
-        onClick={end}
+        className="link-button"
+        onClick={() => {
+          end();
+          openDialog({ kind: 'always-on' });
+        }}
       >
-        <X size={16} aria-hidden />
+        {t.alwaysOn.explain}
       </button>
-    </div>
+    </ComposerNote>
   );
 }

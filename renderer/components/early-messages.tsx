@@ -1,4 +1,4 @@
-/** What somebody writes before the group has let them in. The main process keeps it, and sends it then. */
+/** Messages that a newcomer writes before the group has let them in. The main process keeps them until then. */
 import { Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { findInvite } from '../../shared/invites/link.ts';
@@ -6,13 +6,13 @@ import { TEXT_BYTES_MAX } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { ChatState } from '../store/chat-state.ts';
-import { groupTitle } from '../store/selectors.ts';
+import { groupTitle, selectedGroup } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { placeholderIn, SendButton } from './composer.tsx';
 import { useStrayTyping } from './use-stray-typing.ts';
 
 export function earlyIn({ app }: ChatState): readonly string[] | undefined {
-  return app.groups.find(({ ref }) => ref === app.selected)?.early;
+  return selectedGroup(app)?.early;
 }
 
 export function EarlyMessages() {
@@ -73,7 +73,7 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
     void saveDraft({ text: next });
   }
 
-  /** Whoever waits and pastes an invitation wants to use it. It is no message for the group. */
+  /** Opens a pasted invitation. The newcomer means it for this app, not for the group. */
   function type(next: string): void {
     const invite = findInvite(next, ok);
     if (invite.ok) void openLink({ url: invite.value.link });

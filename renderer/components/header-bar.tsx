@@ -2,7 +2,7 @@
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../shared/texts/texts.ts';
 import { isPossible } from '../store/commands.ts';
-import { authorIn, groupTitle, peopleOf } from '../store/selectors.ts';
+import { authorIn, groupTitle, peopleOf, selectedGroup } from '../store/selectors.ts';
 import type { Situation } from '../store/situation.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { Avatar } from './avatar.tsx';
@@ -22,7 +22,7 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
   const isSearching = useChat((state) => state.searching !== null);
   const canInvite = useChat((state) => isPossible(state, 'invite'));
   const title = useChat(groupTitle);
-  const group = useChat(({ app }) => app.groups.find(({ ref }) => ref === app.selected));
+  const group = useChat(({ app }) => selectedGroup(app));
 
   function toggleDetails(): void {
     // The search stands in their place.

@@ -37,7 +37,11 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
               {isTooFar(phase) ? t.joining.tooFar.inList : t.joining.inList}
             </p>
           </div>
-          <button type="button" className="joining-cancel" onClick={() => void cancelJoin()}>
+          <button
+            type="button"
+            className="quiet-button joining-cancel"
+            onClick={() => void cancelJoin()}
+          >
             {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
           </button>
         </header>
@@ -70,7 +74,7 @@ function Explanation({ phase }: { readonly phase: Joining }) {
       )}
       {notice !== null &&
         (isTooFar(phase) ? <TooFar by={inviterIn(phase)} /> : <Waiting phase={phase} />)}
-      {/* Whoever has typed an address wants to see it. */}
+      {/* Open from the start if the user has typed the address. */}
       {isHere !== true && (
         <details className="plain-card-small" open={invited === undefined}>
           <summary>{t.words.details}</summary>
@@ -177,7 +181,7 @@ function Meanwhile({ more }: { readonly more: string }) {
   );
 }
 
-/** What has to be so for this user to get in. */
+/** Tells the newcomer how to get in. */
 function adviceFor(phase: Joining): string {
   const { deadEnd, isHere, notice } = phase;
   if (isHere === true) return notice ?? '';

@@ -97,7 +97,7 @@ export function OptionForm(props: {
 
 function Options(props: {
   readonly typed: readonly TypedOption[];
-  /** So many options the list has already. */
+  /** The number of options that the list has already. */
   readonly before?: number;
   readonly onChange: (option: TypedOption, index: number) => void;
 }) {

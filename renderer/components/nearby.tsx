@@ -34,7 +34,7 @@ export function NearbyGroups(props: {
     return (
       <button
         type="button"
-        className="start-door nearby-search"
+        className="quiet-button start-door nearby-search"
         onClick={() => void searchNearby({})}
       >
         <Radio size={18} aria-hidden />

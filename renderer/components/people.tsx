@@ -222,7 +222,7 @@ function PersonRow({ person }: { readonly person: Person }) {
   );
 }
 
-/** What is known of somebody. */
+/** The line below a person's name. */
 function PersonNotes({ person }: { readonly person: Person }) {
   const { isAdmin, isHere, isUninvited, key } = person;
   const now = useChat((state) => describeReading(state, key));

@@ -1,7 +1,7 @@
 /** The place of a message in the one order, quietly, at the right of its row. */
 import { Check, CheckCheck, Clock } from 'lucide-react';
 
-/** What came of one's own message: it waits on this computer, others have it, or everybody has read it. */
+/** The state of one's own message: it waits on this computer, others have it, or everybody has read it. */
 export type Tick = 'waits' | 'arrived' | 'read';
 
 const SIGNS = { waits: Clock, arrived: Check, read: CheckCheck };

@@ -3,13 +3,14 @@ import { t } from '../../shared/texts/texts.ts';
 import { useChat } from '../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { TickSign } from './row-number.tsx';
+import { selectedGroup } from '../store/selectors.ts';
 
 const EXAMPLE = '#12';
 
 export function SignsKey() {
   const today = useToday();
   const isNeeded = useChat(({ app }) => {
-    const group = app.groups.find(({ ref }) => ref === app.selected);
+    const group = selectedGroup(app);
     return group !== undefined && group.newest !== null && group.joinedAt >= today;
   });
   if (!isNeeded) return null;

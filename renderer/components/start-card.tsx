@@ -165,14 +165,14 @@ function Doors(props: {
   readonly onAnother: (() => void) | null;
 }) {
   const { openLab } = useActions();
-  // Whoever has an invitation before them needs no address, and no lab.
+  // A card with an invitation offers neither an address nor the lab.
   const isInvited = props.onAnother !== null;
   const isShown = (door: Way): boolean =>
     door !== props.way && (door === 'address' ? !isInvited : props.way !== null);
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
-        <button type="button" className="start-door" onClick={props.onAnother}>
+        <button type="button" className="quiet-button start-door" onClick={props.onAnother}>
           {t.invitation.another}
         </button>
       )}
@@ -180,7 +180,7 @@ function Doors(props: {
         <button
           key={door}
           type="button"
-          className={props.way === null || door === 'invite' ? 'button' : 'start-door'}
+          className={props.way === null || door === 'invite' ? 'button' : 'quiet-button start-door'}
           onClick={() => props.onChoose(door)}
         >
           {t.start[door].door}
@@ -189,7 +189,7 @@ function Doors(props: {
       {!isInvited && (
         <button
           type="button"
-          className="start-door"
+          className="quiet-button start-door"
           title={t.sight.tryItHint}
           onClick={() => void openLab()}
         >

@@ -6,7 +6,7 @@ import type { TopicView } from '../../shared/model.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../shared/view/row.ts';
-import { canSpeak } from '../store/selectors.ts';
+import { canSpeak, selectedGroup } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { mayManage, topicsHere, topicsIn } from '../store/topics.ts';
 import { MenuButton } from './menu-button.tsx';
@@ -18,9 +18,7 @@ export function TopicBar() {
   const shown = useChat(({ conversation }) => conversation.topic);
   const mayOpen = useChat(({ status }) => canSpeak(status));
   const { unread } = useChat(topicsHere);
-  const inGroup = useChat(
-    ({ app }) => app.groups.find(({ ref }) => ref === app.selected)?.unread ?? 0,
-  );
+  const inGroup = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
   if (topics.length === 0) return null;
   const closed = topics.filter(
     ({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined,

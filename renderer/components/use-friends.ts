@@ -4,6 +4,7 @@ import type { Friends, Identity } from '../../shared/ipc/contract.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { reachOf } from '../text/reach.ts';
+import { selectedGroup } from '../store/selectors.ts';
 
 /** `self`: this app's user in that group. */
 export function useFriends(self: Identity) {
@@ -38,7 +39,7 @@ export function useFriends(self: Identity) {
 
 /** What somebody has said, as long as these people still get in. */
 function friendsIn({ app, status }: ChatState, { host }: Identity): Friends | null {
-  const group = app.groups.find(({ ref }) => ref === app.selected);
+  const group = selectedGroup(app);
   if (group?.friends === 'here' && reachOf([host]) !== 'computer') return 'here';
   return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';
 }

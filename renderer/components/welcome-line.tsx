@@ -1,9 +1,9 @@
 /** Tells somebody who had to wait that the group has let them in. Without a quorum no line of the conversation says so. */
-import { Check, X } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../shared/texts/texts.ts';
 import { useChat } from '../store/store-context.tsx';
-import './always-on-line.css';
+import { ComposerNote } from './composer-note.tsx';
 
 /** Whether the group on screen has opened after this page showed that nobody answered. */
 export function useHasWaited(): boolean {
@@ -25,18 +25,8 @@ export function WelcomeLine() {
   }, []);
   if (isClosed) return null;
   return (
-    <div className="always-on" role="status">
-      <Check size={16} aria-hidden />
-      <p>{t.joining.welcome}</p>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.header.dismiss}
-        title={t.header.dismiss}
-        onClick={() => setClosed(true)}
-      >
-        <X size={16} aria-hidden />
-      </button>
-    </div>
+    <ComposerNote Icon={Check} onClose={() => setClosed(true)}>
+      {t.joining.welcome}
+    </ComposerNote>
   );
 }

@@ -223,7 +223,7 @@ export function lostVoters(
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
   // Of the time before it came, this app knows nothing.
-  const joinedAt = app.groups.find(({ ref }) => ref === app.selected)?.joinedAt ?? now;
+  const joinedAt = selectedGroup(app)?.joinedAt ?? now;
   const isGone = ({ heard, key }: MemberEntry): boolean => {
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
     return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= LOST_MS;
@@ -262,9 +262,14 @@ function holderOf({ members }: NodeStatus, id: PeerId): MemberEntry | undefined 
   return holders.find(({ voter }) => voter) ?? holders.at(-1);
 }
 
+/** The card of the selected group; undefined while none is selected. */
+export function selectedGroup({ groups, selected }: ChatState['app']): GroupCard | undefined {
+  return groups.find(({ ref }) => ref === selected);
+}
+
 /** What the selected group is called; empty while none is. */
 export function groupTitle({ app }: ChatState): string {
-  return oneLine(app.groups.find(({ ref }) => ref === app.selected)?.name ?? '');
+  return oneLine(selectedGroup(app)?.name ?? '');
 }
 
 /** Groups in which something can be said, but for the one on screen. */

@@ -3,7 +3,7 @@ import type { TopicsHere } from '../../shared/ipc/contract.ts';
 import type { MessageId, NodeStatus, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageWith } from './references.ts';
-import { canSpeak, isAdmin, isSelf } from './selectors.ts';
+import { canSpeak, isAdmin, isSelf, selectedGroup } from './selectors.ts';
 
 const NONE: readonly TopicView[] = [];
 const NOTHING_HERE: TopicsHere = { unread: {}, muted: [] };
@@ -31,7 +31,7 @@ export function isInClosedTopic(state: ChatState): boolean {
 }
 
 export function topicsHere({ app }: ChatState): TopicsHere {
-  return app.groups.find(({ ref }) => ref === app.selected)?.topics ?? NOTHING_HERE;
+  return selectedGroup(app)?.topics ?? NOTHING_HERE;
 }
 
 /** Where a new message goes: into the topic on screen, and else an answer into the topic of its message. */

@@ -244,9 +244,14 @@ export type Phase =
 
 export type Joining = Extract<Phase, { readonly kind: 'joining' }>;
 
-/** Whether the address leads to somebody else here. Then the group is in another network. */
+/** Whether an address leads to this computer or to a stranger. Many networks have the same addresses. */
+export function isAstray(deadEnd: DeadEnd | undefined): boolean {
+  return deadEnd === 'itself' || deadEnd === 'others';
+}
+
+/** Whether the group is in another network than this computer. */
 export function isTooFar({ deadEnd, isHere }: Joining): boolean {
-  return isHere !== true && (deadEnd === 'itself' || deadEnd === 'others');
+  return isHere !== true && isAstray(deadEnd);
 }
 
 /** Whether something else is in the way than that no member has the app open. */
