@@ -83,9 +83,9 @@ test('the signs beside messages are explained on somebody’s first day alone', 
   const join = (joinedAt: number) =>
     fake.change(appView({ groups: [groupCard({ newest, joinedAt })] }));
   act(() => join(1));
-  expect(screen.queryByText(/nothing is missing/)).toBeNull();
+  expect(screen.queryByText(/Joining and other events take places, too/)).toBeNull();
   act(() => join(Date.now()));
-  screen.getByText(/nothing is missing/);
+  screen.getByText(/Joining and other events take places, too/);
 });
 
 test('a right click offers everything that can be done with a message', async () => {
