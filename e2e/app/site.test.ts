@@ -96,10 +96,19 @@ test('an invitation says who invites to what, and is copied whole', async () => 
   expect(await download.getAttribute('href')).toMatch(/\/download\/v[\d.]+\/Lockstep-.+\.exe$/);
   const open = page.getByRole('link', { name: 'Open in Lockstep' });
   expect(await open.getAttribute('href')).toBe(link);
+  await page.getByText('Nothing happens?').click();
   await page.getByRole('button', { name: 'Copy invitation' }).click();
   await page.getByText('Copied. Now paste it').waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
   expect(await findings({ page })).toEqual([]);
+});
+
+test('after the download it says what the system will ask, and what to press', async () => {
+  await visit(onSite(site, link), { width: 360 });
+  await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
+  await page.getByRole('link', { name: 'Download for Windows' }).click();
+  await page.getByText('Run anyway').waitFor();
+  expect([await beyond(), await findings({ page })]).toEqual([0, []]);
 });
 
 test('on a phone it offers to send the link on, and says if that works in one network only', async () => {

@@ -22,9 +22,32 @@ export function Downloads({ build, texts }: { readonly build: Build; readonly te
             <span className="download-short">{files[system].short}</span>
             <span className="download-long">{files[system].long}</span>
           </a>
-          <p className="download-note">{files[system].note}</p>
+          <div className="download-note">
+            <p>{files[system].note}</p>
+            {(system === 'windows' || system === 'mac') && (
+              <FirstStart {...texts.downloads.asks[system]} />
+            )}
+          </div>
         </li>
       ))}
     </ul>
+  );
+}
+
+/** The question that a system asks about an app without a paid signature, and what to press. */
+function FirstStart({ press, title, why }: Texts['downloads']['asks']['windows']) {
+  return (
+    <div className="first-start">
+      <p>
+        <strong>{title}</strong> {why}
+      </p>
+      <ol>
+        {press.map(([before, button]) => (
+          <li key={button}>
+            {before} <kbd>{button}</kbd>
+          </li>
+        ))}
+      </ol>
+    </div>
   );
 }

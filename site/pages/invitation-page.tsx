@@ -55,15 +55,15 @@ export function InvitationPage(props: {
               {t.openButton}
             </a>
             <p>{t.whenIn}</p>
-          </li>
-          <li className="with-script help">
-            <h2>{t.paste}</h2>
-            <p>{t.pasteWords}</p>
-            <button id="copy" type="button" className="button">
-              {t.copyButton}
-            </button>
-            <p id="copied" role="status" data-done={t.copied} data-failed={t.notCopied} />
-            <p id="link" hidden />
+            <details className="help">
+              <summary>{t.paste}</summary>
+              <p>{t.pasteWords}</p>
+              <button id="copy" type="button" className="button">
+                {t.copyButton}
+              </button>
+              <p id="copied" role="status" data-done={t.copied} data-failed={t.notCopied} />
+              <p id="link" hidden />
+            </details>
           </li>
           <li className="without-script">
             <h2>{t.open}</h2>

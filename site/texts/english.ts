@@ -37,12 +37,12 @@ export const english = {
       windows: {
         short: 'Windows',
         long: 'Download for Windows',
-        note: 'Open the downloaded file. Lockstep is new, so Windows may say “Windows protected your PC”. Then press “More info” and “Run anyway”.',
+        note: 'Open the downloaded file, and follow its steps.',
       },
       mac: {
         short: 'macOS',
         long: 'Download for Mac',
-        note: 'For Macs since 2020. Open the downloaded file, and drag Lockstep into Applications. If macOS refuses to open it, choose “Open Anyway” in the System Settings, under “Privacy & Security”.',
+        note: 'For Macs since 2020. Open the downloaded file, and drag Lockstep into Applications.',
       },
       debian: {
         short: 'Ubuntu, Debian, Mint',
@@ -53,6 +53,26 @@ export const english = {
         short: 'Other Linux',
         long: 'Download for Linux',
         note: 'Allow the downloaded file to run, in its properties. Then open it.',
+      },
+    },
+    /** Each step: the words before the name of a button, and that name. */
+    asks: {
+      windows: {
+        title: 'Windows may ask once.',
+        why: 'It does that for new apps without a paid certificate, and it does not mean that a virus was found.',
+        press: [
+          ['At “Windows protected your PC”, press', 'More info'],
+          ['Then press', 'Run anyway'],
+        ],
+      },
+      mac: {
+        title: 'Your Mac asks once.',
+        why: 'It does that for apps without a paid certificate, and it does not mean that a virus was found.',
+        press: [
+          ['At “Lockstep Not Opened”, press', 'Done'],
+          ['In System Settings, open', 'Privacy & Security'],
+          ['Scroll down, and press', 'Open Anyway'],
+        ],
       },
     },
     free: 'Free and open source. Version',
@@ -67,17 +87,14 @@ export const english = {
     named: 'You are invited to “{group}”',
     byName: '{by} invites you to a group',
     byNameNamed: '{by} invites you to “{group}”',
-    words:
-      'The group talks in Lockstep, a chat for your computer. It is free and open source, and needs no account.',
+    words: 'Lockstep is a private chat for your computer: free, open source, no account.',
     onlyNear:
       'This invitation works only on the same Wi-Fi or network as the person who sent it. If you are somewhere else, ask for a new one.',
     get: 'Get Lockstep',
     open: 'Open your invitation',
-    openWords:
-      'Come back here when Lockstep is installed. Do you have it already? Then start here.',
-    carried:
-      'Once Lockstep is installed, start it: it finds your invitation by itself. Or press this button.',
-    whenIn: 'You get in as soon as somebody from the group has Lockstep open, too.',
+    openWords: 'Press this when Lockstep is installed.',
+    carried: 'When Lockstep starts, it finds your invitation by itself. Or press this button.',
+    whenIn: 'If nobody from the group is online, Lockstep waits, and tells you when you are in.',
     openButton: 'Open in Lockstep',
     paste: 'Nothing happens?',
     pasteWords: 'Copy the invitation, start Lockstep, and paste it there.',

@@ -37,12 +37,12 @@ export const german: Texts = {
       windows: {
         short: 'Windows',
         long: 'Für Windows herunterladen',
-        note: 'Öffne die heruntergeladene Datei. Lockstep ist neu, darum sagt Windows vielleicht „Der Computer wurde durch Windows geschützt“. Klick dann auf „Weitere Informationen“ und „Trotzdem ausführen“.',
+        note: 'Öffne die heruntergeladene Datei, und folge ihren Schritten.',
       },
       mac: {
         short: 'macOS',
         long: 'Für den Mac herunterladen',
-        note: 'Für Macs seit 2020. Öffne die heruntergeladene Datei, und zieh Lockstep in die Programme. Falls macOS es nicht öffnet, wähle in den Systemeinstellungen unter „Datenschutz & Sicherheit“ „Dennoch öffnen“.',
+        note: 'Für Macs seit 2020. Öffne die heruntergeladene Datei, und zieh Lockstep in die Programme.',
       },
       debian: {
         short: 'Ubuntu, Debian, Mint',
@@ -53,6 +53,25 @@ export const german: Texts = {
         short: 'Anderes Linux',
         long: 'Für Linux herunterladen',
         note: 'Erlaube der heruntergeladenen Datei in ihren Eigenschaften, dass sie ausgeführt wird. Dann öffne sie.',
+      },
+    },
+    asks: {
+      windows: {
+        title: 'Windows fragt vielleicht einmal nach.',
+        why: 'Das tut es bei neuen Apps ohne bezahltes Zertifikat. Es heißt nicht, dass ein Virus gefunden wurde.',
+        press: [
+          ['Klick bei „Der Computer wurde durch Windows geschützt“ auf', 'Weitere Informationen'],
+          ['Klick dann auf', 'Trotzdem ausführen'],
+        ],
+      },
+      mac: {
+        title: 'Dein Mac fragt einmal nach.',
+        why: 'Das tut er bei Apps ohne bezahltes Zertifikat. Es heißt nicht, dass ein Virus gefunden wurde.',
+        press: [
+          ['Klick bei „Lockstep nicht geöffnet“ auf', 'Fertig'],
+          ['Öffne in den Systemeinstellungen', 'Datenschutz & Sicherheit'],
+          ['Klick ganz unten auf', 'Dennoch öffnen'],
+        ],
       },
     },
     free: 'Kostenlos und quelloffen. Version',
@@ -67,16 +86,14 @@ export const german: Texts = {
     named: 'Du bist zu „{group}“ eingeladen',
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
-    words: 'Lockstep ist ein Chat für deinen Computer: kostenlos, quelloffen, ohne Konto.',
+    words: 'Lockstep ist ein privater Chat für deinen Computer: kostenlos, quelloffen, ohne Konto.',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt. Bist du woanders, dann bitte um eine neue.',
     get: 'Hol dir Lockstep',
     open: 'Öffne deine Einladung',
-    openWords:
-      'Komm hierher zurück, wenn Lockstep installiert ist. Du hast es schon? Dann fang hier an.',
-    carried:
-      'Ist Lockstep installiert, dann starte es: Es findet deine Einladung von selbst. Oder klick hier.',
-    whenIn: 'Du bist dabei, sobald auch jemand aus der Gruppe Lockstep geöffnet hat.',
+    openWords: 'Klick hier, wenn Lockstep installiert ist.',
+    carried: 'Wenn Lockstep startet, findet es deine Einladung von selbst. Oder klick hier.',
+    whenIn: 'Ist niemand aus der Gruppe online, wartet Lockstep und sagt dir, wenn du dabei bist.',
     openButton: 'In Lockstep öffnen',
     paste: 'Nichts passiert?',
     pasteWords: 'Kopiere die Einladung, starte Lockstep, und füge sie dort ein.',
