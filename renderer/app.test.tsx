@@ -3,6 +3,7 @@ import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-libra
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TEXT_BYTES_MAX } from '../shared/model.ts';
+import type { Said } from '../shared/record/said.ts';
 import { err, ok } from '../shared/result.ts';
 import { dayOf } from './text/dates.ts';
 import { daysAfter, typedDay } from './text/month.ts';
@@ -17,6 +18,7 @@ import {
   conversationOf,
   foundedRow,
   inviteView,
+  member,
   openPhase,
   peer,
   protocolRun,
@@ -299,6 +301,25 @@ describe('the conversation', () => {
     expect(first?.getAttribute('aria-label')).toMatch(/^Ben Okafor, .*, number 3, final$/);
     expect([first?.dataset['first'], second?.dataset['first']]).toEqual(['true', 'false']);
     expect(within(log).getByText('this').tagName).toBe('STRONG');
+  });
+
+  test('without a quorum a line says who has joined, above their first message', async () => {
+    const admits = (id: number) =>
+      waitingMessage('', { said: { kind: 'admission', who: keyOf(id) } as Said });
+    const waiting = [
+      admits(2),
+      waitingMessage('Hello', { author: keyOf(2) }),
+      admits(3),
+      admits(1),
+    ];
+    const members = [1, 2, 3].map((id) => ({
+      ...{ ...member(id), voter: id === 1 },
+      ...(id !== 1 && { invitedBy: keyOf(1) }),
+    }));
+    show({ snapshot: { ...conversation({ members }), waiting } });
+    expect((await screen.findByRole('log')).textContent).toMatch(
+      /TodayBen Okafor joined, invited by Ann.*HelloChiara joined, invited by Ann$/,
+    );
   });
 
   test('a day begins once; what comes a day late says when it was written', async () => {

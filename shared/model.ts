@@ -170,6 +170,8 @@ export interface MemberEntry extends MemberView {
   readonly since?: Seq;
   /** The number of the entry with which it came; missing until that is final. The same for everybody. */
   readonly joined?: Seq;
+  /** The number of its admission; missing for the founder, and until that is final. */
+  readonly admitted?: Seq;
 }
 
 /** Whether somebody was let in and not removed since. */

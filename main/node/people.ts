@@ -130,7 +130,7 @@ export class People {
 
   #belongingOf(
     key: PeerKey,
-  ): Pick<MemberEntry, 'admin' | 'removed' | 'removedBy' | 'uninvited' | 'invitedBy'> {
+  ): Pick<MemberEntry, 'admin' | 'removed' | 'removedBy' | 'uninvited' | 'invitedBy' | 'admitted'> {
     const roster = this.#peer.door()?.roster;
     if (roster === undefined) return {};
     const entrant = roster.entrants.get(key);
@@ -142,6 +142,7 @@ export class People {
       ...(removal !== undefined && { removed: true, removedBy: removal.author }),
       ...(isUninvited && { uninvited: true }),
       ...(entrant?.admission && { invitedBy: entrant.admission.invite.maker }),
+      ...(entrant?.admission && entrant.seq !== null && { admitted: entrant.seq }),
     };
   }
 

@@ -73,7 +73,7 @@ import { VOCABULARY_LAYOUT, VocabularyTable } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** The version of the layout and of the fold. A view with another number is made anew. */
-const VERSION = 13;
+const VERSION = 14;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;

@@ -8,10 +8,12 @@ import type { Tile } from '../store/albums.ts';
 import type { Conversation } from '../store/conversation.ts';
 import { isOnlyHere, isReadByAll } from '../store/holders.ts';
 import {
+  arrivalsAround,
   awaitedBy,
   continuesGroup,
   describeRow,
   describeRun,
+  describeWaitingArrival,
   rowAt,
   stateIn,
 } from '../store/rows.ts';
@@ -67,25 +69,17 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const waitsAs = isHeldBack ? 'unsent' : state;
   const awaited = useChat((chat) => (waitsAs === null ? '' : awaitedBy(chat, waitsAs)));
   if (row.kind === 'gap') return <GapLine />;
-  // Rows stand in the order of their numbers, and a message may be final days after it was written: a day that
-  // has begun does not begin again. A clock that is ahead begins none.
-  const [written, begun] = [dayOf(row.sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
-  const day = above?.kind !== 'gap' && written > begun && written <= today;
-  const isOutOfOrder = written < begun || written > today;
+  const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
+  const day = above?.kind !== 'gap' && beginsDay;
+  const arrived = arrivalsAround(conversation, row.id, place);
   const hasRun = protocol && row.protocol !== null;
+  const isSetApart = day || fresh || hasRun || arrived.above !== undefined;
   return (
     <>
       {hasRun && <RunLine run={row.protocol} />}
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
-      {fresh && (
-        <div
-          className="divider divider-fresh"
-          role="separator"
-          aria-label={t.conversation.freshAloud}
-        >
-          <span>{t.conversation.fresh}</span>
-        </div>
-      )}
+      {fresh && <FreshDivider />}
+      {arrived.above && <ArrivalLine people={arrived.above} isFirst={above?.kind === 'message'} />}
       {row.kind === 'note' ? (
         <NoteLine row={row} isFirst={above?.kind === 'message'} />
       ) : (
@@ -102,15 +96,36 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           self={props.self}
           isLast={props.isLast}
           {...props.tile}
-          first={day || fresh || hasRun || !continuesGroup(row, above)}
+          first={isSetApart || !continuesGroup(row, above)}
           unfolded={props.unfolded}
           onToggle={props.onToggle}
         />
       )}
       {protocol && end !== null && <RunLine run={end} />}
+      {arrived.below && <ArrivalLine people={arrived.below} isFirst={row.kind === 'message'} />}
     </>
   );
 });
+
+/**
+ * Rows stand in the order of their numbers, and a message may be final days after it was written: a day that has begun does
+ * not begin again. A clock that is ahead begins none.
+ */
+function inCalendar(sentAt: number, newestAbove: number, today: number) {
+  const [written, begun] = [dayOf(sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
+  return {
+    beginsDay: written > begun && written <= today,
+    isOutOfOrder: written < begun || written > today,
+  };
+}
+
+function FreshDivider() {
+  return (
+    <div className="divider divider-fresh" role="separator" aria-label={t.conversation.freshAloud}>
+      <span>{t.conversation.fresh}</span>
+    </div>
+  );
+}
 
 function DayDivider({ day }: { readonly day: string }) {
   return (
@@ -190,6 +205,18 @@ function NoteLine({ isFirst, row }: { readonly row: NoteRow; readonly isFirst: b
     >
       <Icon className="row-note-icon" size={14} aria-hidden />
       <RowNumber text={`#${seq}`} title={formatFull(sentAt)} />
+      <span className="row-note-text">{words}</span>
+    </div>
+  );
+}
+
+/** Says who has joined while too few are here for numbers. A {@link NoteLine} takes its place later. */
+function ArrivalLine(props: { readonly people: readonly PersonKey[]; readonly isFirst: boolean }) {
+  const words = useChat((state) => describeWaitingArrival(state.status, props.people));
+  if (words === '') return null;
+  return (
+    <div className="row row-note" role="note" data-kind="joined" data-first={props.isFirst}>
+      <LogIn className="row-note-icon" size={14} aria-hidden />
       <span className="row-note-text">{words}</span>
     </div>
   );

@@ -38,7 +38,10 @@ export function PersonTraces({ who }: { readonly who: PersonKey }) {
 function useTraces(who: PersonKey): Traces {
   const { findPlace, loadRows, search } = useActions();
   const name = useChat(({ status }) => authorIn(status, who));
-  const joined = useChat(({ status }) => status?.members.find(({ key }) => key === who)?.joined);
+  const joined = useChat(({ status }) => {
+    const member = status?.members.find(({ key }) => key === who);
+    return member?.admitted ?? member?.joined;
+  });
   const [traces, setTraces] = useState(NO_TRACES);
   useEffect(() => {
     let isCurrent = true;

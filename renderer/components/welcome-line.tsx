@@ -1,4 +1,4 @@
-/** Tells somebody who had to wait that the group has let them in. Without a quorum no line of the conversation says so. */
+/** Tells somebody who had to wait that the group has let them in. */
 import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../shared/texts/texts.ts';

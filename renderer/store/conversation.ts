@@ -129,10 +129,11 @@ export function withViewport(conversation: Conversation, place: Place): Conversa
 }
 
 function holding(conversation: Conversation, waiting: readonly WaitingMessage[]): Conversation {
-  const { changes, rows } = foldWaiting(waiting);
+  const onTop = foldWaiting(waiting);
   const { topic } = conversation;
-  const shown = topic === undefined ? rows : rows.filter((row) => row.topic === topic);
-  return { ...conversation, waiting, onTop: { changes, rows: shown } };
+  if (topic === undefined) return { ...conversation, waiting, onTop };
+  const rows = onTop.rows.filter((row) => row.topic === topic);
+  return { ...conversation, waiting, onTop: { ...onTop, rows, arrivals: new Map() } };
 }
 
 /** Stable: messages without a place keep the order in which they came. */

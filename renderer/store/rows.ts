@@ -3,6 +3,7 @@
  * screen at every render: nothing here walks the conversation.
  */
 import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../shared/model.ts';
+import { personOf } from '../../shared/model.ts';
 import type { MessageWhat, Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 import { rowAfter, type WaitingRow } from '../../shared/view/changes.ts';
 import { wordsOf } from '../../shared/view/words.ts';
@@ -85,6 +86,13 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
   }
   const stored = finalRowAt(conversation, place);
   return stored === undefined ? GAP : rowShown(conversation, stored);
+}
+
+/** People whose admission has no number yet, and stands right above or below a row. */
+export function arrivalsAround(conversation: Conversation, row: MessageId, place: Place) {
+  const { arrivals } = conversation.onTop;
+  const isLast = place === rowCount(conversation);
+  return { above: arrivals.get(row), below: isLast ? arrivals.get(null) : undefined };
 }
 
 /** The place of the newest message that this window has; lines about people may stand below it. */
@@ -222,6 +230,18 @@ export function awaitedBy({ status }: ChatState, state: MessageState): string {
 export function describeRow(status: NodeStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeArrival(status, row.people);
   return wordsOf(row, (who) => authorIn(status, who), oneLine);
+}
+
+/** The same for people whose admission has no number yet. Empty if it lets nobody in who is new. */
+export function describeWaitingArrival(
+  status: NodeStatus | null,
+  people: readonly PersonKey[],
+): string {
+  const newcomers = (status?.members ?? [])
+    .filter(({ admitted, invitedBy }) => invitedBy !== undefined && admitted === undefined)
+    .map(({ key }) => personOf(key))
+    .filter((who) => people.includes(who));
+  return newcomers.length === 0 ? '' : describeArrival(status, newcomers);
 }
 
 /** “Ben joined, invited by Ann”. */

@@ -3,7 +3,13 @@
  * their number look like final ones, because both go through here. Pure.
  */
 import { assertNever } from '../assert.ts';
-import type { MessageId, PersonKey, TopicId, WaitingMessage } from '../model.ts';
+import {
+  type MessageId,
+  type PersonKey,
+  personOf,
+  type TopicId,
+  type WaitingMessage,
+} from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Said } from '../record/said.ts';
 import type { MessageWhat, Row } from './row.ts';
@@ -136,6 +142,8 @@ export interface Waiting {
   readonly rows: readonly WaitingRow[];
   /** By the message that they are about, in their order. */
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
+  /** People whose admission waits, by the row that follows it; under null if none does. */
+  readonly arrivals: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
 }
 
 /**
@@ -145,12 +153,21 @@ export interface Waiting {
 export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
   const changes = new Map<MessageId, MessageChange[]>();
   const lines: (Omit<WaitingMessage, 'said'> & { readonly said: MessageWhat })[] = [];
+  const arrivals = new Map<MessageId | null, readonly PersonKey[]>();
+  const admitted = new Set<PersonKey>();
+  let arrived: PersonKey[] = [];
   for (const { said, ...message } of messages) {
     switch (said.kind) {
       case 'text':
       case 'erased':
       case 'unknown':
         lines.push({ ...message, said });
+        if (arrived.length > 0) arrivals.set(message.id, arrived);
+        arrived = [];
+        break;
+      case 'admission':
+        if (!admitted.has(personOf(said.who))) arrived.push(personOf(said.who));
+        admitted.add(personOf(said.who));
         break;
       case 'deletion':
       case 'edit':
@@ -171,7 +188,6 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
       case 'member-name':
       case 'departure':
       case 'invite':
-      case 'admission':
       case 'revocation':
       case 'removal':
       case 'appointment':
@@ -184,10 +200,11 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
         assertNever(said, 'record');
     }
   }
+  if (arrived.length > 0) arrivals.set(null, arrived);
   const rows = lines.map(({ said, ...message }): WaitingRow => {
     const own = changes.get(message.id) ?? [];
     const { topic: _, ...others } = message;
     return { ...others, ...topicAfter(message, own), ...whatAfter(said, message.author, own) };
   });
-  return { rows, changes };
+  return { rows, changes, arrivals };
 }

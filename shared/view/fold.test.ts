@@ -46,6 +46,17 @@ test('messages, and who comes for the first time, have rows without gaps', () =>
   ]);
 });
 
+test('a newcomer who writes before they vote has one row, above their message', () => {
+  const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
+  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
+  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1))).toMatchObject([
+    { kind: 'founded' },
+    { seq: 2, kind: 'joined', people: [ben] },
+    { seq: 4, kind: 'text', author: ben },
+  ]);
+});
+
 test('what happened in the protocol hangs on the row below it, as what came of it', () => {
   const log = story([1], [1, 2, 3], [1], [1, 3], 'leader', 'leader', says(1, 1, 'Hello'), 'leader');
   expect(rowsOf(log).at(-1)?.protocol).toEqual({
@@ -90,7 +101,7 @@ test('two admins remove somebody at once: the log shows one line, of the one who
   );
   const roster = new Roster(ada, { isProven: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(2)).toMatchObject([
+  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(3)).toMatchObject([
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
 });
@@ -110,7 +121,7 @@ test('only those who are admins at that number hide something', () => {
   const roster = new Roster(ada, { isProven: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
   const { changes } = foldEntries(EMPTY_VIEW, log, () => true, roster.decisionsFrom(1));
-  expect(changes.slice(2)).toMatchObject([
+  expect(changes.slice(3)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);

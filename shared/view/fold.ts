@@ -22,7 +22,7 @@ export interface ViewState {
   /** Elections and changes of the voters since the last row. */
   readonly end: ProtocolRun | null;
   readonly groupName: string;
-  /** Everybody who was ever a voter, or has said their name. */
+  /** Everybody who was ever let in or a voter, or has said their name. */
   readonly people: Readonly<Record<PersonKey, Known>>;
   /** The voters; null in a view that began in the middle, which can't tell who is new. */
   readonly voters: readonly PeerKey[] | null;
@@ -34,8 +34,13 @@ interface Known {
   readonly name: string;
   /** The member has said this name itself. That counts for more than the name in lists of voters. */
   readonly hasSaid: boolean;
+  /** A list of voters has had them. */
   readonly hasJoined: boolean;
+  /** Their admission has made a row, so their first list of voters makes none. */
+  readonly isAdmitted?: true;
 }
+
+const STRANGER: Known = { name: '', hasSaid: false, hasJoined: false };
 
 /** Before the first entry. */
 export const EMPTY_VIEW: ViewState = {
@@ -151,8 +156,12 @@ function foldMessage(
       return foldName(state, entry, said);
     case 'removal':
       return removals.includes(entry.id) ? withRow(state, entry, said) : { state, change: null };
+    case 'admission': {
+      const who = personOf(said.who);
+      const isLetIn = members.get(who)?.[0] === entry.seq;
+      return isLetIn ? foldAdmission(state, entry, who) : { state, change: null };
+    }
     case 'invite':
-    case 'admission':
     case 'revocation':
     case 'appointment':
     case 'features':
@@ -165,6 +174,14 @@ function foldMessage(
   }
 }
 
+/** A newcomer can write before they vote. So the admission makes their row, which then stands above their messages. */
+function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
+  const known = state.people[who] ?? STRANGER;
+  if (known.hasJoined) return { state, change: null };
+  state.people[who] = { ...known, isAdmitted: true };
+  return withRow(state, entry, { kind: 'joined', people: [who] });
+}
+
 /** If somebody already has this name, it is no news. */
 function foldName(
   state: OwnState,
@@ -172,12 +189,9 @@ function foldName(
   said: Extract<Said, { readonly kind: 'member-name' }>,
 ): Step {
   const author = personOf(entry.author);
-  const { name: was = '', hasJoined = false } = state.people[author] ?? {};
-  state.people[author] = {
-    name: said.name,
-    hasSaid: true,
-    hasJoined,
-  };
+  const known = state.people[author] ?? STRANGER;
+  const was = known.name;
+  state.people[author] = { ...known, name: said.name, hasSaid: true };
   return said.name === was ? { state, change: null } : withRow(state, entry, { ...said, was });
 }
 
@@ -202,8 +216,9 @@ function foldVoters(before: OwnState, entry: Entry): Step {
   const away = before.voters.filter((key) => !now.has(key));
   const isOnlyNews = joined.length > 0 && back.length === 0 && away.length === 0;
   const end = isOnlyNews ? state.end : withVoters(state.end, entry.seq, { back, away });
-  if (joined.length === 0) return { state: { ...state, end }, change: null };
-  return withRow({ ...state, end }, entry, { kind: 'joined', people: joined.map(personOf) });
+  const unannounced = joined.map(personOf).filter((who) => before.people[who]?.isAdmitted !== true);
+  if (unannounced.length === 0) return { state: { ...state, end }, change: null };
+  return withRow({ ...state, end }, entry, { kind: 'joined', people: unannounced });
 }
 
 /** Adds a row at the next place, with what happened in the protocol before it. */

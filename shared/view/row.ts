@@ -21,7 +21,7 @@ interface RowBase {
   /** Number of the entry that made it. */
   readonly seq: Seq;
   readonly id: MessageId;
-  /** The author; of a row about newcomers, the leader that let them in. */
+  /** The author; of a row about newcomers, the member that let them in. */
   readonly author: PersonKey;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
