@@ -563,7 +563,7 @@ describe('the details', () => {
     });
     const panel = within(await screen.findByRole('tabpanel', { name: 'People' }));
     expect(panel.getByRole('status').textContent).toBe(
-      'You and P3 are online. P3’s computer keeps the messages in order.',
+      'You and P3 are online. P3’s computer leads: it numbers the messages.',
     );
     const people = (list: string) =>
       within(panel.getByRole('list', { name: list }))
@@ -589,9 +589,9 @@ describe('the details', () => {
     const quorum = within(hood.getByRole('region', { name: 'Quorum' }));
     expect(quorum.getByText('3 of 3 connected, 2 needed')).toBeDefined();
     expect(quorum.getAllByRole('listitem').map((dot) => dot.textContent)).toEqual([
-      'Peer 1 is there',
-      'Peer 2 is there',
-      'Peer 3 is there',
+      'Ann is there',
+      'Ben Okafor is there',
+      'Chiara is there',
     ]);
     const print = hood.getByRole('region', { name: 'History fingerprint' });
     expect(print.textContent).toMatch(/3fa9c 1d27b at #4/);
@@ -624,8 +624,10 @@ describe('the details', () => {
     const hood = await lookUnderTheHood();
     const quorum = within(hood.getByRole('region', { name: 'Quorum' }));
     expect(quorum.getAllByRole('listitem').map((dot) => dot.textContent)).toEqual([
-      'Peer 1 is there',
-      ...[2, 3, 4, 5].map((id) => `Peer ${id} is one of those needed`),
+      'Ann is there',
+      ...['Ben Okafor', 'Chiara', 'Peer 4', 'Peer 5'].map(
+        (name) => `${name} is one of those needed`,
+      ),
     ]);
   });
 
@@ -1017,7 +1019,9 @@ test('the whole window speaks German as soon as somebody chooses it', async () =
   expect(screen.getByRole('heading', { name: 'Einstellungen' })).toBeTruthy();
   // Also what was drawn before. What was typed is still there.
   expect(screen.getByText('Ann hat die Gruppe gegründet')).toBeTruthy();
-  expect(screen.getByText('Der Computer von Chiara ordnet die Nachrichten.')).toBeTruthy();
+  expect(
+    screen.getByText('Der Computer von Chiara leitet: Er nummeriert die Nachrichten.'),
+  ).toBeTruthy();
   const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Nachricht' });
   expect(field.value).toBe('Hallo');
 });

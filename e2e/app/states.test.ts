@@ -115,7 +115,7 @@ test('alone one writes all the same, and it goes out when somebody comes', async
   await expect.poll(() => app.messages('final'), patient).toEqual(['Is anybody there?']);
   await expect
     .poll(() => app.situation(), patient)
-    .toBe('You, Ben and peer_2 are online. Your computer keeps the messages in order.');
+    .toBe('You, Ben and peer_2 are online. Your computer leads: it numbers the messages.');
   for (const peer of back) {
     await peer.until('the message is final', () => numbered(peer).length === 1);
     expect(numbered(peer)).toEqual(await shownNumbered(app));
@@ -179,7 +179,7 @@ test('a long history arrives with its progress in sight', { timeout: 2 * LONG_MS
   opened.treat('back', { delayMs: 0 });
   await expect
     .poll(() => app.situation(), { timeout: LONG_MS })
-    .toBe('You and peer_7 are online. peer_7’s computer keeps the messages in order.');
+    .toBe('You and peer_7 are online. peer_7’s computer leads: it numbers the messages.');
   await expect.poll(() => bar.count(), patient).toBe(0);
   const end = async () => (await app.messages('final')).at(-1);
   await expect.poll(end, patient).toMatch(/^3000 and so on/);
@@ -235,7 +235,7 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await app.photograph('synchronising');
   await expect
     .poll(() => app.situation(), { timeout: LONG_MS })
-    .toBe('You and peer_3 are online. peer_3’s computer keeps the messages in order.');
+    .toBe('You and peer_3 are online. peer_3’s computer leads: it numbers the messages.');
   await expect.poll(() => app.leader(), patient).toBe(3);
 });
 

@@ -83,9 +83,9 @@ test('the signs beside messages are explained on somebody’s first day alone', 
   const join = (joinedAt: number) =>
     fake.change(appView({ groups: [groupCard({ newest, joinedAt })] }));
   act(() => join(1));
-  expect(screen.queryByText(/Joining and other events take places, too/)).toBeNull();
+  expect(screen.queryByText(/A message has the same number for everybody/)).toBeNull();
   act(() => join(Date.now()));
-  screen.getByText(/Joining and other events take places, too/);
+  screen.getByText(/A message has the same number for everybody/);
 });
 
 test('a right click offers everything that can be done with a message', async () => {

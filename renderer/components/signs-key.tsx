@@ -1,4 +1,4 @@
-/** Says what the ticks and numbers beside messages mean, during somebody's first day in a group. */
+/** Explains ticks, numbers and the leader's badge after a click, during somebody's first day in a group. */
 import { t } from '../../shared/texts/texts.ts';
 import { useChat } from '../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';
@@ -15,8 +15,8 @@ export function SignsKey() {
   });
   if (!isNeeded) return null;
   return (
-    <section className="signs-key">
-      <h2 className="section-title">{t.signs.title}</h2>
+    <details className="signs-key">
+      <summary>{t.signs.title}</summary>
       <p>
         <TickSign tick="arrived" />
         {t.signs.arrived}
@@ -29,6 +29,10 @@ export function SignsKey() {
         <span>{EXAMPLE}</span>
         {t.signs.number}
       </p>
-    </section>
+      <p>
+        <span className="signs-badge">{t.people.leads}</span>
+        {t.signs.leads}
+      </p>
+    </details>
   );
 }

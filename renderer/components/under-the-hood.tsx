@@ -79,10 +79,9 @@ function QuorumDots({ status }: { readonly status: NodeStatus }) {
               key={id}
               className="dot"
               data-state={state}
-              title={`${nameOf(status, id)} ${words}`}
+              title={`${withId(status, id)} ${words}`}
             >
-              <span className="sr-only">{t.hood.peer} </span>
-              <span className="mono">{id}</span>
+              <bdi>{nameOf(status, id)}</bdi>
               <span className="sr-only"> {words}</span>
             </li>
           );

@@ -12,12 +12,12 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
   [
     {},
     'established',
-    'You, Ben Okafor and Chiara are online. Chiara’s computer keeps the messages in order.',
+    'You, Ben Okafor and Chiara are online. Chiara’s computer leads: it numbers the messages.',
   ],
   [
     { id: 3, key: keyOf(3), role: 'leader', peers: [peer(1), peer(2)] },
     'established',
-    'You, Ann and Ben Okafor are online. Your computer keeps the messages in order.',
+    'You, Ann and Ben Okafor are online. Your computer leads: it numbers the messages.',
   ],
   [
     // There is nobody yet to whom anything could have been sent.
@@ -34,12 +34,12 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
   [
     { pending: 1, peers: [peer(2, gone), peer(3)] },
     'established',
-    '1 message is on its way. Chiara’s computer keeps the messages in order.',
+    '1 message is on its way. Chiara’s computer leads: it numbers the messages.',
   ],
   [
     { pending: 1200 },
     'established',
-    '1,200 messages are on their way. Chiara’s computer keeps the messages in order.',
+    '1,200 messages are on their way. Chiara’s computer leads: it numbers the messages.',
   ],
   [
     { established: false, leader: 1, role: 'leader', peers: [peer(2, gone), peer(3, gone)] },
@@ -135,7 +135,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       leader: 2,
     },
     'established',
-    'You and Ben Okafor are online. Ben Okafor’s computer keeps the messages in order.',
+    'You and Ben Okafor are online. Ben Okafor’s computer leads: it numbers the messages.',
   ],
   [
     { role: 'candidate', ...unled },
@@ -171,7 +171,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
   [
     { progress: { at: 9, target: 9 } },
     'established',
-    'You, Ben Okafor and Chiara are online. Chiara’s computer keeps the messages in order.',
+    'You, Ben Okafor and Chiara are online. Chiara’s computer leads: it numbers the messages.',
   ],
   [
     { diverged: true, progress: { at: 1, target: 9 } },

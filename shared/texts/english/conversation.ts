@@ -124,10 +124,12 @@ export const conversation = {
 
   /** Explains the signs beside messages to somebody who is new in a group. */
   signs: {
-    title: 'What the signs mean',
+    title: 'What do the signs mean?',
     arrived: 'Sent',
     read: 'Read by everybody',
-    number: 'A place in the order. Joining and other events take places, too.',
+    number: `A message has the same number for everybody. ${missingNumbers}`,
+    leads:
+      'That computer gives out the numbers, and has no other rights. If it goes, another one takes over.',
   },
 
   forwarding: {

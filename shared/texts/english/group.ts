@@ -212,8 +212,8 @@ export const group = {
     },
     established: {
       nobody: 'Nobody leads.',
-      you: 'Your computer keeps the messages in order.',
-      other: (name: string) => `${name}’s computer keeps the messages in order.`,
+      you: 'Your computer leads: it numbers the messages.',
+      other: (name: string) => `${name}’s computer leads: it numbers the messages.`,
       allSent: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
       first: 'Nobody else is here yet.',
       onlyYou: 'People who join later can read what you write now.',

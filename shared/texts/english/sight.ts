@@ -39,7 +39,6 @@ export const sight = {
     showProtocol: 'Show the protocol',
     showProtocolHint: 'Elections and changes of the voters become lines in the conversation.',
     quorum: 'Quorum',
-    peer: 'Peer',
     isThere: 'is there',
     isAbsent: 'is not there',
     isNeeded: 'is needed',

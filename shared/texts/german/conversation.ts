@@ -125,10 +125,12 @@ export const conversation = {
   },
 
   signs: {
-    title: 'Was die Zeichen bedeuten',
+    title: 'Was bedeuten die Zeichen?',
     arrived: 'Gesendet',
     read: 'Von allen gelesen',
-    number: 'Ein Platz in der Reihenfolge. Auch Beitritte und andere Ereignisse haben welche.',
+    number: `Eine Nachricht hat für alle dieselbe Nummer. ${missingNumbers}`,
+    leads:
+      'Dieser Computer vergibt die Nummern und darf sonst nicht mehr als andere. Geht er, übernimmt ein anderer.',
   },
 
   forwarding: {

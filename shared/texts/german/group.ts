@@ -205,8 +205,8 @@ export const group = {
     },
     established: {
       nobody: 'Niemand leitet.',
-      you: 'Dein Computer ordnet die Nachrichten.',
-      other: (name: string) => `Der Computer von ${name} ordnet die Nachrichten.`,
+      you: 'Dein Computer leitet: Er nummeriert die Nachrichten.',
+      other: (name: string) => `Der Computer von ${name} leitet: Er nummeriert die Nachrichten.`,
       allSent: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
       first: 'Außer dir ist noch niemand da.',
       onlyYou: 'Wer später beitritt, kann lesen, was du jetzt schreibst.',

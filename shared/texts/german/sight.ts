@@ -41,7 +41,6 @@ export const sight = {
     showProtocolHint:
       'Wahlen und Änderungen bei den Stimmberechtigten werden zu Zeilen in der Unterhaltung.',
     quorum: 'Quorum',
-    peer: 'Peer',
     isThere: 'ist da',
     isAbsent: 'ist nicht da',
     isNeeded: 'wird gebraucht',
