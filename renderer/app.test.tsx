@@ -191,42 +191,51 @@ describe('the first card', () => {
 });
 
 test.each([
-  ['silent', /^You also have to be on the same Wi-Fi/],
+  ['silent', /when Ada is online, on the same Wi-Fi/],
   ['no-peer', /leads to another program\. Ask whoever invited you/],
   ['joining', /Somebody else is waiting there, too/],
-  ['itself', /^This one works only on the same Wi-Fi.*ask for a new one/],
-  ['others', /^Your invitation works only on your Wi-Fi.*“Somewhere else”/],
+  ['itself', /^This one works only on the same Wi-Fi.*Ask for a new one/],
+  ['others', /^You need another invitation/],
 ] as const)(
   'joining says what helps where the address leads nowhere: %s',
   async (deadEnd, words) => {
-    const phase = { kind: 'joining', target: '10.0.0.2:6001', notice: 'words', deadEnd } as const;
+    const invited = { by: 'Ada', to: '' };
+    const target = '10.0.0.2:6001';
+    const phase = { kind: 'joining', target, notice: 'words', deadEnd, invited } as const;
     show({ snapshot: snapshot({ phase }) });
     expect(await screen.findByText(words)).toBeDefined();
   },
 );
+
+test('somebody who has typed an address reads of that address, and of no invitation of theirs', async () => {
+  const target = '10.0.0.2:6001';
+  const phase = { kind: 'joining', target, notice: 'words', deadEnd: 'others' } as const;
+  show({ snapshot: snapshot({ phase }) });
+  await screen.findByText(/^Here this address leads to another computer/);
+  expect(document.body.textContent).not.toMatch(/another invitation|new invitation/);
+});
 
 test('joining asks nobody for help if this computer is offline', async () => {
   const notice = 'This computer is offline.';
   const phase = { kind: 'joining', target: 'a.example:1', notice, isHere: true } as const;
   show({ snapshot: snapshot({ phase }) });
   expect((await screen.findByText(notice)).closest('[role=status]')).not.toBeNull();
-  expect(screen.queryByRole('button', { name: 'Copy this message' })).toBeNull();
+  expect(screen.queryByRole('button', { name: /^Copy/ })).toBeNull();
 });
 
 test('joining names who can help, and has a message for them', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
-  await screen.findByRole('heading', { name: 'Waiting for Ada to come online' });
+  await screen.findByRole('heading', { name: 'Waiting for Ada' });
   screen.getByText(/Your invitation works until .*2099/);
-  screen.getByText(
-    /you and Ada, or anybody else from the group, have Lockstep open at the same time/,
-  );
-  await userEvent.click(screen.getByRole('button', { name: 'Copy this message' }));
+  screen.getByText('You join automatically when Ada or another member is online, too.');
+  await userEvent.click(screen.getByRole('button', { name: 'Copy a reminder for Ada' }));
   const text =
     'I’d like to join “Lake weekend”. Could you open Lockstep, and leave it open for a while?';
   expect(asked(fake, 'copyText')).toEqual([{ text }]);
-  expect(await screen.findByRole('button', { name: 'Copied' })).toBeDefined();
+  await screen.findByText('Copied. Send Ada this by email or chat:');
+  screen.getByText(text);
 });
 
 test('somebody who waits to be let in writes already, and can delete that again', async () => {
@@ -728,11 +737,22 @@ describe('the details', () => {
   test('the invite dialog says who has to be online for the link to work', async () => {
     const fake = show({ app: inviting, snapshot: conversation() });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
-    expect(await screen.findByText(/^Leave Lockstep open/)).toBeDefined();
+    expect(await screen.findByText('They can join while you are online.')).toBeDefined();
     const link = `${inviteView().link}&seed=2:192.168.1.12:6001&seed=2:10.0.0.2:6001&seed=3:c:1`;
     fake.answers.invites = [inviteView({ link })];
     act(() => fake.emit('status-changed', status()));
     expect(await screen.findByText(/while you, Ben Okafor or Chiara is online/)).toBeDefined();
+  });
+
+  test('somebody who invites people elsewhere stays online for them with one click', async () => {
+    const far = inviteView({ link: `${inviteView().link}&seed=1:a0.dht.alt:1` });
+    const app = appView({ settings: settings({ keepRunning: false }) });
+    const fake = show({ app, snapshot: conversation({ anywhere: 'on' }), invites: [far] });
+    await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
+    await userEvent.click(await screen.findByRole('checkbox', { name: /^Stay online whenever/ }));
+    expect(asked(fake, 'saveSettings')).toEqual([
+      settings({ keepRunning: true, startAtLogin: true }),
+    ]);
   });
 
   test('nobody gets an invitation before it is known where the friends are, and that it works there', async () => {
@@ -792,14 +812,10 @@ describe('the details', () => {
     await userEvent.click(screen.getByRole('checkbox', { name: keep }));
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
     expect(offer()).toBeNull();
-    // The same switch ends it.
+    // The settings end it.
     await userEvent.click(screen.getByRole('button', { name: 'Settings' }));
-    const start = screen.getByRole<HTMLInputElement>('checkbox', {
-      name: 'Start with the computer',
-    });
-    expect([start.checked, start.disabled]).toEqual([true, true]);
-    await userEvent.click(screen.getByRole('checkbox', { name: keep }));
-    expect([start.checked, start.disabled]).toEqual([false, false]);
+    screen.getByRole('radio', { name: 'Day and night', checked: true });
+    await userEvent.click(screen.getByRole('radio', { name: 'Until you quit Lockstep' }));
     expect(offer()).toBeNull();
     const saved = asked(fake, 'saveSettings') as readonly { readonly alwaysOn: boolean }[];
     expect(saved.map(({ alwaysOn }) => alwaysOn)).toEqual([false, true, false]);
@@ -995,9 +1011,26 @@ test('without a tray, the settings say that closing the window ends the app', as
   show({ hasTray: false, snapshot: conversation() });
   await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
   await screen.findByText(/^This desktop has no place for Lockstep’s icon/);
-  const option = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Stay online when/ });
-  expect([option.checked, option.disabled]).toEqual([false, true]);
+  screen.getByRole('radio', { name: 'While the window is open', checked: true });
+  const option = screen.getByRole<HTMLInputElement>('radio', { name: 'Until you quit Lockstep' });
+  expect(option.disabled).toBe(true);
 });
+
+test.each([
+  [false, false, 'While the window is open', /^Closing the window ends/],
+  [true, false, 'Until you quit Lockstep', /while the window is closed/],
+  [true, true, 'Whenever this computer is on', /goes on when you close/],
+  [false, true, 'Whenever this computer is on', /closing it ends Lockstep/],
+])(
+  'the settings say how long the app is online (keeps running: %s, starts at login: %s)',
+  async (keepRunning, startAtLogin, name, description) => {
+    const app = appView({ settings: settings({ keepRunning, startAtLogin }) });
+    const fake = show({ app, snapshot: conversation() });
+    await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
+    screen.getByRole('radio', { name, description, checked: true });
+    expect(asked(fake, 'saveSettings')).toEqual([]);
+  },
+);
 
 test('a new version is told below the groups, and starts with a click', async () => {
   const fake = show({ snapshot: conversation() });

@@ -107,7 +107,7 @@ test.skipIf(!canPlay)(
     const who = ['--name', 'Ada', '--host', '127.0.0.1'];
     const app = await desk.open({ args: who, env: await onDesktop() });
     await app.joinByLink(invite);
-    await app.page.getByText('you and Ben, or anybody else from the group, have').waitFor();
+    await app.page.getByText('You join automatically when Ben is online').waitFor();
     await app.say('Hello, this is Ada.');
     await app.page.getByText('goes out when you are in').waitFor();
     await app.photograph('waiting-at-the-door');

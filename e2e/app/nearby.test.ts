@@ -53,7 +53,7 @@ test('friends come in from here and from elsewhere, and nobody is sent an invita
   await expectSameConversation([ada, cleo], ['The lake is frozen.']);
 
   await ada.page.getByRole('button', { name: 'Invite' }).first().click();
-  await link.waitFor();
+  await link.waitFor({ state: 'attached' });
   await ada.page.getByRole('button', { name: 'Somewhere else' }).click();
   await expect.poll(() => link.inputValue(), patient).toMatch(/\.dht\.alt:1/);
   await ada.photograph('invite-elsewhere');

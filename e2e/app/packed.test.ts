@@ -72,7 +72,7 @@ test('the packaged program opens and offers to join a group', async () => {
   // So do those of the public network, here a small one: it hears of this peer.
   await page.getByRole('button', { name: 'Invite people' }).click();
   await page.getByRole('button', { name: 'Somewhere else' }).click();
-  const link = page.getByRole('textbox', { name: 'Invite link' });
+  const link = page.getByLabel('Invite link', { exact: true });
   await expect.poll(() => link.inputValue(), { timeout: patienceMs }).toMatch(/\.dht\.alt:1/);
 });
 

@@ -23,7 +23,7 @@ export function AlwaysOnDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Makes this computer one that is always on, or ends that. */
-export function AlwaysOnOption() {
+function AlwaysOnOption() {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
   return (
@@ -31,7 +31,7 @@ export function AlwaysOnOption() {
       checked={settings.alwaysOn === true}
       onChange={(alwaysOn) => chooseSettings({ ...settings, alwaysOn })}
       words={t.alwaysOn.switch}
-      hint={t.alwaysOn.means}
+      hint={t.online.steps.always.hint}
     />
   );
 }

@@ -113,7 +113,7 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
           </p>
         ) : (
-          <p>{hasWritten ? t.joining.early.kept : !wantsInvitation && t.joining.early.invite}</p>
+          <p>{!hasWritten && !wantsInvitation && t.joining.early.invite}</p>
         )}
       </div>
     </form>

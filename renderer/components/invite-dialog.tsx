@@ -15,6 +15,7 @@ import { TermsLine } from './invite-terms.tsx';
 import { VisibleNearby } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { QrCode } from './qr-code.tsx';
+import { WithComputerOption } from './staying-online.tsx';
 import { useFriends } from './use-friends.ts';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { firstTerms, useInvites } from './use-invites.ts';
@@ -68,11 +69,16 @@ function Invitation({
 }) {
   const { openDialog } = useActions();
   const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites();
+  const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
+  const works =
+    own !== null &&
+    (friends !== 'elsewhere' || leadsElsewhere(seedsIn(own.link), self.id, anywhere));
   const hasCode = friends !== 'elsewhere' || (own !== null && hasPublicAddress(own.link, self.id));
   return (
     <>
       {friends === 'here' && <VisibleNearby />}
-      {own !== null && <ToSend friends={friends} link={own.link} self={self} onCopy={keep} />}
+      {works && <ToSend friends={friends} link={own.link} self={self} onCopy={keep} />}
+      {own !== null && !works && <NotElsewhere isBlocked={anywhere === 'blocked'} />}
       {own === null && isMaking && <UnderWay friends={friends} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
@@ -87,6 +93,7 @@ function Invitation({
       <details className="invites">
         <summary>{t.invite.more}</summary>
         <div className="invite-more">
+          {works && <LinkField link={own.link} />}
           {own !== null && <TermsLine invite={own} onChange={make} />}
           {invites !== null && invites.length > 0 && (
             <OpenInvites invites={invites} onTakeBack={takeBack} />
@@ -102,7 +109,7 @@ function Invitation({
               {t.ways.title}
             </button>
           </div>
-          {own !== null && <QrCode text={own.link} />}
+          {works && <QrCode text={own.link} />}
         </div>
       </details>
     </>
@@ -116,7 +123,7 @@ function hasPublicAddress(link: string, self: PeerId): boolean {
   return reachOf(seedsIn(link).filter(isOwnAddress)) === 'everywhere';
 }
 
-/** An invitation that works where the friends are, or what keeps it from working there. */
+/** An invitation that works where the friends are. */
 function ToSend(props: {
   readonly friends: Friends | null;
   readonly link: string;
@@ -124,19 +131,18 @@ function ToSend(props: {
   readonly onCopy: () => void;
 }) {
   const { friends, link, onCopy, self } = props;
-  const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   const seeds = seedsIn(link);
-  if (friends === 'elsewhere' && !leadsElsewhere(seeds, self.id, anywhere)) {
-    return <NotElsewhere isBlocked={anywhere === 'blocked'} />;
-  }
   const isLocal = reachOf(seeds) === 'computer';
   return (
     <>
       {isLocal && <OnlyThisComputer isOffline={reachOf([self.host]) !== 'computer'} />}
-      <InviteLink link={link} isOfUse={!isLocal} onCopy={onCopy} />
-      <p>
-        <Hosts seeds={seeds} self={self.id} /> {t.invite.trust}
-      </p>
+      <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
+      <div className="invite-hosts">
+        <p>
+          <Hosts seeds={seeds} self={self.id} />
+        </p>
+        {friends === 'elsewhere' && <WithComputerOption words={t.invite.stayOnline} hasHint />}
+      </div>
     </>
   );
 }
@@ -146,10 +152,10 @@ function Hosts({ seeds, self }: { readonly seeds: readonly string[]; readonly se
   const status = useChat((state) => state.status);
   const ids = new Set(seeds.map((seed) => Number.parseInt(seed, 10)));
   const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
-  return others.length === 0 ? <strong>{t.invite.onlyYou}</strong> : t.invite.hosts(others);
+  return others.length === 0 ? t.invite.onlyYou : t.invite.hosts(others);
 }
 
-function InviteLink(props: {
+function CopyButton(props: {
   readonly link: string;
   /** Somebody on another computer can join with it. */
   readonly isOfUse: boolean;
@@ -157,36 +163,43 @@ function InviteLink(props: {
 }) {
   const { isOfUse, link, onCopy } = props;
   const { copied, copy, done } = useInvitationCopy(link);
+  return (
+    <div className="invite-link">
+      <button
+        type="button"
+        className={isOfUse ? 'button button-primary' : 'button'}
+        onClick={() => {
+          onCopy();
+          void copy();
+        }}
+      >
+        {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+        {t.invite.copy}
+      </button>
+      <p className="invite-copied" role="status">
+        {copied === 'yes' && done}
+        {copied === 'failed' && t.invite.notCopied}
+      </p>
+      <p className="field-hint">{t.invite.trust}</p>
+    </div>
+  );
+}
+
+/** The bare link. It is long and tells people nothing, so it stands among the other options. */
+function LinkField({ link }: { readonly link: string }) {
   const id = useId();
   return (
     <div className="invite-link">
       <label className="field-label" htmlFor={id}>
         {t.invite.link}
       </label>
-      <div className="invite-line">
-        <input
-          id={id}
-          className="field-input mono"
-          readOnly
-          value={link}
-          onFocus={(event) => event.target.select()}
-        />
-        <button
-          type="button"
-          className={isOfUse ? 'button button-primary' : 'button'}
-          onClick={() => {
-            onCopy();
-            void copy();
-          }}
-        >
-          {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
-          {t.invite.copy}
-        </button>
-      </div>
-      <p className="field-hint" role="status">
-        {copied === 'yes' && done}
-        {copied === 'failed' && t.invite.notCopied}
-      </p>
+      <input
+        id={id}
+        className="field-input mono"
+        readOnly
+        value={link}
+        onFocus={(event) => event.target.select()}
+      />
     </div>
   );
 }

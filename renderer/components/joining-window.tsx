@@ -2,9 +2,9 @@
  * The window of a group that has not let this user in yet. It looks like the conversation that will take its place. It says
  * who has to come online, and takes messages already.
  */
-import { Clock, DoorClosed, LoaderCircle } from 'lucide-react';
+import { Bell, Check, Clock, Copy, DoorClosed, LoaderCircle, type LucideIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { isStuck, isTooFar, type Joining } from '../../shared/ipc/contract.ts';
+import { isAstray, isStuck, isTooFar, type Joining } from '../../shared/ipc/contract.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { groupTitle } from '../store/selectors.ts';
@@ -15,15 +15,12 @@ import { useToday } from './conversation-hooks.ts';
 import { EarlyComposer, earlyIn, EarlyMessages } from './early-messages.tsx';
 import { GroupsButton } from './groups-button.tsx';
 import type { Sides } from './use-sides.ts';
-import { Option } from './option.tsx';
-import { useTray } from './use-tray.ts';
+import { useStayingOnline, WithComputerOption } from './staying-online.tsx';
 import './joining-window.css';
 
 export function JoiningWindow(props: { readonly phase: Joining; readonly sides: Sides }) {
   const { phase, sides } = props;
-  const { cancelJoin } = useActions();
   const title = useChat(groupTitle);
-  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
   return (
     <div className="window">
       <div className="window-centre">
@@ -37,13 +34,7 @@ export function JoiningWindow(props: { readonly phase: Joining; readonly sides: 
               {isTooFar(phase) ? t.joining.tooFar.inList : t.joining.inList}
             </p>
           </div>
-          <button
-            type="button"
-            className="quiet-button joining-cancel"
-            onClick={() => void cancelJoin()}
-          >
-            {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
-          </button>
+          {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
         </header>
         <main className="window-main">
           <div className="joining">
@@ -63,27 +54,59 @@ function inviterIn({ invited }: Joining): string {
   return oneLine(invited?.by ?? '');
 }
 
+function CancelButton({ className }: { readonly className: string }) {
+  const { cancelJoin } = useActions();
+  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
+  return (
+    <button type="button" className={className} onClick={() => void cancelJoin()}>
+      {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
+    </button>
+  );
+}
+
+/** Only a member is missing. An address that leads less far may itself be the reason why nobody answers. */
+function lacksOnlyMember(phase: Joining): boolean {
+  return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
+}
+
 function Explanation({ phase }: { readonly phase: Joining }) {
   const { invited, isHere, notice, target } = phase;
   return (
     <div className="plain-card joining-card">
-      {notice === null && (
-        <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
-          {t.joining.words}
-        </Head>
-      )}
-      {notice !== null &&
-        (isTooFar(phase) ? <TooFar by={inviterIn(phase)} /> : <Waiting phase={phase} />)}
+      <Advice phase={phase} />
       {/* Open from the start if the user has typed the address. */}
       {isHere !== true && (
         <details className="plain-card-small" open={invited === undefined}>
           <summary>{t.words.details}</summary>
           <p>{notice ?? target}</p>
-          {notice !== null && lacksOnlyMember(phase) && <WaysButton />}
+          <Until until={invited?.until ?? 0} />
+          {lacksOnlyMember(phase) && (
+            <div className="joining-buttons">
+              <WaysButton />
+              <CancelButton className="button" />
+            </div>
+          )}
         </details>
       )}
     </div>
   );
+}
+
+function Until({ until }: { readonly until: number }) {
+  const today = useToday();
+  return until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>;
+}
+
+function Advice({ phase }: { readonly phase: Joining }) {
+  if (phase.notice === null) {
+    return (
+      <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
+        {t.joining.words}
+      </Head>
+    );
+  }
+  if (isTooFar(phase)) return <TooFar by={inviterIn(phase)} />;
+  return lacksOnlyMember(phase) ? <AllSet phase={phase} /> : <NoAnswer phase={phase} />;
 }
 
 function Head(props: {
@@ -105,47 +128,72 @@ function Head(props: {
   );
 }
 
-/** Only a member is missing. An address that leads less far may itself be the reason why nobody answers. */
-function lacksOnlyMember(phase: Joining): boolean {
-  return !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
-}
-
-function Waiting({ phase }: { readonly phase: Joining }) {
-  const { invited, target } = phase;
-  const [isGood, canHelp] = [lacksOnlyMember(phase), !isStuck(phase)];
-  const today = useToday();
-  const until = invited?.until ?? 0;
+/** The newcomer has done their part, and reads what happens next. */
+function AllSet({ phase }: { readonly phase: Joining }) {
+  const by = inviterIn(phase);
   return (
     <>
-      <Head
-        sign={isGood ? <Clock size={24} /> : <DoorClosed size={24} />}
-        isGood={isGood}
-        title={isGood ? t.joining.waitsFor(inviterIn(phase)) : t.joining.noAnswer}
-      >
+      <Head sign={<Check size={24} />} isGood title={t.joining.allSet}>
+        {t.joining.byItself(by)}
+      </Head>
+      <ul className="joining-next">
+        <Next Icon={Clock} title={t.joining.waitsFor(by)}>
+          <p>{t.joining.whyWait}</p>
+          <Reminder phase={phase} />
+        </Next>
+        <Meanwhile />
+      </ul>
+    </>
+  );
+}
+
+/** Something else than a missing member may be in the way. */
+function NoAnswer({ phase }: { readonly phase: Joining }) {
+  return (
+    <>
+      <Head sign={<DoorClosed size={24} />} title={t.joining.noAnswer}>
         {adviceFor(phase)}
       </Head>
-      {canHelp && !isGood && <p>{t.joining.needed[reachOf([target])]}</p>}
-      {canHelp && (
-        <MessageToSend
-          words={t.joining.tellThem(inviterIn(phase))}
-          text={t.joining.toSend(oneLine(invited?.to ?? ''))}
-        />
+      <div className="joining-buttons">
+        {!isStuck(phase) && <Reminder phase={phase} />}
+        <WaysButton />
+      </div>
+      {/* Waiting mends no wrong address. */}
+      {(!isStuck(phase) || phase.isHere === true) && (
+        <ul className="joining-next">
+          <Meanwhile />
+        </ul>
       )}
-      <Meanwhile more={until === 0 ? '' : t.joining.until(formatSince(until, today))} />
-      {!isGood && <WaysButton />}
     </>
   );
 }
 
 function TooFar({ by }: { readonly by: string }) {
-  const { tellThem, title, toSend, words } = t.joining.tooFar;
+  const { copy, title, toSend, words } = t.joining.tooFar;
   return (
     <>
       <Head sign={<DoorClosed size={24} />} title={title}>
         {words(by)}
       </Head>
-      <MessageToSend words={tellThem(by)} text={toSend} />
+      <NoteToSend by={by} words={copy} text={toSend} />
     </>
+  );
+}
+
+function Next(props: {
+  readonly Icon: LucideIcon;
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  const { Icon } = props;
+  return (
+    <li>
+      <Icon size={20} aria-hidden />
+      <div>
+        <h3>{props.title}</h3>
+        {props.children}
+      </div>
+    </li>
   );
 }
 
@@ -159,51 +207,61 @@ function WaysButton() {
 }
 
 /** Says whether the app goes on waiting when its window is closed, and offers to go on after a restart of the computer. */
-function Meanwhile({ more }: { readonly more: string }) {
-  const hasTray = useTray();
-  const { chooseSettings } = useActions();
-  const settings = useChat((state) => state.app.settings);
-  const isAlwaysOn = settings.alwaysOn === true;
-  const goesOn = isAlwaysOn || (hasTray === true && settings.keepRunning);
+function Meanwhile() {
+  const { goesOnClosed } = useStayingOnline();
+  const { title, words } = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
   return (
-    <div className="joining-meanwhile">
-      <p>
-        {goesOn ? t.joining.mayClose : t.joining.mayMinimise} {more}
-      </p>
-      {!isAlwaysOn && (
-        <Option
-          words={t.joining.startAtLogin}
-          checked={settings.startAtLogin}
-          onChange={(startAtLogin) => chooseSettings({ ...settings, startAtLogin })}
-        />
-      )}
-    </div>
+    <Next Icon={Bell} title={title}>
+      <p>{words}</p>
+      <WithComputerOption words={t.joining.afterRestart} />
+    </Next>
   );
 }
 
 /** Tells the newcomer how to get in. */
 function adviceFor(phase: Joining): string {
-  const { deadEnd, isHere, notice } = phase;
+  const { deadEnd, isHere, notice, target } = phase;
   if (isHere === true) return notice ?? '';
+  if (isAstray(deadEnd)) return t.joining.leads.astray;
   if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
-  return t.joining.whoHelps(inviterIn(phase));
+  const reach = reachOf([target]) === 'computer' ? 'computer' : 'network';
+  return t.joining.needed[reach](inviterIn(phase));
 }
 
-/** Words for the members, who are reached in other ways than this one. */
-function MessageToSend({ text, words }: { readonly words: string; readonly text: string }) {
+/** Asks a member to come online. */
+function Reminder({ phase }: { readonly phase: Joining }) {
+  const by = inviterIn(phase);
+  const isNear = reachOf([phase.target]) === 'network' && phase.invited !== undefined;
+  const text = t.joining.toSend(oneLine(phase.invited?.to ?? ''), isNear);
+  return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
+}
+
+/** Words for a member, who is reached in other ways than this one. The newcomer sees them after the click. */
+function NoteToSend(props: { readonly by: string; readonly words: string; readonly text: string }) {
+  const { by, text, words } = props;
   const { copyText } = useActions();
-  const [isCopied, setCopied] = useState(false);
+  const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
-    <div className="joining-message">
-      <p>{words}</p>
-      <blockquote>{text}</blockquote>
+    <div className="joining-note">
       <button
         type="button"
         className="button"
         onClick={() => void copyText({ text }).then(setCopied)}
       >
-        {isCopied ? t.words.copied : t.joining.copyMessage}
+        {isCopied === true ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+        {words}
       </button>
+      <div role="status">
+        {isCopied !== null && (
+          <>
+            <p>
+              {isCopied && `${t.words.copied}. `}
+              {t.joining.sendNote(by)}
+            </p>
+            <blockquote>{text}</blockquote>
+          </>
+        )}
+      </div>
     </div>
   );
 }

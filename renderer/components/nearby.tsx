@@ -77,7 +77,7 @@ function Asked(props: {
 }) {
   const { asked, onEnd } = props;
   return (
-    <div className="nearby" role="status">
+    <div className="nearby nearby-asked" role="status">
       <p>
         <strong>{asked.name}</strong> {t.nearby[asked.state]}
       </p>
@@ -86,7 +86,11 @@ function Asked(props: {
           {t.nearby.sameNumber} <strong className="nearby-number">{asked.number}</strong>
         </p>
       )}
-      <button type="button" className="button" onClick={onEnd}>
+      <button
+        type="button"
+        className={asked.state === 'waiting' ? 'quiet-button' : 'button'}
+        onClick={onEnd}
+      >
         {asked.state === 'waiting' ? t.words.cancel : t.words.close}
       </button>
     </div>

@@ -5,17 +5,20 @@ import './option.css';
 export function Option(props: {
   readonly words: string;
   readonly hint?: string;
+  /** Of all options with this name, one is on. */
+  readonly oneOf?: string;
   readonly checked: boolean;
   readonly disabled?: boolean;
   readonly onChange: (checked: boolean) => void;
 }) {
-  const { checked, disabled, hint } = props;
+  const { checked, disabled, hint, oneOf } = props;
   const id = useId();
   return (
     <div className="option">
       <input
         id={id}
-        type="checkbox"
+        type={oneOf === undefined ? 'checkbox' : 'radio'}
+        name={oneOf}
         checked={checked}
         disabled={disabled}
         aria-describedby={hint === undefined ? undefined : `${id}-hint`}

@@ -3,13 +3,12 @@ import { TEXT_SIZES } from '../../shared/ipc/contract.ts';
 import type { Settings, Theme } from '../../shared/ipc/contract.ts';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../shared/texts/texts.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { AlwaysOnOption } from './always-on-dialog.tsx';
 import { Dialog } from './dialog.tsx';
 import { FileRoomPart } from './file-room.tsx';
 import { Elsewhere } from './invite-reach.tsx';
 import { Option } from './option.tsx';
 import { Select } from './select.tsx';
-import { useTray } from './use-tray.ts';
+import { StayingOnline } from './staying-online.tsx';
 import './settings-dialog.css';
 
 const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'off'];
@@ -55,11 +54,8 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
         />
       </fieldset>
       <Writing settings={settings} choose={choose} />
+      <StayingOnline />
       <Computer settings={settings} choose={choose} />
-      <fieldset className="settings-part">
-        <legend className="section-title">{t.alwaysOn.title}</legend>
-        <AlwaysOnOption />
-      </fieldset>
       <FileRoomPart settings={settings} choose={choose} />
       {hasGroup && (
         <fieldset className="settings-part">
@@ -105,25 +101,9 @@ function Writing({ choose, settings }: PartProps) {
 }
 
 function Computer({ choose, settings }: PartProps) {
-  const lacksTray = useTray() === false;
-  // That includes the first two options.
-  const isAlwaysOn = settings.alwaysOn === true;
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
-      <Option
-        checked={isAlwaysOn || (settings.keepRunning && !lacksTray)}
-        disabled={isAlwaysOn || lacksTray}
-        onChange={(keepRunning) => choose({ keepRunning })}
-        words={t.settings.keepRunning}
-        hint={lacksTray && !isAlwaysOn ? t.settings.noTray : t.settings.keepRunningHint}
-      />
-      <Option
-        checked={isAlwaysOn || settings.startAtLogin}
-        disabled={isAlwaysOn}
-        onChange={(startAtLogin) => choose({ startAtLogin })}
-        words={t.settings.startAtLogin}
-      />
       <Option
         checked={settings.nearby}
         onChange={(nearby) => choose({ nearby })}

@@ -180,7 +180,7 @@ function Doors(props: {
         <button
           key={door}
           type="button"
-          className={props.way === null || door === 'invite' ? 'button' : 'quiet-button start-door'}
+          className={door === 'invite' ? 'button' : 'quiet-button start-door'}
           onClick={() => props.onChoose(door)}
         >
           {t.start[door].door}

@@ -1,5 +1,10 @@
 /** The situations that the gallery shows and screenshots are taken of. */
-import { type GroupCard, NOBODY_NEARBY, type Snapshot } from '../../shared/ipc/contract.ts';
+import {
+  type GroupCard,
+  type Joining,
+  NOBODY_NEARBY,
+  type Snapshot,
+} from '../../shared/ipc/contract.ts';
 import type { DeadEnd, MessageId, NodeStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -114,10 +119,10 @@ const five = {
 };
 
 /** Somebody who is invited, and whose address leads nowhere. */
-function joining(deadEnd: DeadEnd): Scene {
+function joining(deadEnd: DeadEnd, more: Pick<Joining, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
   const notice = t.errors.deadEnds[deadEnd](target);
-  const phase = { kind: 'joining', target, notice, deadEnd } as const;
+  const phase = { kind: 'joining', target, notice, deadEnd, ...more } as const;
   return { snapshot: snapshot({ status: null, phase }) };
 }
 
@@ -232,6 +237,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   hiding: () => fromMenu('m4', t.message.hide),
   'last-copy': () => fromMenu('m2', t.files.free),
   removal: () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.person.remove] } }),
+  'invite-copied': () => ({ ...sceneOf('dialog-invite-here'), clicks: { names: [t.invite.copy] } }),
   'invite-options': () => ({
     ...sceneOf('dialog-invite-elsewhere'),
     clicks: { names: [t.invite.more] },
@@ -469,7 +475,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   }),
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
-  'joining-own-address': () => joining('itself'),
+  'joining-near': () => joining('silent', { invited: { by: 'Ben', to: 'Lake weekend' } }),
+  'joining-too-far': () => joining('itself', { invited: { by: 'Ben', to: 'Lake weekend' } }),
   'joining-strangers': () => joining('others'),
   'wrong-clock': () => {
     const notice = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;

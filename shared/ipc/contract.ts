@@ -249,9 +249,9 @@ export function isAstray(deadEnd: DeadEnd | undefined): boolean {
   return deadEnd === 'itself' || deadEnd === 'others';
 }
 
-/** Whether the group is in another network than this computer. */
-export function isTooFar({ deadEnd, isHere }: Joining): boolean {
-  return isHere !== true && isAstray(deadEnd);
+/** Whether an invitation is for another network than that of this computer. */
+export function isTooFar({ deadEnd, invited, isHere }: Joining): boolean {
+  return invited !== undefined && isHere !== true && isAstray(deadEnd);
 }
 
 /** Whether something else is in the way than that no member has the app open. */

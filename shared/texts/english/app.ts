@@ -118,11 +118,6 @@ export const app = {
     linkPreviews: 'Offer previews of links that you write',
     linkPreviewsHint:
       'If you add one, that website sees your internet address. It learns nothing of the people who read your message.',
-    keepRunning: 'Stay online when the window is closed',
-    keepRunningHint: 'You go on getting messages, until you quit Lockstep or the computer sleeps.',
-    noTray:
-      'This desktop has no place for Lockstep’s icon, so closing the window ends Lockstep. Minimise the window instead.',
-    startAtLogin: 'Start with the computer',
     files: {
       title: 'Photos and files',
       room: 'Space for them',
@@ -133,11 +128,31 @@ export const app = {
     },
   },
 
+  /** How long the app is online. */
+  online: {
+    title: 'Stay online',
+    steps: {
+      window: { name: 'While the window is open', hint: 'Closing the window ends Lockstep.' },
+      background: {
+        name: 'Until you quit Lockstep',
+        hint: 'You also get messages while the window is closed.',
+      },
+      computer: {
+        name: 'Whenever this computer is on',
+        hint: 'Lockstep starts with the computer, and goes on when you close the window.',
+      },
+      always: {
+        name: 'Day and night',
+        hint: 'Lockstep starts with the computer, keeps it awake while it is plugged in, and passes on your groups’ messages. A laptop has to stay open.',
+      },
+    },
+    endsClosed: 'Lockstep starts with the computer. Minimise the window: closing it ends Lockstep.',
+    noTray: 'This desktop has no place for Lockstep’s icon. Minimise the window instead.',
+  },
+
   /** A computer that is always on helps its whole group. */
   alwaysOn: {
     switch: 'Keep Lockstep running on this computer',
-    means:
-      'For a computer that passes on your groups’ messages day and night. Lockstep starts with it, goes on when you close the window, and keeps it awake while it is plugged in. The screen may go dark, but a laptop has to stay open.',
     offer: 'Want messages to arrive while others are away? A computer that is always on helps.',
     explain: 'How?',
     title: 'A computer that is always on',
@@ -146,7 +161,7 @@ export const app = {
     others: [
       {
         what: 'An old laptop',
-        how: 'Start Lockstep on it and let it join with an invitation. Then switch this on there, in the settings. Leave it plugged in and open.',
+        how: 'Start Lockstep on it and let it join with an invitation. Then choose “Day and night” there, in the settings. Leave it plugged in and open.',
       },
       {
         what: 'A small server',

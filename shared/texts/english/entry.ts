@@ -151,39 +151,45 @@ export const entry = {
     noAnswer: 'Nobody from the group answers yet',
     /** Below the name of the group: in the list, and in the head. */
     inList: 'Waiting to join',
-    waitsFor: (by: string) => `Waiting for ${by || 'somebody'} to come online`,
-    /** `by`: who has made the invitation; empty if it does not say. */
-    whoHelps: (by: string) =>
-      `You join automatically as soon as you and ${by === '' ? 'somebody from the group' : `${by}, or anybody else from the group,`} have Lockstep open at the same time.`,
-    /** What else has to be so, by how far the address reaches. */
+    /** Only a member is missing. `by`: who has made the invitation; empty if it does not say. */
+    allSet: 'You are all set',
+    byItself: (by: string) =>
+      `You join automatically when ${by === '' ? 'somebody from the group' : `${by} or another member`} is online, too.`,
+    waitsFor: (by: string) => `Waiting for ${by || 'the group'}`,
+    whyWait: 'The conversation is only on the group’s own computers, so one of them has to be on.',
+    /** What has to be so where the address leads less far. */
     needed: {
-      computer:
-        'This invitation works only on the computer that it was made on. On another one, ask for a new invitation.',
-      network:
-        'You also have to be on the same Wi-Fi or network. If you are not, ask for an invitation for “Somewhere else”.',
-      everywhere: '',
+      computer: (by: string) =>
+        `You join automatically when ${by || 'somebody from the group'} is online on this same computer. To join a group on another one, ask for a new invitation.`,
+      network: (by: string) =>
+        `You join automatically when ${by || 'somebody from the group'} is online, on the same Wi-Fi or network as you.`,
     },
     until: (day: string) => `Your invitation works until ${day}.`,
-    tellThem: (by: string) => `To get in sooner, send ${by || 'somebody'} this by email or chat:`,
-    toSend: (group: string) =>
-      `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?`,
+    copyNote: (by: string) => `Copy a reminder${by === '' ? '' : ` for ${by}`}`,
+    sendNote: (by: string) => `Send ${by || 'them'} this by email or chat:`,
+    /** `isNear`: the invitation works in one network only. */
+    toSend: (group: string, isNear: boolean) =>
+      `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?${isNear ? ' If I am not on your Wi-Fi, I need a new invitation: press “Invite” and choose “Somewhere else”.' : ''}`,
     /** The address of the invitation leads to somebody else here, so its maker is in another network. */
     tooFar: {
       title: 'You need another invitation',
       inList: 'Needs a new invitation',
       paste: 'Paste the new invitation here',
       words: (by: string) =>
-        `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. There you join automatically. To join from here, ask for a new one, and paste it below.`,
-      tellThem: (by: string) => `Send ${by || 'them'} this by email or chat:`,
+        `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. Ask for a new one, and paste it below.`,
+      copy: 'Copy a request for a new one',
       toSend:
         'Your invitation works only on your Wi-Fi. Could you send me a new one? In Lockstep, press “Invite” and choose “Somewhere else”.',
     },
-    copyMessage: 'Copy this message',
-    mayClose:
-      'You can close this window. Lockstep keeps trying while your computer is on, and tells you when you are in.',
-    mayMinimise:
-      'Leave Lockstep open, or minimise it: it tells you when you are in. If you close it, it tries again when you open it.',
-    startAtLogin: 'Open Lockstep when this computer starts',
+    mayClose: {
+      title: 'You can close this window',
+      words: 'Lockstep waits while your computer is on, and notifies you when you are in.',
+    },
+    mayMinimise: {
+      title: 'Leave Lockstep open',
+      words: 'You can minimise this window. Lockstep notifies you when you are in.',
+    },
+    afterRestart: 'Start Lockstep with this computer',
     cancel: 'Cancel joining',
     cancelAndDelete: 'Cancel and delete',
     /** Above the composer, for somebody who had to wait. */
@@ -192,7 +198,6 @@ export const entry = {
     early: {
       title: 'Messages that are sent when you are in',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
-      kept: 'Kept on this computer, and sent as soon as you are in.',
       waits: 'goes out when you are in',
       delete: 'Delete this message',
     },
@@ -213,6 +218,8 @@ export const entry = {
     },
     /** Where the address leads, and what helps. */
     leads: {
+      astray:
+        'Here this address leads to another computer than the group’s. Check the address, or ask for an invitation.',
       'no-peer':
         'The address that you were given leads to another program. Ask whoever invited you for a new invitation.',
       joining:

@@ -11,11 +11,11 @@ export const invite = {
     places: {
       here: {
         name: 'Here with me',
-        hint: 'On the same Wi-Fi or network as you, right now. Not for people who open the invitation later, in another place.',
+        hint: 'Only for people on the same Wi-Fi or network, right now.',
       },
       elsewhere: {
         name: 'Somewhere else',
-        hint: 'The invitation works from anywhere. Computers on the internet help to connect you: they see your internet address, but nothing that you write.',
+        hint: 'Works from anywhere. Computers that help to connect you see your internet address, but never your messages.',
       },
     },
     offline: 'It works on this computer only, because this computer is not connected to a network.',
@@ -44,9 +44,8 @@ export const invite = {
           : 'Start Lockstep, and paste this whole message there'
       }:\n\n${link}`,
     copied: 'Copied. Paste it into an email or another chat.',
-    copiedNear:
-      'Copied. It works only on your Wi-Fi or network. For anybody else, choose “Somewhere else” under “Invite”.',
-    notCopied: 'The link could not be copied; select it and copy it by hand.',
+    copiedNear: 'Copied. It works only on your Wi-Fi or network.',
+    notCopied: 'It could not be copied. The link is under “More options”: copy it by hand.',
     /** “It is for 10 people, until 25 December.” Both parts can be chosen. */
     terms: <Part>(people: Part, time: Part) => sentence`It is for ${people} ${time}`,
     people: 'How many people',
@@ -58,10 +57,11 @@ export const invite = {
     renew: 'Make a new link',
     code: 'QR code of the invite link',
     noCode: 'This link is too long for a QR code.',
-    onlyYou: 'Leave Lockstep open: nobody can join while it is closed.',
+    onlyYou: 'They can join while you are online.',
+    stayOnline: 'Stay online whenever this computer is on',
     hosts: (others: readonly string[]) =>
       `They can join while ${or(['you', ...others])} is online.`,
-    trust: 'Whoever joins can read everything that was said here, so invite only people you trust.',
+    trust: 'Whoever joins can read everything that was said here.',
     more: 'More options',
     all: (invites: number) => `All open invitations (${count(invites)})`,
     by: (name: string) => `By ${name}`,

@@ -116,12 +116,6 @@ export const app = {
     linkPreviews: 'Vorschau von Links anbieten, die du schreibst',
     linkPreviewsHint:
       'Fügst du eine hinzu, sieht die Seite die Adresse deines Computers und dass jemand sie ansieht. Wer deine Nachricht liest, fragt dort nichts ab.',
-    keepRunning: 'Online bleiben, wenn das Fenster zu ist',
-    keepRunningHint:
-      'Du bekommst weiter Nachrichten, bis du Lockstep beendest oder der Computer schläft.',
-    noTray:
-      'Dieser Desktop hat keinen Platz für das Symbol von Lockstep. Darum endet Lockstep, wenn du das Fenster schließt. Minimiere es stattdessen.',
-    startAtLogin: 'Mit dem Computer starten',
     files: {
       title: 'Fotos und Dateien',
       room: 'Speicherplatz dafür',
@@ -132,10 +126,31 @@ export const app = {
     },
   },
 
+  online: {
+    title: 'Online bleiben',
+    steps: {
+      window: { name: 'Solange das Fenster offen ist', hint: 'Schließt du es, endet Lockstep.' },
+      background: {
+        name: 'Bis du Lockstep beendest',
+        hint: 'Du bekommst auch Nachrichten, wenn das Fenster zu ist.',
+      },
+      computer: {
+        name: 'Immer, wenn dieser Computer läuft',
+        hint: 'Lockstep startet mit dem Computer und läuft weiter, wenn du das Fenster schließt.',
+      },
+      always: {
+        name: 'Tag und Nacht',
+        hint: 'Lockstep startet mit dem Computer, hält ihn wach, solange er am Strom hängt, und gibt die Nachrichten deiner Gruppen weiter. Ein Laptop muss aufgeklappt bleiben.',
+      },
+    },
+    endsClosed:
+      'Lockstep startet mit dem Computer. Minimiere das Fenster: Schließt du es, endet Lockstep.',
+    noTray:
+      'Dieser Desktop hat keinen Platz für das Symbol von Lockstep. Minimiere das Fenster stattdessen.',
+  },
+
   alwaysOn: {
     switch: 'Lockstep auf diesem Computer immer laufen lassen',
-    means:
-      'Für einen Computer, der die Nachrichten deiner Gruppen Tag und Nacht weitergibt. Lockstep startet mit ihm, läuft weiter, wenn du das Fenster schließt, und hält ihn wach, solange er am Strom hängt. Der Bildschirm darf dunkel werden, aber ein Laptop muss aufgeklappt bleiben.',
     offer:
       'Sollen Nachrichten ankommen, auch wenn andere weg sind? Ein Computer, der immer an ist, hilft.',
     explain: 'Wie?',
@@ -145,7 +160,7 @@ export const app = {
     others: [
       {
         what: 'Ein alter Laptop',
-        how: 'Starte Lockstep darauf, und lass ihn mit einer Einladung beitreten. Schalte das dann dort in den Einstellungen ein. Lass ihn am Strom und aufgeklappt.',
+        how: 'Starte Lockstep darauf, und lass ihn mit einer Einladung beitreten. Wähl dann dort in den Einstellungen „Tag und Nacht“. Lass ihn am Strom und aufgeklappt.',
       },
       {
         what: 'Ein kleiner Server',

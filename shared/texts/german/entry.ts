@@ -157,44 +157,49 @@ export const entry = {
     words: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
     inList: 'Wartet auf den Beitritt',
-    waitsFor: (by: string) => `Warten, bis ${by || 'jemand'} online ist`,
-    whoHelps: (by: string) =>
-      `Du trittst automatisch bei, sobald du und ${by === '' ? 'jemand' : `${by} oder jemand anderes`} aus der Gruppe Lockstep gleichzeitig geöffnet habt.`,
+    allSet: 'Alles erledigt',
+    byItself: (by: string) =>
+      `Du trittst automatisch bei, sobald auch ${by === '' ? 'jemand aus der Gruppe' : `${by} oder ein anderes Mitglied`} online ist.`,
+    waitsFor: (by: string) => `Warten auf ${by || 'die Gruppe'}`,
+    whyWait:
+      'Die Unterhaltung liegt nur auf den Computern der Gruppe. Einer davon muss also laufen.',
     needed: {
-      computer:
-        'Diese Einladung gilt nur auf dem Computer, auf dem sie gemacht wurde. Auf einem anderen brauchst du eine neue.',
-      network:
-        'Außerdem müsst ihr im selben WLAN oder Netz sein. Seid ihr das nicht, dann bitte um eine Einladung für „Woanders“.',
-      everywhere: '',
+      computer: (by: string) =>
+        `Du trittst automatisch bei, sobald ${by || 'jemand aus der Gruppe'} auf diesem Computer online ist. Für eine Gruppe auf einem anderen brauchst du eine neue Einladung.`,
+      network: (by: string) =>
+        `Du trittst automatisch bei, sobald ${by || 'jemand aus der Gruppe'} online ist, im selben WLAN oder Netz wie du.`,
     },
     until: (day: string) => `Deine Einladung gilt bis ${day}.`,
-    tellThem: (by: string) =>
-      `Schneller geht es, wenn du ${by || 'jemandem'} das per Mail oder Chat schickst:`,
-    toSend: (group: string) =>
-      `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?`,
+    copyNote: (by: string) => `Erinnerung${by === '' ? '' : ` für ${by}`} kopieren`,
+    sendNote: (by: string) => `Schick ${by || 'ihnen'} das per Mail oder Chat:`,
+    toSend: (group: string, isNear: boolean) =>
+      `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?${isNear ? ' Falls ich nicht in deinem WLAN bin, brauche ich eine neue Einladung: Klick auf „Einladen“, und wähl „Woanders“.' : ''}`,
     tooFar: {
       title: 'Du brauchst eine andere Einladung',
       inList: 'Braucht eine neue Einladung',
       paste: 'Füge hier die neue Einladung ein',
       words: (by: string) =>
-        `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Dort trittst du automatisch bei. Willst du von hier aus beitreten, dann bitte um eine neue, und füge sie unten ein.`,
-      tellThem: (by: string) => `Schick ${by || 'ihr'} das per Mail oder Chat:`,
+        `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Bitte um eine neue, und füge sie unten ein.`,
+      copy: 'Nachricht dafür kopieren',
       toSend:
         'Deine Einladung gilt nur in deinem WLAN. Schickst du mir eine neue? Klick in Lockstep auf „Einladen“, und wähl „Woanders“.',
     },
-    copyMessage: 'Diese Nachricht kopieren',
-    mayClose:
-      'Du kannst dieses Fenster schließen. Lockstep versucht es weiter, solange dein Computer läuft, und sagt dir, wenn du dabei bist.',
-    mayMinimise:
-      'Lass Lockstep offen, oder minimiere es: Es sagt dir, wenn du dabei bist. Schließt du es, dann versucht es das beim nächsten Öffnen wieder.',
-    startAtLogin: 'Lockstep öffnen, wenn dieser Computer startet',
+    mayClose: {
+      title: 'Du kannst dieses Fenster schließen',
+      words:
+        'Lockstep wartet, solange dein Computer läuft, und benachrichtigt dich, wenn du dabei bist.',
+    },
+    mayMinimise: {
+      title: 'Lass Lockstep offen',
+      words: 'Du kannst das Fenster minimieren. Lockstep benachrichtigt dich, wenn du dabei bist.',
+    },
+    afterRestart: 'Lockstep mit diesem Computer starten',
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
     welcome: 'Du bist dabei. Willkommen!',
     early: {
       title: 'Nachrichten, die rausgehen, sobald du dabei bist',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
-      kept: 'Bleibt auf diesem Computer und geht raus, sobald du dabei bist.',
       waits: 'geht raus, sobald du dabei bist',
       delete: 'Diese Nachricht löschen',
     },
@@ -211,6 +216,8 @@ export const entry = {
       close: 'Schließen',
     },
     leads: {
+      astray:
+        'Hier führt diese Adresse zu einem anderen Computer als dem der Gruppe. Prüf die Adresse, oder bitte um eine Einladung.',
       'no-peer':
         'Die Adresse, die du bekommen hast, führt zu einem anderen Programm. Bitte um eine neue Einladung.',
       joining:

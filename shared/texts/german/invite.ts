@@ -12,11 +12,11 @@ export const invite = {
     places: {
       here: {
         name: 'Hier bei mir',
-        hint: 'Jetzt gerade im selben WLAN oder Netz wie du. Nicht für Leute, die die Einladung später an einem anderen Ort öffnen.',
+        hint: 'Nur für Leute, die jetzt gerade im selben WLAN oder Netz sind.',
       },
       elsewhere: {
         name: 'Woanders',
-        hint: 'Die Einladung gilt überall. Computer im Internet helfen, euch zu verbinden: Sie sehen deine Internetadresse, aber nichts von dem, was du schreibst.',
+        hint: 'Gilt überall. Computer, die beim Verbinden helfen, sehen deine Internetadresse, aber nie deine Nachrichten.',
       },
     },
     offline: 'Die Einladung gilt nur auf diesem Computer, denn er ist mit keinem Netz verbunden.',
@@ -41,9 +41,9 @@ export const invite = {
           : 'Starte Lockstep, und füge dort diese ganze Nachricht ein'
       }:\n\n${link}`,
     copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
-    copiedNear:
-      'Kopiert. Sie gilt nur in deinem WLAN oder Netz. Für alle anderen wähl unter „Einladen“ „Woanders“.',
-    notCopied: 'Der Link ließ sich nicht kopieren. Markier ihn, und kopiere ihn von Hand.',
+    copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',
+    notCopied:
+      'Das Kopieren hat nicht geklappt. Der Link steht unter „Weitere Möglichkeiten“: Kopiere ihn von Hand.',
     terms: <Part>(people: Part, time: Part) => sentence`Er gilt für ${people} ${time}`,
     people: 'Für wie viele',
     time: 'Wie lange',
@@ -54,11 +54,11 @@ export const invite = {
     renew: 'Neuen Link erstellen',
     code: 'QR-Code des Einladungslinks',
     noCode: 'Dieser Link ist zu lang für einen QR-Code.',
-    onlyYou: 'Lass Lockstep offen: Solange es geschlossen ist, kann niemand beitreten.',
+    onlyYou: 'Sie können beitreten, solange du online bist.',
+    stayOnline: 'Online bleiben, solange dieser Computer läuft',
     hosts: (others: readonly string[]) =>
       `Sie können beitreten, solange jemand von euch online ist: ${or(['du', ...others])}.`,
-    trust:
-      'Wer beitritt, kann alles lesen, was hier gesagt wurde. Schick die Einladung nur Leuten, denen du vertraust.',
+    trust: 'Wer beitritt, kann alles lesen, was hier gesagt wurde.',
     more: 'Weitere Möglichkeiten',
     all: (invites: number) => `Alle offenen Einladungen (${count(invites)})`,
     by: (name: string) => `Von ${name}`,
