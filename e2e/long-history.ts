@@ -16,7 +16,7 @@ import { useTicket } from '../main/keys/invite.ts';
 import { stored, ticketBy } from '../main/keys/testing/groups.ts';
 import { chainHash } from '../main/record/proofs.ts';
 import { RecordWriter, type Wish } from '../main/record/record-writer.ts';
-import { DATABASE_FILE } from '../main/storage/database.ts';
+import { DATABASE_FILE } from '../main/storage/place.ts';
 import type { LogStore } from '../main/storage/log-store.ts';
 import { openSqliteLogStore } from '../main/storage/sqlite-log-store.ts';
 

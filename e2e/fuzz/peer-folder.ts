@@ -10,7 +10,8 @@ import { idOf, memberOf, messageOf } from '../../shared/protocol/testing/entries
 import type { Entry } from '../../shared/protocol/types.ts';
 import { sha256 } from '../../main/keys/identity.ts';
 import { stored, testGroup } from '../../main/keys/testing/groups.ts';
-import { DATABASE_FILE, LogDatabase } from '../../main/storage/database.ts';
+import { LogDatabase } from '../../main/storage/database.ts';
+import { DATABASE_FILE } from '../../main/storage/place.ts';
 import { packOp } from '../../main/storage/write-codec.ts';
 import type { Input } from './kind.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import SqliteDatabase from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { sha256 } from '../../main/keys/identity.ts';
-import { DATABASE_FILE } from '../../main/storage/database.ts';
+import { DATABASE_FILE } from '../../main/storage/place.ts';
 import { lastingPart } from '../../shared/record/record.ts';
 import { plain, trial, type Trial } from './trial.ts';
 import type { Wiring } from './wiring.ts';

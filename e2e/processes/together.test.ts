@@ -78,7 +78,7 @@ test('only those who may do it change a list, and a deleted one leaves no option
 function isOnDisk(words: string): boolean {
   return [1, 2, 3].some((id) =>
     readdirSync(cluster.dataOf(id))
-      .filter((name) => /\.db(?:-wal)?$/.test(name))
+      .filter((name) => /\.(?:db|db-wal|journal)$/.test(name))
       .some((name) => readFileSync(join(cluster.dataOf(id), name)).includes(words)),
   );
 }

@@ -10,7 +10,7 @@ import { type Log, sourceOfLog } from '../export/log-source.ts';
 import { saveAs } from '../export/save.ts';
 import { Interrupted } from '../export/source.ts';
 import { decodeRoots, groupOf } from '../keys/group.ts';
-import { DATABASE_FILE } from '../storage/database.ts';
+import { DATABASE_FILE } from '../storage/place.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { askPeer } from './running-peer.ts';
 

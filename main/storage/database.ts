@@ -20,11 +20,13 @@ import { makePrivateFolder } from '../folders.ts';
 import { addonError } from './addon.ts';
 import { checkPages, checkRecent, checkRows, checkState } from './damage.ts';
 import { Eraser } from './eraser.ts';
+import { emptyJournal, writesIn } from './journal.ts';
 import { type LogRow, numberedId, wholeRow } from './log-row.ts';
 import type { EntryRange, FolderFacts, StoredGroup, TailLimits } from './log-store.ts';
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
-import { knowsLocks, OpenFiles, vanished, withoutLocks } from './place.ts';
+import { knowsLocks, withoutLocks } from './locks.ts';
+import { DATABASE_FILE, diskError, OpenFiles, vanished } from './place.ts';
 import { sealOf, type StateRow } from './state-row.ts';
 import { insertRows, placeholders, ROWS_AT_ONCE } from './statements.ts';
 import { loadStored, type MessageRow, type PackedStored } from './stored-state.ts';
@@ -37,9 +39,6 @@ import {
   type PendingRow,
   unpackOps,
 } from './write-codec.ts';
-
-/** Name of the database in its data folder. */
-export const DATABASE_FILE = 'lockstep.db';
 
 /**
  * Pages of the WAL after which it is copied into the database, 16 MiB. Fewer copies cost less in
@@ -112,7 +111,7 @@ export class LogDatabase {
   private constructor(db: Database, folder: string) {
     this.#db = db;
     this.#folder = folder;
-    this.#files = new OpenFiles(join(folder, DATABASE_FILE));
+    this.#files = new OpenFiles(folder);
     this.#run = prepare(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
     this.#lastSeq = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
@@ -168,13 +167,30 @@ export class LogDatabase {
       db.pragma('wal_checkpoint(TRUNCATE)');
       migrate(db);
       const damage = checkState(db) ?? checkRows(db) ?? checkRecent(db) ?? checkPages(db);
-      if (damage === null) return ok(new LogDatabase(db, folder));
-      db.close();
-      return err(corrupt(folder, damage));
+      const opened =
+        damage === null ? LogDatabase.#withJournal(db, folder) : err(corrupt(folder, damage));
+      if (!opened.ok) db.close();
+      return opened;
     } catch (error) {
       db?.close();
       return err(openingError(error, folder));
     }
+  }
+
+  /** Takes in the writes that a crash has left in the journal. */
+  static #withJournal(db: Database, folder: string): Result<LogDatabase, NodeError> {
+    const opened = new LogDatabase(db, folder);
+    const key = opened.#state.journal_key;
+    const failure = emptyJournal(folder, (journal) => {
+      const writes = key === null ? ok([]) : writesIn(journal, key);
+      if (!writes.ok) return corrupt(folder, writes.error);
+      if (writes.value.length === 0) return null;
+      return opened.transaction(() => {
+        for (const packed of writes.value) opened.apply(packed);
+        opened.nameJournalKey(null);
+      });
+    });
+    return failure === null ? ok(opened) : err(failure);
   }
 
   /** What the folder holds, with the end of the log. */
@@ -207,8 +223,8 @@ export class LogDatabase {
     try {
       begin.run();
       work();
-      const { mark, promised_number: number, promised_leader: leader, last_own } = this.#state;
-      saveState.run(mark, number, leader, last_own, this.#seal());
+      const { journal_key, last_own, mark, promised_leader, promised_number } = this.#state;
+      saveState.run(mark, promised_number, promised_leader, last_own, journal_key, this.#seal());
       commit.run();
       return this.#files.areThere() ? null : vanished(this.#folder);
     } catch (error) {
@@ -221,6 +237,11 @@ export class LogDatabase {
   /** Applies packed operations; inside {@link transaction} only. */
   apply(packed: Buffer): void {
     unpackOps(packed, this.#sink);
+  }
+
+  /** Only records with this key count from now on; inside {@link transaction} only. */
+  nameJournalKey(key: number | null): void {
+    this.#state.journal_key = key;
   }
 
   /** Replaces the facts; inside {@link transaction} only. */
@@ -424,7 +445,8 @@ function prepare(db: Database): Statements {
     insertEntries: entries(ROWS_AT_ONCE),
     cut: db.prepare('DELETE FROM log WHERE seq > ?'),
     saveState: db.prepare(
-      'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',
+      `UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?,
+       journal_key = ?, seal = ?`,
     ),
     know: db.prepare(
       `INSERT INTO known (key, id, name, address, bound, promised_number, promised_leader, nonce, crc)
@@ -540,9 +562,5 @@ export function storageError(error: unknown, folder: string): NodeError {
     };
   }
   if (/^SQLITE_(CORRUPT|NOTADB|FORMAT)/.test(code)) return corrupt(folder, message);
-  return {
-    code: 'DISK',
-    message: `The disk refused to store data in ${folder} (${code}: ${message}).`,
-    fatal: true,
-  };
+  return diskError(folder, `${code}: ${message}`);
 }

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type SqliteDatabase from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { DATABASE_FILE, LogDatabase } from './database.ts';
+import { LogDatabase } from './database.ts';
+import { DATABASE_FILE } from './place.ts';
 
 /** Stands for a drive on which nothing can be locked. */
 let isWithoutLocks = false;

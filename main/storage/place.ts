@@ -1,13 +1,10 @@
-/**
- * What can be wrong with the place where a database lies, though SQLite does not tell: its files were taken away while
- * they are open, or its drive cannot lock files.
- */
-import SqliteDatabase from 'better-sqlite3';
-import { randomUUID } from 'node:crypto';
-import { rmSync, statSync } from 'node:fs';
+/** The files in a data folder, and whether somebody has taken them away while they are open. */
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeError } from '../../shared/model.ts';
-import { patientlyNow } from '../patience.ts';
+
+/** Name of the database in its data folder. */
+export const DATABASE_FILE = 'lockstep.db';
 
 /**
  * The files of an open database. Most systems let anybody delete or replace them; SQLite then goes on writing to files
@@ -16,8 +13,10 @@ import { patientlyNow } from '../patience.ts';
 export class OpenFiles {
   readonly #identities: ReadonlyMap<string, string | null>;
 
-  constructor(file: string) {
-    const files = process.platform === 'win32' ? [] : [file, `${file}-wal`];
+  /** `more`: names of further files in the folder. */
+  constructor(folder: string, ...more: readonly string[]) {
+    const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`, ...more];
+    const files = process.platform === 'win32' ? [] : names.map((name) => join(folder, name));
     this.#identities = new Map(files.map((each) => [each, identityOf(each)]));
   }
 
@@ -38,25 +37,6 @@ function identityOf(file: string): string | null {
   }
 }
 
-/** Whether the drive of a folder can lock files. Without locks SQLite says of every file that another process has it. */
-export function knowsLocks(folder: string): boolean {
-  // Nobody else can have a file with a new name.
-  const file = join(folder, `lock-test-${randomUUID()}`);
-  try {
-    const db = new SqliteDatabase(file, { timeout: 0 });
-    try {
-      db.exec('BEGIN EXCLUSIVE; ROLLBACK');
-    } finally {
-      db.close();
-    }
-    return true;
-  } catch (error) {
-    return !/^SQLITE_(BUSY|IOERR_\w*LOCK)/.test(String((error as { code?: unknown }).code));
-  } finally {
-    patientlyNow(() => rmSync(file, { force: true }));
-  }
-}
-
 /** The error for files that are not there any more. */
 export function vanished(folder: string): NodeError {
   return {
@@ -70,13 +50,8 @@ export function vanished(folder: string): NodeError {
   };
 }
 
-/** The error for a drive on which nothing keeps a second peer from the same data. */
-export function withoutLocks(folder: string): NodeError {
-  return {
-    code: 'BAD_OPTION',
-    message:
-      `The data folder ${folder} cannot be used: its drive cannot lock files, as some network drives. Name a folder on a ` +
-      'disk of this computer with --data.',
-    fatal: true,
-  };
+/** The error for a write that the system has refused. */
+export function diskError(folder: string, reason: string): NodeError {
+  const message = `The disk refused to store data in ${folder} (${reason}).`;
+  return { code: 'DISK', message, fatal: true };
 }

@@ -1,13 +1,14 @@
-/**
- * The main thread's side of the SQLite store. It packs writes. A write that nothing waits for stays in memory until
- * an urgent one comes. Then both go to the storage thread, in one FIFO queue.
- */
+/** The main thread's side of the SQLite store. Writes (write-queue.ts) and questions go to the storage thread in one FIFO queue. */
+import { once } from 'node:events';
+import { assert } from '../../shared/assert.ts';
 import type { NodeError, Seq } from '../../shared/model.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, MessageId } from '../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../shared/protocol/uuid.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
+import { JournalWriter } from './journal-writer.ts';
+import { JOURNAL_FILE } from './journal.ts';
 import type {
   EntryRange,
   FolderFacts,
@@ -17,13 +18,12 @@ import type {
   StoreHandlers,
   StoreOptions,
 } from './log-store.ts';
-import { unpackStored } from './stored-state.ts';
+import { diskError, OpenFiles, vanished } from './place.ts';
+import { type PackedStored, unpackStored } from './stored-state.ts';
 import type { Reply, Request } from './storage-server.ts';
 import { diskOf, type Line, openLine } from './storage-threads.ts';
 import { packIds, packOp, unpackEntries } from './write-codec.ts';
-
-/** How long a write that nothing waits for may stay in memory, milliseconds. */
-const LAZY_MS = 50;
+import { WriteQueue } from './write-queue.ts';
 
 const NOTHING = new Uint8Array(0);
 
@@ -31,37 +31,51 @@ const NOTHING = new Uint8Array(0);
 export async function openSqliteLogStore(
   options: StoreOptions,
 ): Promise<Result<LogStore, NodeError>> {
-  const { folder, tail, handlers } = options;
+  const { folder, tail } = options;
   const line = openLine(folder, tail, await diskOf(folder));
-  return new Promise((resolve) => {
-    line.port.once('message', (reply: Reply) => {
-      if (reply.kind === 'opened') {
-        resolve(ok(new SqliteLogStore(line, unpackStored(reply.stored), handlers)));
-      } else if (reply.kind === 'refused') {
-        resolve(line.closed.then(() => err(reply.error)));
-      }
-    });
-  });
+  const [reply] = (await once(line.port, 'message')) as [Reply];
+  if (reply.kind === 'refused') return line.closed.then(() => err(reply.error));
+  assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
+  try {
+    const journal = await JournalWriter.open(folder);
+    return ok(new SqliteLogStore({ ...options, line, journal }, reply.stored));
+  } catch (error) {
+    line.port.postMessage({ kind: 'close' } satisfies Request, []);
+    return line.closed.then(() => err(diskError(folder, (error as Error).message)));
+  }
+}
+
+interface Opened extends StoreOptions {
+  readonly line: Line;
+  readonly journal: JournalWriter;
 }
 
 class SqliteLogStore implements LogStore {
   readonly stored: Stored;
   readonly #line: Line;
+  readonly #journal: JournalWriter;
   readonly #handlers: StoreHandlers;
-  readonly #packer = new ByteWriter();
+  readonly #writes: WriteQueue;
   readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
   #tokens = 0;
-  /** Highest number among packed writes that were not handed over; 0 without any. */
-  #packedUpTo = 0;
-  #lazyTimer: NodeJS.Timeout | null = null;
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor(line: Line, stored: Stored, handlers: StoreHandlers) {
-    this.stored = stored;
+  constructor({ folder, handlers, journal, line }: Opened, stored: PackedStored) {
+    this.stored = unpackStored(stored);
     this.#line = line;
+    this.#journal = journal;
     this.#handlers = handlers;
-    this.#packer.reset();
+    const files = new OpenFiles(folder, JOURNAL_FILE);
+    this.#writes = new WriteQueue({
+      journal,
+      highestId: stored.highestId,
+      isAsked: () => this.#answers.size > 0,
+      checkPlace: () => (files.areThere() ? undefined : this.#fail(vanished(folder))),
+      toDatabase: (request) => this.#post(request, request.packed),
+      persisted: handlers.persisted,
+      failed: (error) => this.#fail(diskError(folder, error.message)),
+    });
     line.port.on('message', (reply: Reply) => this.#onReply(reply));
   }
 
@@ -96,11 +110,7 @@ class SqliteLogStore implements LogStore {
   }
 
   write(write: Write): void {
-    if (this.#ended) return;
-    for (const op of write.ops) packOp(this.#packer, op);
-    this.#packedUpTo = write.number;
-    if (write.urgent) this.#handOver();
-    else this.#lazyTimer ??= setTimeout(() => this.#handOver(), LAZY_MS);
+    this.#writes.write(write);
   }
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
@@ -129,13 +139,14 @@ class SqliteLogStore implements LogStore {
 
   async abandon(): Promise<void> {
     this.#end();
-    this.#packedUpTo = 0;
     this.#line.cut();
     await this.close();
   }
 
   async #close(): Promise<void> {
-    this.#handOver();
+    await this.#writes.finish();
+    // While this process still has the lock of the database.
+    await this.#journal.close();
     this.#post({ kind: 'close' });
     await this.#line.closed;
     this.#end();
@@ -143,23 +154,13 @@ class SqliteLogStore implements LogStore {
 
   #ask(request: (token: number) => Request): Promise<Uint8Array> {
     if (this.#ended || this.#closing !== null) return Promise.resolve(NOTHING);
-    this.#handOver();
+    this.#writes.handOver();
     this.#tokens += 1;
     const token = this.#tokens;
     return new Promise((resolve) => {
       this.#answers.set(token, resolve);
       this.#post(request(token));
     });
-  }
-
-  #handOver(): void {
-    if (this.#lazyTimer !== null) clearTimeout(this.#lazyTimer);
-    this.#lazyTimer = null;
-    if (this.#packedUpTo === 0) return;
-    const packed = this.#packer.take();
-    this.#packer.reset();
-    this.#post({ kind: 'write', upTo: this.#packedUpTo, packed }, packed);
-    this.#packedUpTo = 0;
   }
 
   #post(request: Request, owned?: Uint8Array): void {
@@ -170,7 +171,7 @@ class SqliteLogStore implements LogStore {
   #onReply(reply: Reply): void {
     switch (reply.kind) {
       case 'persisted':
-        this.#handlers.persisted(reply.upTo);
+        this.#writes.stored(reply.upTo);
         return;
       case 'answered': {
         const resolve = this.#answers.get(reply.token);
@@ -179,8 +180,7 @@ class SqliteLogStore implements LogStore {
         return;
       }
       case 'failed':
-        this.#end();
-        this.#handlers.failed(reply.error);
+        this.#fail(reply.error);
         return;
       case 'opened':
       case 'refused':
@@ -188,9 +188,16 @@ class SqliteLogStore implements LogStore {
     }
   }
 
+  #fail(error: NodeError): void {
+    if (this.#ended) return;
+    this.#end();
+    queueMicrotask(() => this.#handlers.failed(error));
+  }
+
   /** Nothing is stored from now on. Every caller that waits for an answer gets an empty one. */
   #end(): void {
     this.#ended = true;
+    this.#writes.end();
     for (const resolve of this.#answers.values()) resolve(NOTHING);
     this.#answers.clear();
   }

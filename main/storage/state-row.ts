@@ -21,6 +21,7 @@ export interface StateRow {
   port: number | null;
   anywhere: number | null;
   created_at: number | null;
+  journal_key: number | null;
   /** Null until the first write. */
   readonly seal: Buffer | null;
 }
@@ -52,6 +53,8 @@ export function sealOf(state: StateRow, { pending, known }: RowCounts): Buffer {
     state.created_at,
     pending,
     known,
+    // Seals of earlier layouts have no place for it.
+    ...(state.journal_key === null ? [] : [state.journal_key]),
   ];
   return Buffer.from(sha256(Buffer.from(JSON.stringify(content))));
 }

@@ -22,6 +22,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
       return null;
     },
     apply: () => done.push('write'),
+    nameJournalKey: () => {},
     saveFacts: () => done.push('facts'),
     saveGroup: () => done.push('group'),
     findIds: () => new Uint8Array(0),
@@ -35,7 +36,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
 }
 
 function write(upTo: number): Request {
-  return { kind: 'write', upTo, packed };
+  return { kind: 'write', upTo, packed, journalKey: upTo };
 }
 
 test('a batch is one transaction and one answer', () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { must } from '../../shared/assert.ts';
-import { DATABASE_FILE } from './database.ts';
+import { DATABASE_FILE } from './place.ts';
 import type { LogStore } from './log-store.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import { countThreads, diskOf, openLine, THREADS_A_DISK } from './storage-threads.ts';

@@ -7,7 +7,13 @@ import { must } from '../../shared/assert.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../shared/protocol/codec.ts';
 import type { KnownPeer } from '../../shared/protocol/ready.ts';
-import type { Message, PeerKey, Position, VoterList } from '../../shared/protocol/types.ts';
+import type {
+  Message,
+  MessageId,
+  PeerKey,
+  Position,
+  VoterList,
+} from '../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../shared/protocol/key.ts';
 import { readUuid } from '../../shared/protocol/uuid.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -23,6 +29,8 @@ export type PackedStored = Omit<Stored, 'durable'> & {
         readonly tail: Uint8Array;
       })
     | null;
+  /** No message in the log has a higher id; empty without messages. */
+  readonly highestId: MessageId;
 };
 
 /** The other half of {@link loadStored}, on the main thread. */
@@ -35,7 +43,7 @@ export function unpackStored({ facts, group, durable }: PackedStored): Stored {
 export function loadStored(db: Database, limits: TailLimits): PackedStored {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const facts = state.self_id === null ? null : factsOf(state, state.self_id);
-  if (state.group_id === null) return { facts, group: null, durable: null };
+  if (state.group_id === null) return { facts, group: null, durable: null, highestId: '' };
   const group: StoredGroup = {
     id: plain(state.group_id),
     roots: plain(must(state.group_roots, 'a group has roots')),
@@ -55,7 +63,14 @@ export function loadStored(db: Database, limits: TailLimits): PackedStored {
       lastOwn: state.last_own === null ? null : uuid(state.last_own),
       known: loadKnown(db),
     },
+    highestId: highestId(db),
   };
+}
+
+function highestId(db: Database): MessageId {
+  const highest = db.prepare('SELECT id FROM log WHERE kind = 0 ORDER BY id DESC LIMIT 1').pluck();
+  const id = highest.get() as Buffer | undefined;
+  return id === undefined ? '' : uuid(id);
 }
 
 function factsOf(state: StateRow, selfId: number): FolderFacts {

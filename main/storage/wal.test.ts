@@ -3,7 +3,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { DATABASE_FILE, LogDatabase } from './database.ts';
+import { LogDatabase } from './database.ts';
+import { JOURNAL_FILE } from './journal.ts';
+import { DATABASE_FILE } from './place.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import { drive, facts, group, makeLog, wideTail } from './store.acceptance.ts';
 import { walDamage } from './wal.ts';
@@ -31,9 +33,12 @@ beforeAll(async () => {
   driver.write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
   for (const entry of log.slice(1)) {
     driver.write({ kind: 'append', entries: [entry] });
-    await driver.durable();
+    // A question takes every write before it to the database.
+    await driver.store.findIds([]);
   }
   cpSync(folder, crashed, { recursive: true });
+  // It would make up for the last transaction.
+  rmSync(join(crashed, JOURNAL_FILE));
   await driver.store.close();
 });
 

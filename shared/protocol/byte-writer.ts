@@ -31,6 +31,11 @@ export class ByteWriter {
     this.#at = headroom;
   }
 
+  /** Bytes written so far. */
+  get length(): number {
+    return this.#at;
+  }
+
   /** A copy of what was written, which the caller owns. */
   take(): Uint8Array {
     return this.#bytes.slice(0, this.#at);

@@ -8,6 +8,7 @@ import { layoutMigration } from './0001-layout.ts';
 import { filesMigration } from './0002-files.ts';
 import { previewsMigration } from './0003-previews.ts';
 import { listsMigration } from './0004-lists.ts';
+import { journalMigration } from './0005-journal.ts';
 
 /** In order; each leads to the next layout number. */
 const migrations: readonly string[] = [
@@ -15,6 +16,7 @@ const migrations: readonly string[] = [
   filesMigration,
   previewsMigration,
   listsMigration,
+  journalMigration,
 ];
 
 /** Layouts up to this number were never released, and are not brought forward. */
