@@ -108,7 +108,16 @@ test('after the download it says what the system will ask, and what to press', a
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
   await page.getByRole('link', { name: 'Download for Windows' }).click();
   await page.getByText('Run anyway').waitFor();
+  await page.getByText('Unsure? Ask Ada.').filter({ visible: true }).waitFor();
   expect([await beyond(), await findings({ page })]).toEqual([0, []]);
+});
+
+test('on a Mac it says before the download which Macs it is for, and then every step', async () => {
+  await visit(onSite(site, link), { system: 'Macintosh; Intel Mac OS X 10_15_7' });
+  await page.getByText('Intel Macs have no download yet').waitFor();
+  await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
+  await page.getByRole('link', { name: 'Download for Mac' }).click();
+  await page.getByText('enter your Mac’s password').waitFor();
 });
 
 test('on a phone it offers to send the link on, and says if that works in one network only', async () => {

@@ -22,6 +22,7 @@ export function showInvitation(isOnPhone: boolean): void {
     return;
   }
   showFace(invite.value);
+  showWhomToAsk(oneLine(invite.value.by));
   find('#only-near').hidden = reachOf(invite.value.seeds) !== 'network';
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
@@ -38,6 +39,13 @@ function showFace({ group, name }: InviteLink): void {
   face.textContent = initialsOf(oneLine(name), 2);
   face.style.setProperty('--face', `var(--face-${favouriteOf(id)})`);
   face.hidden = face.textContent === '';
+}
+
+function showWhomToAsk(by: string): void {
+  for (const line of document.querySelectorAll<HTMLElement>('.unsure')) {
+    line.textContent = (line.dataset['words'] ?? '').replace('{by}', () => by);
+    line.hidden = by === '';
+  }
 }
 
 /** Who invites to what, as far as the link says. Both names are by other people, and may be any text. */

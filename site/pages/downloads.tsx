@@ -5,7 +5,7 @@ import type { Texts } from '../texts/english.ts';
 
 export function Downloads({ build, texts }: { readonly build: Build; readonly texts: Texts }) {
   const { releases, version } = build;
-  const { files, sources } = texts.downloads;
+  const { files, sources, unsure, whichMacs } = texts.downloads;
   if (releases === null) {
     return (
       <div className="downloads-none">
@@ -22,10 +22,11 @@ export function Downloads({ build, texts }: { readonly build: Build; readonly te
             <span className="download-short">{files[system].short}</span>
             <span className="download-long">{files[system].long}</span>
           </a>
+          {system === 'mac' && <p className="download-needs">{whichMacs}</p>}
           <div className="download-note">
             <p>{files[system].note}</p>
             {(system === 'windows' || system === 'mac') && (
-              <FirstStart {...texts.downloads.asks[system]} />
+              <FirstStart {...texts.downloads.asks[system]} unsure={unsure} />
             )}
           </div>
         </li>
@@ -34,20 +35,41 @@ export function Downloads({ build, texts }: { readonly build: Build; readonly te
   );
 }
 
-/** The question that a system asks about an app without a paid signature, and what to press. */
-function FirstStart({ press, title, why }: Texts['downloads']['asks']['windows']) {
+type Asks = Texts['downloads']['asks']['windows'];
+
+/** The questions that a system asks about an app without a paid signature, and what to press. */
+function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: string }) {
   return (
     <div className="first-start">
       <p>
         <strong>{title}</strong> {why}
       </p>
       <ol>
-        {press.map(([before, button]) => (
-          <li key={button}>
-            {before} <kbd>{button}</kbd>
-          </li>
+        {steps.map((step) => (
+          <Step key={step.words} {...step} />
         ))}
       </ol>
+      {/* The browser shows it if an invitation says who has made it. */}
+      <p className="unsure" data-words={unsure} hidden />
     </div>
+  );
+}
+
+/** The style sheet writes the words of the sketch, so that nobody selects or finds them like those of the page. */
+function Step({ dialog, other, press, words }: Asks['steps'][number]) {
+  const [before, after] = words.split('{press}');
+  return (
+    <li>
+      <div className="sketch" aria-hidden>
+        <span className="sketch-title" data-words={dialog} />
+        <span className="sketch-press" data-words={press} />
+        {other !== '' && <span data-words={other} />}
+      </div>
+      <p>
+        {before}
+        <strong>{press}</strong>
+        {after}
+      </p>
+    </li>
   );
 }

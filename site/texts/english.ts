@@ -42,7 +42,7 @@ export const english = {
       mac: {
         short: 'macOS',
         long: 'Download for Mac',
-        note: 'For Macs since 2020. Open the downloaded file, and drag Lockstep into Applications.',
+        note: 'Open the downloaded file, and drag Lockstep into Applications.',
       },
       debian: {
         short: 'Ubuntu, Debian, Mint',
@@ -55,26 +55,53 @@ export const english = {
         note: 'Allow the downloaded file to run, in its properties. Then open it.',
       },
     },
-    /** Each step: the words before the name of a button, and that name. */
+    /** Each step has a sketch of a dialog: its title, the button to press, and the one beside it. `{press}` names the first. */
     asks: {
       windows: {
-        title: 'Windows may ask once.',
-        why: 'It does that for new apps without a paid certificate, and it does not mean that a virus was found.',
-        press: [
-          ['At “Windows protected your PC”, press', 'More info'],
-          ['Then press', 'Run anyway'],
+        title: 'Windows may warn you at first.',
+        why: 'It does that for new apps without a paid certificate. It does not mean that a virus was found.',
+        steps: [
+          {
+            dialog: 'Windows protected your PC',
+            press: 'More info',
+            other: 'Don’t run',
+            words: 'In the warning, press {press}.',
+          },
+          {
+            dialog: 'Windows protected your PC',
+            press: 'Run anyway',
+            other: 'Don’t run',
+            words: 'Then press {press}.',
+          },
         ],
       },
       mac: {
-        title: 'Your Mac asks once.',
-        why: 'It does that for apps without a paid certificate, and it does not mean that a virus was found.',
-        press: [
-          ['At “Lockstep Not Opened”, press', 'Done'],
-          ['In System Settings, open', 'Privacy & Security'],
-          ['Scroll down, and press', 'Open Anyway'],
+        title: 'Your Mac blocks the first start.',
+        why: 'It does that for apps without a paid certificate. It does not mean that a virus was found.',
+        steps: [
+          {
+            dialog: '“Lockstep” Not Opened',
+            press: 'Done',
+            other: 'Move to Trash',
+            words: 'Press {press}, not “Move to Trash”.',
+          },
+          {
+            dialog: 'Privacy & Security',
+            press: 'Open Anyway',
+            other: '',
+            words: 'In System Settings, open Privacy & Security. Scroll down to {press}.',
+          },
+          {
+            dialog: 'Open “Lockstep”?',
+            press: 'Open Anyway',
+            other: 'Done',
+            words: 'Press {press} again, and enter your Mac’s password.',
+          },
         ],
       },
     },
+    unsure: 'Unsure? Ask {by}.',
+    whichMacs: 'For Macs with an Apple chip (M1 or later). Intel Macs have no download yet.',
     free: 'Free and open source. Version',
     all: 'All files',
     sources:

@@ -42,7 +42,7 @@ export const german: Texts = {
       mac: {
         short: 'macOS',
         long: 'Für den Mac herunterladen',
-        note: 'Für Macs seit 2020. Öffne die heruntergeladene Datei, und zieh Lockstep in die Programme.',
+        note: 'Öffne die heruntergeladene Datei, und zieh Lockstep in die Programme.',
       },
       debian: {
         short: 'Ubuntu, Debian, Mint',
@@ -57,23 +57,51 @@ export const german: Texts = {
     },
     asks: {
       windows: {
-        title: 'Windows fragt vielleicht einmal nach.',
+        title: 'Windows warnt vielleicht zuerst.',
         why: 'Das tut es bei neuen Apps ohne bezahltes Zertifikat. Es heißt nicht, dass ein Virus gefunden wurde.',
-        press: [
-          ['Klick bei „Der Computer wurde durch Windows geschützt“ auf', 'Weitere Informationen'],
-          ['Klick dann auf', 'Trotzdem ausführen'],
+        steps: [
+          {
+            dialog: 'Der Computer wurde durch Windows geschützt',
+            press: 'Weitere Informationen',
+            other: 'Nicht ausführen',
+            words: 'Klick in der Warnung auf {press}.',
+          },
+          {
+            dialog: 'Der Computer wurde durch Windows geschützt',
+            press: 'Trotzdem ausführen',
+            other: 'Nicht ausführen',
+            words: 'Klick dann auf {press}.',
+          },
         ],
       },
       mac: {
-        title: 'Dein Mac fragt einmal nach.',
+        title: 'Dein Mac blockiert den ersten Start.',
         why: 'Das tut er bei Apps ohne bezahltes Zertifikat. Es heißt nicht, dass ein Virus gefunden wurde.',
-        press: [
-          ['Klick bei „Lockstep nicht geöffnet“ auf', 'Fertig'],
-          ['Öffne in den Systemeinstellungen', 'Datenschutz & Sicherheit'],
-          ['Klick ganz unten auf', 'Dennoch öffnen'],
+        steps: [
+          {
+            dialog: '„Lockstep“ nicht geöffnet',
+            press: 'Fertig',
+            other: 'In den Papierkorb legen',
+            words: 'Klick auf {press}, nicht auf den Papierkorb.',
+          },
+          {
+            dialog: 'Datenschutz & Sicherheit',
+            press: 'Dennoch öffnen',
+            other: '',
+            words:
+              'Öffne in den Systemeinstellungen „Datenschutz & Sicherheit“. Klick unten auf {press}.',
+          },
+          {
+            dialog: '„Lockstep“ öffnen?',
+            press: 'Dennoch öffnen',
+            other: 'Fertig',
+            words: 'Klick noch einmal auf {press}, und gib das Passwort deines Macs ein.',
+          },
         ],
       },
     },
+    unsure: 'Unsicher? Frag {by}.',
+    whichMacs: 'Für Macs mit Apple-Chip (ab M1). Für Intel-Macs gibt es noch keine Datei.',
     free: 'Kostenlos und quelloffen. Version',
     all: 'Alle Dateien',
     sources:
