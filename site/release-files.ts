@@ -13,6 +13,11 @@ const ENDINGS: Readonly<Record<System, string>> = {
   linux: 'linux-x86_64.AppImage',
 };
 
+/** The page with the sources; null unless the releases lie beside them, as on GitHub. */
+export function sourcesBeside(releases: string | null): string | null {
+  return /^(.+)\/releases\/latest$/.exec(releases ?? '')?.[1] ?? null;
+}
+
 /** Where the file of a system lies; `releases` is the page of the newest release. */
 export function releaseFile(releases: string, version: string, system: System): string {
   // On GitHub, a site that was built for a version goes on leading to its files when a newer one comes out.

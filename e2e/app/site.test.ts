@@ -155,6 +155,9 @@ test('of an invitation that was cut it says so, and whom to ask', async () => {
 test('the front page has a picture and the download, and all of the site is small', async () => {
   await visit(`${site}/`, { width: 360 });
   await page.getByRole('link', { name: 'Download for Windows' }).waitFor();
+  const sources = page.getByRole('link', { name: 'Source code' });
+  expect(await sources.getAttribute('href')).toBe('https://github.com/choir/lockstep');
+  await page.getByRole('figure', { name: 'An example' }).waitFor();
   const picture = page.getByRole('img', { name: 'The window of Lockstep' });
   expect(await picture.evaluate((image: HTMLImageElement) => image.decode())).toBeUndefined();
   expect([await beyond(), await findings({ page })]).toEqual([0, []]);

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { Texts } from '../texts/english.ts';
 import type { Build } from '../build.ts';
+import { sourcesBeside } from '../release-files.ts';
 
 /** Where a page lies. */
 export interface Place {
@@ -20,6 +21,7 @@ export function PageFrame(props: {
 }) {
   const { build, place, texts, title } = props;
   const toTop = topFrom(place);
+  const sources = sourcesBeside(build.releases);
   const home = texts.language === 'de' ? `${toTop}de/` : toTop;
   return (
     <html lang={texts.language}>
@@ -54,6 +56,7 @@ export function PageFrame(props: {
             <a className="only-wide" href={`${toTop}playground/`}>
               {texts.toProtocol}
             </a>
+            {sources !== null && <a href={sources}>{texts.source}</a>}
             {/* Without a question, the English page leads people who prefer German there. */}
             <a
               id="other-language"

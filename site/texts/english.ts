@@ -7,16 +7,21 @@ export const english = {
   description:
     'A group chat for your computer, without an account and without a company in between.',
   playground: 'See how it works',
+  source: 'Source code',
   toProtocol: 'For the curious: the protocol',
 
   front: {
     title: 'A chat that belongs to your group',
     words:
-      'What you write, and your photos and files, go straight from computer to computer. No account, no company in between.',
+      'Messages, photos and files travel encrypted from computer to computer. No account, no company in between.',
+    example: 'An example, with made-up people',
     picture:
       'The window of Lockstep: friends plan a weekend at a lake, with a photo and everybody who is here',
     reasons: [
-      ['Nobody reads along', 'Everything is encrypted on its way. Only your group can open it.'],
+      [
+        'Nobody reads along',
+        'Only your group can open what you send. A public network, HyperDHT, just helps your computers find each other.',
+      ],
       ['Everybody has all of it', 'Each computer keeps the whole conversation, in the same order.'],
       ['You can always write', 'Also while others are away, or while the internet is down.'],
       ['Nobody asks who you are', 'No phone number and no email address. Any name will do.'],

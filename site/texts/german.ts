@@ -7,16 +7,21 @@ export const german: Texts = {
 
   description: 'Ein Gruppenchat für deinen Computer, ohne Konto und ohne eine Firma dazwischen.',
   playground: 'Sieh, wie es funktioniert',
+  source: 'Quellcode',
   toProtocol: 'Für Neugierige: das Protokoll',
 
   front: {
     title: 'Ein Chat, der eurer Gruppe gehört',
     words:
-      'Was ihr schreibt, eure Fotos und Dateien gehen direkt von Computer zu Computer. Kein Konto, keine Firma dazwischen.',
+      'Nachrichten, Fotos und Dateien gehen verschlüsselt von Computer zu Computer. Kein Konto, keine Firma dazwischen.',
+    example: 'Ein Beispiel mit erfundenen Leuten',
     picture:
       'Das Fenster von Lockstep: Freunde planen ein Wochenende am See, mit einem Foto und allen, die da sind',
     reasons: [
-      ['Niemand liest mit', 'Unterwegs ist alles verschlüsselt. Nur eure Gruppe kann es öffnen.'],
+      [
+        'Niemand liest mit',
+        'Nur eure Gruppe kann öffnen, was ihr schickt. Ein öffentliches Netz, HyperDHT, hilft euren Computern bloß, sich zu finden.',
+      ],
       ['Alle haben alles', 'Jeder Computer hat das ganze Gespräch, in derselben Reihenfolge.'],
       ['Schreiben geht immer', 'Auch wenn andere weg sind oder das Internet ausfällt.'],
       ['Niemand fragt, wer du bist', 'Keine Telefonnummer, keine Mailadresse. Ein Name genügt.'],
