@@ -48,8 +48,20 @@ export function InvitationField(props: InvitationFieldProps) {
 export function ReachHint({ reading }: { readonly reading: Reading }) {
   if (reading.kind !== 'read') return null;
   const { seeds } = reading.invite;
-  if (seeds.some(isInPublicNetwork)) return <p className="field-hint">{t.invitation.elsewhere}</p>;
+  if (seeds.some(isInPublicNetwork)) return <WhoSeesWhat />;
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
+}
+
+function WhoSeesWhat() {
+  return (
+    <div className="field-hint">
+      <p>{t.invitation.private}</p>
+      <details className="start-who-sees">
+        <summary>{t.invitation.whoSees}</summary>
+        <p>{t.invitation.elsewhere}</p>
+      </details>
+    </div>
+  );
 }
 
 function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasName: boolean }) {

@@ -70,8 +70,10 @@ export const entry = {
     copied: 'Lockstep has found your invitation.',
     another: 'Use another invitation',
     known: 'You are in this group already. Join shows it.',
+    private: 'Only the group can read your messages.',
+    whoSees: 'Who sees what?',
     elsewhere:
-      'Only the group can read your messages. Like any website, the group and the computers that help you find it see your internet address.',
+      'Messages travel encrypted. To find the group, Lockstep asks HyperDHT, a public network of computers. Those computers see your internet address, but no names and no messages. Members see your address, too.',
     onlyNear: 'This invitation works only on the same Wi-Fi or network as the person who sent it.',
     damaged: 'A part of this link is missing or wrong. Copy all of it, or ask for a new one.',
     none: 'This is not an invitation. Paste the whole message that somebody sent you.',

@@ -15,7 +15,7 @@ export const invite = {
       },
       elsewhere: {
         name: 'Somewhere else',
-        hint: 'Works from anywhere. Computers that help to connect you see your internet address, but never your messages.',
+        hint: 'Works over the internet. A public network helps you find each other. It sees your internet address, but never your messages.',
       },
     },
     offline: 'It works on this computer only, because this computer is not connected to a network.',
@@ -38,10 +38,10 @@ export const invite = {
      * that page explains the rest.
      */
     toSend: (group: string, link: string, isNear: boolean) =>
-      `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a chat for your computer. ${isNear ? 'The invitation works only while you are on my Wi-Fi or network. ' : ''}${
+      `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a private group chat. ${isNear ? 'The invitation works only while you are on my Wi-Fi or network. ' : ''}${
         /^https?:/.test(link)
-          ? 'This link shows you the way'
-          : 'Start Lockstep, and paste this whole message there'
+          ? 'Open this link on your computer'
+          : 'Start Lockstep on your computer, and paste this whole message there'
       }:\n\n${link}`,
     copied: 'Copied. Paste it into an email or another chat.',
     copiedNear: 'Copied. It works only on your Wi-Fi or network.',

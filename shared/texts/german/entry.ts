@@ -70,8 +70,10 @@ export const entry = {
     copied: 'Lockstep hat deine Einladung gefunden.',
     another: 'Eine andere Einladung nehmen',
     known: 'Du bist schon in dieser Gruppe. „Beitreten“ zeigt sie dir.',
+    private: 'Deine Nachrichten kann nur die Gruppe lesen.',
+    whoSees: 'Wer sieht was?',
     elsewhere:
-      'Deine Nachrichten kann nur die Gruppe lesen. Wie jede Website sehen die Gruppe und die Computer, die sie finden helfen, deine Internetadresse.',
+      'Nachrichten sind unterwegs verschlüsselt. Um die Gruppe zu finden, fragt Lockstep HyperDHT, ein öffentliches Netz von Computern. Diese Computer sehen deine Internetadresse, aber weder Namen noch Nachrichten. Auch die Mitglieder sehen deine Adresse.',
     onlyNear:
       'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt.',
     damaged:

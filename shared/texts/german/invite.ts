@@ -16,7 +16,7 @@ export const invite = {
       },
       elsewhere: {
         name: 'Woanders',
-        hint: 'Gilt überall. Computer, die beim Verbinden helfen, sehen deine Internetadresse, aber nie deine Nachrichten.',
+        hint: 'Geht übers Internet. Ein öffentliches Netz hilft euch, einander zu finden. Es sieht deine Internetadresse, aber nie deine Nachrichten.',
       },
     },
     offline: 'Die Einladung gilt nur auf diesem Computer, denn er ist mit keinem Netz verbunden.',
@@ -35,10 +35,10 @@ export const invite = {
     link: 'Einladungslink',
     copy: 'Einladung kopieren',
     toSend: (group: string, link: string, isNear: boolean) =>
-      `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem Chat für deinen Computer. ${isNear ? 'Die Einladung gilt nur, solange du in meinem WLAN oder Netz bist. ' : ''}${
+      `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem privaten Gruppenchat. ${isNear ? 'Die Einladung gilt nur, solange du in meinem WLAN oder Netz bist. ' : ''}${
         /^https?:/.test(link)
-          ? 'Dieser Link zeigt dir den Weg'
-          : 'Starte Lockstep, und füge dort diese ganze Nachricht ein'
+          ? 'Öffne diesen Link auf deinem Computer'
+          : 'Starte Lockstep auf deinem Computer, und füge dort diese ganze Nachricht ein'
       }:\n\n${link}`,
     copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
     copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',
