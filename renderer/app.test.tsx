@@ -749,7 +749,7 @@ describe('the details', () => {
     const app = appView({ settings: settings({ keepRunning: false }) });
     const fake = show({ app, snapshot: conversation({ anywhere: 'on' }), invites: [far] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
-    await userEvent.click(await screen.findByRole('checkbox', { name: /^Stay online whenever/ }));
+    await userEvent.click(await screen.findByRole('checkbox', { name: /^Start Lockstep with/ }));
     expect(asked(fake, 'saveSettings')).toEqual([
       settings({ keepRunning: true, startAtLogin: true }),
     ]);
@@ -1019,8 +1019,8 @@ test('without a tray, the settings say that closing the window ends the app', as
 test.each([
   [false, false, 'While the window is open', /^Closing the window ends/],
   [true, false, 'Until you quit Lockstep', /while the window is closed/],
-  [true, true, 'Whenever this computer is on', /goes on when you close/],
-  [false, true, 'Whenever this computer is on', /closing it ends Lockstep/],
+  [true, true, 'Start with this computer', /keeps running after you close/],
+  [false, true, 'Start with this computer', /closing it ends Lockstep/],
 ])(
   'the settings say how long the app is online (keeps running: %s, starts at login: %s)',
   async (keepRunning, startAtLogin, name, description) => {

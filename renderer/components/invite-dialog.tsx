@@ -141,7 +141,7 @@ function ToSend(props: {
         <p>
           <Hosts seeds={seeds} self={self.id} />
         </p>
-        {friends === 'elsewhere' && <WithComputerOption words={t.invite.stayOnline} hasHint />}
+        {friends === 'elsewhere' && <WithComputerOption words={t.invite.stayOnline} />}
       </div>
     </>
   );

@@ -2,7 +2,16 @@
  * The window of a group that has not let this user in yet. It looks like the conversation that will take its place. It says
  * who has to come online, and takes messages already.
  */
-import { Bell, Check, Clock, Copy, DoorClosed, LoaderCircle, type LucideIcon } from 'lucide-react';
+import {
+  Bell,
+  Check,
+  Clock,
+  Copy,
+  DoorClosed,
+  Laptop,
+  LoaderCircle,
+  type LucideIcon,
+} from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { isAstray, isStuck, isTooFar, type Joining } from '../../shared/ipc/contract.ts';
 import { oneLine } from '../../shared/one-line.ts';
@@ -106,7 +115,7 @@ function Advice({ phase }: { readonly phase: Joining }) {
     );
   }
   if (isTooFar(phase)) return <TooFar by={inviterIn(phase)} />;
-  return lacksOnlyMember(phase) ? <AllSet phase={phase} /> : <NoAnswer phase={phase} />;
+  return lacksOnlyMember(phase) ? <AlmostIn phase={phase} /> : <NoAnswer phase={phase} />;
 }
 
 function Head(props: {
@@ -129,15 +138,15 @@ function Head(props: {
 }
 
 /** The newcomer has done their part, and reads what happens next. */
-function AllSet({ phase }: { readonly phase: Joining }) {
+function AlmostIn({ phase }: { readonly phase: Joining }) {
   const by = inviterIn(phase);
   return (
     <>
-      <Head sign={<Check size={24} />} isGood title={t.joining.allSet}>
+      <Head sign={<Clock size={24} />} isGood title={t.joining.almostIn}>
         {t.joining.byItself(by)}
       </Head>
       <ul className="joining-next">
-        <Next Icon={Clock} title={t.joining.waitsFor(by)}>
+        <Next Icon={Laptop} title={t.joining.waitsFor(by)}>
           <p>{t.joining.whyWait}</p>
           <Reminder phase={phase} />
         </Next>
@@ -213,7 +222,7 @@ function Meanwhile() {
   return (
     <Next Icon={Bell} title={title}>
       <p>{words}</p>
-      <WithComputerOption words={t.joining.afterRestart} />
+      <WithComputerOption words={t.joining.afterRestart} hint={t.joining.elseByHand} />
     </Next>
   );
 }

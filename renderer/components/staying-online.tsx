@@ -71,7 +71,7 @@ export function StayingOnline() {
 }
 
 /** The third step as one click, where somebody waits for others. An app that is always on needs none. */
-export function WithComputerOption(props: { readonly words: string; readonly hasHint?: boolean }) {
+export function WithComputerOption(props: { readonly words: string; readonly hint?: string }) {
   const { choose, goesOnClosed, lacksTray, step } = useStayingOnline();
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
@@ -82,7 +82,7 @@ export function WithComputerOption(props: { readonly words: string; readonly has
   return (
     <Option
       words={props.words}
-      {...(props.hasHint === true && { hint })}
+      hint={props.hint ?? hint}
       checked={isOn}
       onChange={(checked) =>
         checked ? choose('computer') : chooseSettings({ ...settings, startAtLogin: false })

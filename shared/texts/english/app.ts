@@ -112,7 +112,8 @@ export const app = {
     computer: 'This computer',
     group: 'This group',
     nearby: 'Find people in the same network',
-    nearbyHint: 'Your network then knows that Lockstep runs here, and not in which groups.',
+    nearbyHint:
+      'Others in your network can see that you use Lockstep, but not which groups you are in.',
     spelling: 'Mark misspelled words',
     writing: 'Writing',
     linkPreviews: 'Offer previews of links that you write',
@@ -138,15 +139,15 @@ export const app = {
         hint: 'You also get messages while the window is closed.',
       },
       computer: {
-        name: 'Whenever this computer is on',
-        hint: 'Lockstep starts with the computer, and goes on when you close the window.',
+        name: 'Start with this computer',
+        hint: 'Lockstep starts by itself, and keeps running after you close the window.',
       },
       always: {
         name: 'Day and night',
         hint: 'Lockstep starts with the computer, keeps it awake while it is plugged in, and passes on your groups’ messages. A laptop has to stay open.',
       },
     },
-    endsClosed: 'Lockstep starts with the computer. Minimise the window: closing it ends Lockstep.',
+    endsClosed: 'Lockstep starts by itself. Minimise the window: closing it ends Lockstep.',
     noTray: 'This desktop has no place for Lockstep’s icon. Minimise the window instead.',
   },
 

@@ -154,7 +154,7 @@ export const entry = {
     /** Below the name of the group: in the list, and in the head. */
     inList: 'Waiting to join',
     /** Only a member is missing. `by`: who has made the invitation; empty if it does not say. */
-    allSet: 'You are all set',
+    almostIn: 'Almost in',
     byItself: (by: string) =>
       `You join automatically when ${by === '' ? 'somebody from the group' : `${by} or another member`} is online, too.`,
     waitsFor: (by: string) => `Waiting for ${by || 'the group'}`,
@@ -192,6 +192,7 @@ export const entry = {
       words: 'You can minimise this window. Lockstep notifies you when you are in.',
     },
     afterRestart: 'Start Lockstep with this computer',
+    elseByHand: 'Without this, open Lockstep again after a restart.',
     cancel: 'Cancel joining',
     cancelAndDelete: 'Cancel and delete',
     /** Above the composer, for somebody who had to wait. */

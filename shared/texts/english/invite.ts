@@ -58,7 +58,7 @@ export const invite = {
     code: 'QR code of the invite link',
     noCode: 'This link is too long for a QR code.',
     onlyYou: 'They can join while you are online.',
-    stayOnline: 'Stay online whenever this computer is on',
+    stayOnline: 'Start Lockstep with this computer',
     hosts: (others: readonly string[]) =>
       `They can join while ${or(['you', ...others])} is online.`,
     trust: 'Whoever joins can read everything that was said here.',

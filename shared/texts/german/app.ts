@@ -110,7 +110,8 @@ export const app = {
     computer: 'Dieser Computer',
     group: 'Diese Gruppe',
     nearby: 'Leute im selben Netz finden',
-    nearbyHint: 'Dein Netz weiß dann, dass hier Lockstep läuft, aber nicht, in welchen Gruppen.',
+    nearbyHint:
+      'Andere in deinem Netz sehen, dass du Lockstep nutzt, aber nicht, in welchen Gruppen du bist.',
     spelling: 'Rechtschreibung prüfen',
     writing: 'Schreiben',
     linkPreviews: 'Vorschau von Links anbieten, die du schreibst',
@@ -135,8 +136,8 @@ export const app = {
         hint: 'Du bekommst auch Nachrichten, wenn das Fenster zu ist.',
       },
       computer: {
-        name: 'Immer, wenn dieser Computer läuft',
-        hint: 'Lockstep startet mit dem Computer und läuft weiter, wenn du das Fenster schließt.',
+        name: 'Mit diesem Computer starten',
+        hint: 'Lockstep startet von selbst und läuft weiter, wenn du das Fenster schließt.',
       },
       always: {
         name: 'Tag und Nacht',
@@ -144,7 +145,7 @@ export const app = {
       },
     },
     endsClosed:
-      'Lockstep startet mit dem Computer. Minimiere das Fenster: Schließt du es, endet Lockstep.',
+      'Lockstep startet von selbst. Minimiere das Fenster: Schließt du es, endet Lockstep.',
     noTray:
       'Dieser Desktop hat keinen Platz für das Symbol von Lockstep. Minimiere das Fenster stattdessen.',
   },

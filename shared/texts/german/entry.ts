@@ -159,7 +159,7 @@ export const entry = {
     words: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
     inList: 'Wartet auf den Beitritt',
-    allSet: 'Alles erledigt',
+    almostIn: 'Fast geschafft',
     byItself: (by: string) =>
       `Du trittst automatisch bei, sobald auch ${by === '' ? 'jemand aus der Gruppe' : `${by} oder ein anderes Mitglied`} online ist.`,
     waitsFor: (by: string) => `Warten auf ${by || 'die Gruppe'}`,
@@ -196,6 +196,7 @@ export const entry = {
       words: 'Du kannst das Fenster minimieren. Lockstep benachrichtigt dich, wenn du dabei bist.',
     },
     afterRestart: 'Lockstep mit diesem Computer starten',
+    elseByHand: 'Sonst musst du Lockstep nach einem Neustart wieder öffnen.',
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
     welcome: 'Du bist dabei. Willkommen!',

@@ -55,7 +55,7 @@ export const invite = {
     code: 'QR-Code des Einladungslinks',
     noCode: 'Dieser Link ist zu lang für einen QR-Code.',
     onlyYou: 'Sie können beitreten, solange du online bist.',
-    stayOnline: 'Online bleiben, solange dieser Computer läuft',
+    stayOnline: 'Lockstep mit diesem Computer starten',
     hosts: (others: readonly string[]) =>
       `Sie können beitreten, solange jemand von euch online ist: ${or(['du', ...others])}.`,
     trust: 'Wer beitritt, kann alles lesen, was hier gesagt wurde.',
