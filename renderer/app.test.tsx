@@ -279,6 +279,22 @@ test.each([
   expect(screen.getByDisplayValue('Hi')).toBeDefined();
 });
 
+test('the welcome goes when somebody answers, and not for what was said before', async () => {
+  const phase = { kind: 'joining', target: 'a:1', notice: 'words' } as const;
+  const fake = show({ snapshot: snapshot({ phase }) });
+  await screen.findByRole('button', { name: 'Cancel joining' });
+  fake.answers.snapshot = conversation();
+  await act(async () => fake.emit('phase-changed', conversation().phase));
+  const hear = (sentAt: number): void => {
+    const newest = { author: 'Ben', isSelf: false, text: 'Hello', sentAt };
+    act(() => fake.change(appView({ groups: [groupCard({ newest })] })));
+  };
+  hear(1);
+  await screen.findByText('You are in. Welcome!');
+  hear(Date.now() + 1);
+  expect(screen.queryByText('You are in. Welcome!')).toBeNull();
+});
+
 test.each([
   [true, true, /^You can close this window/],
   [true, false, /^Leave Lockstep open/],

@@ -2,6 +2,7 @@
 import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../shared/texts/texts.ts';
+import { selectedGroup } from '../store/selectors.ts';
 import { useChat } from '../store/store-context.tsx';
 import { ComposerNote } from './composer-note.tsx';
 
@@ -15,9 +16,15 @@ export function useHasWaited(): boolean {
   return now !== null;
 }
 
-/** It stays until its reader types something, or closes it. */
+/** It stays until its reader types something or closes it, or somebody else writes. */
 export function WelcomeLine() {
   const [isClosed, setClosed] = useState(false);
+  const [since] = useState(() => Date.now());
+  const isAnswered = useChat(({ app }) => {
+    const newest = selectedGroup(app)?.newest ?? null;
+    return newest !== null && !newest.isSelf && newest.sentAt > since;
+  });
+  if (isAnswered && !isClosed) setClosed(true);
   useEffect(() => {
     const close = (): void => setClosed(true);
     document.addEventListener('input', close, { once: true });
