@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { MessageDetails as Details, Version } from '../../shared/ipc/contract.ts';
 import type { PeerKey } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { holdersOf } from '../store/holders.ts';
+import { holdersOf, readersOf } from '../store/holders.ts';
 import { versionsOf } from '../store/references.ts';
 import type { MessageRow } from '../store/rows.ts';
 import { authorIn } from '../store/selectors.ts';
@@ -29,9 +29,7 @@ export function MessageDetails(props: {
   const { lacking, stored } = holdersOf({ presence, status }, message);
   const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
     keys.map((key) => (key === status?.key ? t.words.you : authorIn(status, key)));
-  const readers = (status?.members ?? [])
-    .filter(({ key }) => seq !== null && key !== author && (presence.readTo[key] ?? 0) >= seq)
-    .map(({ key }) => authorIn(status, key));
+  const readers = readersOf({ presence, status }, message);
   return (
     <Dialog title={t.about.title} onClose={onClose}>
       <dl className="message-facts">

@@ -59,6 +59,13 @@ function composer(): HTMLTextAreaElement {
   return screen.getByRole('textbox', { name: 'Message' });
 }
 
+test('the tick of one’s own message says who has read it so far', async () => {
+  act(() => fake.emit('presence-changed', { ...snapshot().presence, readTo: { [keyOf(3)]: 42 } }));
+  const line = await lineOf('I do');
+  await userEvent.hover(line);
+  expect(within(line).getByTitle(/^Read by Chiara\./)).toBeDefined();
+});
+
 test('a message without a number has a tick if it is one’s own and others have it, and else no sign', async () => {
   cleanup();
   const waiting = [

@@ -8,6 +8,7 @@ import type { CSSProperties, FocusEvent, KeyboardEvent, MouseEvent } from 'react
 import type { MessageId, PersonKey } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Tile } from '../store/albums.ts';
+import { readersOf } from '../store/holders.ts';
 import { isText, type MessageRow, type TextRow } from '../store/rows.ts';
 import { authorIn, canSpeak, isAdmin } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
@@ -52,8 +53,12 @@ type MessageLineProps = MessageRow &
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
-  const words = describeState(props);
   const { isActive: isBusy, ...signs } = useActive(id);
+  // Only the tooltip names them, so the other rows are spared the work.
+  const readers = useChat((chat) =>
+    isBusy && author === self ? t.and(readersOf(chat, props)) : '',
+  );
+  const words = describeState(props, readers);
   const { choose } = useActions();
   const isChosen = useChat(({ choice }) => choice?.messages.has(id));
   const isChoosing = isChosen !== undefined;
@@ -292,6 +297,7 @@ function describeState(
     MessageLineProps,
     'author' | 'awaited' | 'isHeldBack' | 'isRead' | 'self' | 'seq' | 'state'
   >,
+  readers: string,
 ): {
   readonly place: string;
   readonly short: string;
@@ -299,7 +305,8 @@ function describeState(
 } {
   const number = String(row.seq);
   const place = `#${number}`;
-  const came = row.author === row.self ? `${t.states[row.isRead ? 'read' : 'arrived'].long}\n` : '';
+  const reach = row.isRead ? t.states.read.long : t.states.arrived.long(readers);
+  const came = row.author === row.self ? `${reach}\n` : '';
   switch (row.state) {
     case 'final':
       if (row.isHeldBack) return { ...t.states.unsent, long: t.states.unsent.long(row.awaited) };

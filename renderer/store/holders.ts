@@ -4,7 +4,7 @@
 import { isThere, type PeerKey, type Seq } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
 import type { MessageRow } from './rows.ts';
-import { canSpeak } from './selectors.ts';
+import { authorIn, canSpeak } from './selectors.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
@@ -32,6 +32,16 @@ export function holdersOf(
     stored: [...others.filter(has), status.key],
     lacking: seq === null ? [] : others.filter((key) => !has(key) && heard(key) > 0),
   };
+}
+
+/** The members who have read a message, without its author. People tell how far they have read by a number. */
+export function readersOf(
+  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
+  { author, seq }: Pick<MessageRow, 'author' | 'seq'>,
+): readonly string[] {
+  return (status?.members ?? [])
+    .filter(({ key }) => seq !== null && key !== author && (presence.readTo[key] ?? 0) >= seq)
+    .map(({ key }) => authorIn(status, key));
 }
 
 /** Whether everybody else has read up to this number, as far as they let others know. */

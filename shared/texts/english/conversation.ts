@@ -92,7 +92,9 @@ export const conversation = {
       long: (number: number) =>
         `${count(number)} is the number of this message, the same for everybody. ${missingNumbers}`,
     },
-    arrived: { long: 'It is sent.' },
+    arrived: {
+      long: (readers: string) => (readers === '' ? 'It is sent.' : `Read by ${readers}.`),
+    },
     read: { short: 'read by everybody', long: 'Everybody has read it.' },
     doubtful: {
       short: (number: string) => `number ${number} here, perhaps not in the group`,

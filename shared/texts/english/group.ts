@@ -194,7 +194,7 @@ export const group = {
     others: (people: number) => `${people} others`,
     few: {
       headline: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
-      detail: 'The others get your messages when they are back.',
+      detail: 'The others get your messages later, from anybody online who has them.',
       composer: 'Whoever is online sees your messages at once. The others get them later.',
     },
     catchingUp: {

@@ -93,7 +93,9 @@ export const conversation = {
       long: (number: number) =>
         `${count(number)} ist die Nummer dieser Nachricht, für alle dieselbe. ${missingNumbers}`,
     },
-    arrived: { long: 'Sie ist gesendet.' },
+    arrived: {
+      long: (readers: string) => (readers === '' ? 'Sie ist gesendet.' : `Gelesen von ${readers}.`),
+    },
     read: { short: 'von allen gelesen', long: 'Alle haben es gelesen.' },
     doubtful: {
       short: (number: string) => `hier Nummer ${number}, in der Gruppe vielleicht nicht`,
