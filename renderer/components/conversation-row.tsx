@@ -204,7 +204,10 @@ function NoteLine({ isFirst, row }: { readonly row: NoteRow; readonly isFirst: b
       data-first={isFirst}
     >
       <Icon className="row-note-icon" size={14} aria-hidden />
-      <RowNumber text={`#${seq}`} title={formatFull(sentAt)} />
+      <RowNumber
+        text={`#${seq}`}
+        title={`${t.conversation.missingNumbers}\n${formatFull(sentAt)}`}
+      />
       <span className="row-note-text">{words}</span>
     </div>
   );

@@ -5,11 +5,12 @@ const { and, count, fileSize, plural } = grammarOf('en-GB');
 
 /** People wonder about them where numbers stand. */
 const missingNumbers =
-  'Nothing is missing where numbers jump: reactions, edits and people who join get numbers, too.';
+  'Nothing is missing where numbers jump: reactions, people who join and the app’s own bookkeeping get numbers, too.';
 
 export const conversation = {
   conversation: {
     chat: 'Chat',
+    missingNumbers,
     area: 'Conversation area',
     title: 'Conversation',
     opening: 'Opening the conversation…',

@@ -5,11 +5,12 @@ import { grammarOf, sentence } from '../grammar.ts';
 const { and, count, fileSize, plural } = grammarOf('de');
 
 const missingNumbers =
-  'Wo Nummern springen, fehlt nichts: Auch Reaktionen, Bearbeitungen und Beitritte bekommen eine.';
+  'Wo Nummern springen, fehlt nichts: Auch Reaktionen, Beitritte und die Buchführung der App bekommen welche.';
 
 export const conversation = {
   conversation: {
     chat: 'Chat',
+    missingNumbers,
     area: 'Bereich der Unterhaltung',
     title: 'Unterhaltung',
     opening: 'Die Unterhaltung wird geöffnet …',
