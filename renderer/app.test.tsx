@@ -548,7 +548,7 @@ describe('the conversation', () => {
     expect(log.getAllByRole('separator')).toHaveLength(2);
     expect(notes()).toEqual(['#1 Ann started the group']);
     await userEvent.click(screen.getByRole('tab', { name: 'Under the hood' }));
-    await userEvent.click(screen.getByRole('checkbox', { name: 'Show the protocol' }));
+    await userEvent.click(screen.getByRole('checkbox', { name: 'Show elections in the chat' }));
     expect(asked(fake, 'saveSettings')).toEqual([watching]);
     expect(notes()).toEqual([
       '#1 Ann started the group',
@@ -610,7 +610,7 @@ describe('the details', () => {
   test('the protocol has its figures under the hood, and both can be hidden', async () => {
     const fake = show({ snapshot: conversation() });
     const hood = await lookUnderTheHood();
-    expect(hood.getByText('Leader').nextSibling?.textContent).toBe('Chiara (3)');
+    expect(hood.getByText('Leader').nextSibling?.textContent).toBe('Chiara (id 3)');
     const quorum = within(hood.getByRole('region', { name: 'Quorum' }));
     expect(quorum.getByText('3 of 3 connected, 2 needed')).toBeDefined();
     expect(quorum.getAllByRole('listitem').map((dot) => dot.textContent)).toEqual([

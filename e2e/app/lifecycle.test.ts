@@ -45,7 +45,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await expect.poll(() => composer.inputValue(), patient).toBe('not sent yet');
 
   await first.page.getByRole('tab', { name: 'Under the hood' }).click();
-  await first.page.getByRole('checkbox', { name: 'Show the protocol' }).check();
+  await first.page.getByRole('checkbox', { name: 'Show elections in the chat' }).check();
   expect(await second.terminate()).toBe(0);
   await first.conversation.getByText('Peer 2 is away').waitFor();
   await first.page.getByRole('tab', { name: 'People' }).click();

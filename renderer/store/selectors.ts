@@ -60,10 +60,10 @@ function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number
   return made;
 }
 
-/** “Ben (3)”, or “peer 3” for one without a name; one that only repeats the id is none. */
+/** “Ben (id 3)”, or “peer 3” for one without a name; one that only repeats the id is none. */
 export function withId(status: NodeStatus, id: PeerId): string {
   const name = oneLine(holderOf(status, id)?.name ?? '');
-  return name === '' || name === `peer_${id}` ? t.hood.unnamed(id) : `${name} (${id})`;
+  return name === '' || name === `peer_${id}` ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
 
 /** A member as “People” shows it. */
