@@ -40,6 +40,11 @@ test('friends come in from here and from elsewhere, and nobody is sent an invita
   await near.getByRole('button', { name: 'Ask to join' }).click();
   const asker = ada.page.getByRole('alert').filter({ hasText: 'Cleo would like to join' });
   await asker.waitFor(patient);
+  const [inner, outer] = [
+    await asker.boundingBox(),
+    await ada.page.getByRole('dialog').boundingBox(),
+  ];
+  expect(inner?.y).toBeGreaterThan(outer?.y ?? Infinity);
   const number = /\d{4}/.exec(await asker.innerText())?.[0] ?? 'no number';
   await expect.poll(() => cleo.page.locator('.nearby').innerText(), patient).toContain(number);
   await ada.photograph('nearby-asker');

@@ -132,8 +132,9 @@ export function AskerNotice() {
     <div className="notice asker" role="alert">
       <UserPlus size={20} aria-hidden />
       <p>
-        <strong>{t.nearby.wantsIn(name, group)}</strong> {t.nearby.compare(asker.number)}
+        <strong>{t.nearby.wantsIn(name, group)}</strong> {t.nearby.compare}
       </p>
+      <strong className="asker-number">{asker.number}</strong>
       <button type="button" className="button button-primary" onClick={() => answer(true)}>
         {t.nearby.letIn}
       </button>

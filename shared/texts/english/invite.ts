@@ -114,7 +114,7 @@ export const invite = {
     'no-answer': 'does not answer any more.',
     sameNumber: 'Tell them this number:',
     wantsIn: (name: string, group: string) => `${name} would like to join ${group}.`,
-    compare: (number: string) => `Is ${number} on their screen? Then it is really them.`,
+    compare: 'Is this number on their screen? Then it is really them.',
     letIn: 'Let them in',
     no: 'No',
     visible: 'Show this group to people in this network for 15 minutes',

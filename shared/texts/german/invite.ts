@@ -109,8 +109,7 @@ export const invite = {
     'no-answer': 'antwortet nicht mehr.',
     sameNumber: 'Nenn ihnen diese Zahl:',
     wantsIn: (name: string, group: string) => `${name} möchte ${group} beitreten.`,
-    compare: (number: string) =>
-      `Steht dort ${number} auf dem Bildschirm? Dann ist es die richtige Person.`,
+    compare: 'Steht dort diese Zahl auf dem Bildschirm? Dann ist es die richtige Person.',
     letIn: 'Hereinlassen',
     no: 'Nein',
     visible: 'Diese Gruppe 15 Minuten lang den Leuten in diesem Netz zeigen',
