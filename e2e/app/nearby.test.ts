@@ -35,6 +35,8 @@ test('friends come in from here and from elsewhere, and nobody is sent an invita
   const cleo = await desk.open({ args: ['--name', 'Cleo', '--port', '0'] });
   const near = cleo.page.getByRole('region', { name: 'Groups near you' });
   await expect.poll(() => near.innerText(), patient).toContain('Lake weekend');
+  expect(await near.innerText()).not.toContain('internet address');
+  await near.getByText('Who sees what?').click();
   expect(await near.innerText()).toContain('see your internet address');
   await cleo.photograph('nearby-card');
   await near.getByRole('button', { name: 'Ask to join' }).click();

@@ -10,6 +10,7 @@ import { Avatar } from './avatar.tsx';
 import { isInPublicNetwork, reachOf } from '../text/reach.ts';
 import { Field } from './field.tsx';
 import type { FieldsProps } from './start-form.ts';
+import { WhoSeesWhat } from './who-sees-what.tsx';
 
 /** What is known of a link. */
 export type Reading =
@@ -48,20 +49,8 @@ export function InvitationField(props: InvitationFieldProps) {
 export function ReachHint({ reading }: { readonly reading: Reading }) {
   if (reading.kind !== 'read') return null;
   const { seeds } = reading.invite;
-  if (seeds.some(isInPublicNetwork)) return <WhoSeesWhat />;
+  if (seeds.some(isInPublicNetwork)) return <WhoSeesWhat words={t.invitation.elsewhere} />;
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
-}
-
-function WhoSeesWhat() {
-  return (
-    <div className="field-hint">
-      <p>{t.invitation.private}</p>
-      <details className="start-who-sees">
-        <summary>{t.invitation.whoSees}</summary>
-        <p>{t.invitation.elsewhere}</p>
-      </details>
-    </div>
-  );
 }
 
 function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasName: boolean }) {

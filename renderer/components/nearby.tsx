@@ -7,6 +7,7 @@ import { useActions, useChat } from '../store/store-context.tsx';
 import { groupTitle } from '../store/selectors.ts';
 import { Option } from './option.tsx';
 import { useTopDialog } from './top-dialog.ts';
+import { WhoSeesWhat } from './who-sees-what.tsx';
 import './nearby.css';
 
 /** Asks to join a group that a member has made visible, with the name that is typed as one's own. */
@@ -65,7 +66,7 @@ export function NearbyGroups(props: {
           </li>
         ))}
       </ul>
-      <p className="field-hint">{t.nearby.elsewhere}</p>
+      <WhoSeesWhat words={t.nearby.elsewhere} />
     </section>
   );
 }

@@ -107,7 +107,7 @@ export const invite = {
     ask: 'Ask to join',
     /** Nobody knows before asking whether the group is open to people elsewhere. */
     elsewhere:
-      'Only the group can read your messages. If it has people elsewhere, they and the computers that connect you see your internet address.',
+      'Messages travel encrypted. If the group has people elsewhere, Lockstep finds them through HyperDHT, a public network of computers. Those people and computers see your internet address.',
     nameFirst: 'Enter your name first. The group sees it, and knows who asks.',
     waiting: 'has your request. Waiting for somebody there to let you in.',
     refused: 'has not let you in.',

@@ -102,7 +102,7 @@ export const invite = {
       'Hier ist noch keine Gruppe sichtbar. Jemand daraus muss auf „Einladen“ und „Hier bei mir“ klicken.',
     ask: 'Beitritt anfragen',
     elsewhere:
-      'Deine Nachrichten kann nur die Gruppe lesen. Hat sie Leute anderswo, dann sehen diese und die Computer, die euch verbinden, deine Internetadresse.',
+      'Nachrichten sind unterwegs verschlüsselt. Hat die Gruppe Leute anderswo, findet Lockstep sie über HyperDHT, ein öffentliches Netz von Computern. Diese Leute und Computer sehen deine Internetadresse.',
     nameFirst: 'Gib zuerst deinen Namen ein. Die Gruppe sieht ihn und weiß dann, wer fragt.',
     waiting: 'hat deine Anfrage. Jetzt muss dich jemand von dort hereinlassen.',
     refused: 'hat dich nicht hereingelassen.',
