@@ -306,6 +306,7 @@ test.each([
     const app = appView({ settings: settings({ keepRunning }) });
     show({ app, hasTray, snapshot: snapshot({ phase }) });
     expect(await screen.findByText(words)).toBeDefined();
+    screen.getByRole('checkbox', { description: /open Lockstep again after a restart/ });
   },
 );
 
