@@ -9,18 +9,18 @@ import type { CDPSession } from '@playwright/test';
 import { root } from '../../scripts/lib/paths.mjs';
 import { type App, Desk } from './electron-app.ts';
 
-/** Stands for the photo that Ben sends; it is drawn, so that it belongs to nobody. */
+/** Stands for the photo that Noah sends; it is drawn, so that it belongs to nobody. */
 const PHOTO = 'lake.svg';
 
 const talk = [
-  ['Ben', 'Hut is ours from Friday, four o’clock. The key is under the third stone.'],
-  ['Cleo', 'Perfect! Who drives?'],
-  ['Ben', 'I can take three of you and the big pot.'],
-  ['Ada', 'Then I bring the stove and coffee.'],
-  ['Ben', PHOTO],
-  ['Cleo', 'And we eat fish from the lake, or Käsespätzle if nobody catches any.'],
-  ['Cleo', 'So **Käsespätzle**.'],
-  ['Ada', 'See you at the station, half past two.'],
+  ['Noah', 'Hut is ours from Friday, four o’clock. The key is under the third stone.'],
+  ['Sara', 'Perfect! Who drives?'],
+  ['Noah', 'I can take three of you and the big pot.'],
+  ['Mia', 'Then I bring the stove and coffee.'],
+  ['Noah', PHOTO],
+  ['Sara', 'And we eat fish from the lake, or Käsespätzle if nobody catches any.'],
+  ['Sara', 'So **Käsespätzle**.'],
+  ['Mia', 'See you at the station, half past two.'],
 ] as const;
 
 /** What the pictures show, in pixels of the page; they have twice as many. */
@@ -37,36 +37,36 @@ try {
   await desk.close();
 }
 
-/** Ada's window in the end: she is in three groups, and Dina is away. */
+/** Mia's window in the end: she is in three groups, and Dina is away. */
 async function planTheWeekend(): Promise<App> {
-  const [ada, ben, cleo, dina] = [
+  const [mia, noah, sara, dina] = [
     await desk.open(),
     await desk.open(),
     await desk.open(),
     await desk.open(),
   ];
-  await follow(ada, 'Ada', await start(ben, 'Ben', 'Choir'));
-  await follow(ada, 'Ada', await start(cleo, 'Cleo', 'Lab bench'));
-  await cleo.say('The new sensor is calibrated.');
-  await ada.conversation.getByText('calibrated').waitFor();
-  const invitation = await start(ada, 'Ada', 'Lake weekend');
-  await ben.say('The new sheets are in the cupboard.');
-  await ben.say('Who has the key?');
-  await ada.group('Choir').getByText('Who has the key?').waitFor();
-  await follow(ben, 'Ben', invitation);
-  await follow(cleo, 'Cleo', invitation);
+  await follow(mia, 'Mia', await start(noah, 'Noah', 'Choir'));
+  await follow(mia, 'Mia', await start(sara, 'Sara', 'Lab bench'));
+  await sara.say('The new sensor is calibrated.');
+  await mia.conversation.getByText('calibrated').waitFor();
+  const invitation = await start(mia, 'Mia', 'Hiking club');
+  await noah.say('The new sheets are in the cupboard.');
+  await noah.say('Who has the key?');
+  await mia.group('Choir').getByText('Who has the key?').waitFor();
+  await follow(noah, 'Noah', invitation);
+  await follow(sara, 'Sara', invitation);
   await follow(dina, 'Dina', invitation);
-  await ada.conversation.getByText('Dina joined').waitFor();
+  await mia.conversation.getByText('Dina joined').waitFor();
   await dina.kill();
-  await ada.page.getByRole('banner').getByText('3 online, 1 away').waitFor();
-  const people = { Ada: ada, Ben: ben, Cleo: cleo };
+  await mia.page.getByRole('banner').getByText('3 online, 1 away').waitFor();
+  const people = { Mia: mia, Noah: noah, Sara: sara };
   for (const [index, [author, text]] of talk.entries()) {
     if (text === PHOTO) await sendPhoto(people[author], 'The view from the hut');
     else await people[author].say(text);
-    const final = ada.page.locator('article[data-state=final]');
+    const final = mia.page.locator('article[data-state=final]');
     await final.nth(index).waitFor();
   }
-  return ada;
+  return mia;
 }
 
 async function sendPhoto({ page }: App, text: string): Promise<void> {
