@@ -204,9 +204,7 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await expect.poll(() => app.messages('provisional'), patient).toEqual(both);
   await expect
     .poll(() => app.situation(), patient)
-    .toBe(
-      'You and peer_2 are online. The others get your messages later, from anybody online who has them.',
-    );
+    .toBe('You and peer_2 are online. The others catch up when one of you is online, too.');
   const row = app.page.getByRole('article', { name: /no number yet$/ });
   expect(await row.count()).toBe(2);
   await app.photograph('too-few');

@@ -70,7 +70,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       peers: [peer(2), peer(3, gone), peer(4, gone), peer(5, gone)],
     },
     'few',
-    'You and Ben Okafor are online. The others get your messages later, from anybody online who has them.',
+    'You and Ben Okafor are online. The others catch up when one of you is online, too.',
   ],
   [
     // Ann has come back with somebody new, and without Ben nothing can be decided.
@@ -82,7 +82,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3].map((id) => ({ ...member(id), voter: id < 3 })),
     },
     'few',
-    'You and Chiara are online. The others get your messages later, from anybody online who has them.',
+    'You and Chiara are online. The others catch up when one of you is online, too.',
   ],
   [
     // One of two is enough.
@@ -93,7 +93,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id < 4 })),
     },
     'few',
-    'You and Dmitri are online. The others get your messages later, from anybody online who has them.',
+    'You and Dmitri are online. The others catch up when one of you is online, too.',
   ],
   [
     // Dmitri completes the quorum that Ann knows. But Ben, Chiara and he may have dropped her vote.
@@ -105,13 +105,13 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4, 5].map((id) => ({ ...member(id), voter: id < 5 })),
     },
     'few',
-    'You and Edda are online. The others get your messages later, from anybody online who has them.',
+    'You and Edda are online. The others catch up when one of you is online, too.',
   ],
   [
     // A newcomer, whom no list has, among two of five voters.
     { established: false, leader: 3, voters: [2, 3, 4, 5, 6], peers: [peer(2), peer(3)] },
     'few',
-    'You, Ben Okafor and Chiara are online. The others get your messages later, from anybody online who has them.',
+    'You, Ben Okafor and Chiara are online. The others catch up when one of you is online, too.',
   ],
   [
     {
@@ -122,7 +122,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id === 4 })),
     },
     'few',
-    'You and 3 others are online. The others get your messages later, from anybody online who has them.',
+    'You and 3 others are online. The others catch up when one of you is online, too.',
   ],
   [
     {

@@ -194,7 +194,7 @@ export const group = {
     others: (people: number) => `${people} others`,
     few: {
       headline: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
-      detail: 'The others get your messages later, from anybody online who has them.',
+      detail: 'The others catch up when one of you is online, too.',
       composer: 'Whoever is online sees your messages at once. The others get them later.',
     },
     catchingUp: {

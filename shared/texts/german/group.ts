@@ -187,8 +187,7 @@ export const group = {
     others: (people: number) => `${people} andere`,
     few: {
       headline: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
-      detail:
-        'Die anderen bekommen eure Nachrichten später von jemandem, der sie hat und online ist.',
+      detail: 'Die anderen holen auf, wenn auch jemand von euch online ist.',
       composer: 'Wer online ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
     },
     catchingUp: {
