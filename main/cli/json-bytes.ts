@@ -9,6 +9,9 @@ const FIRST_CAPACITY = 64 * 1024;
 /** Memory that grew beyond this is not kept for the next lines, bytes. */
 const KEPT_CAPACITY = 1024 * 1024;
 
+/** From this length on Node copies a text faster than a loop does. */
+const COPIED_FROM = 12;
+
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 const SPACE = 0x20;
@@ -25,6 +28,18 @@ const HEX = Buffer.from(
  */
 export function withoutControls(json: string): string {
   return json.replaceAll(/[\u007f-\u009f]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+}
+
+/** 1 for each byte that JSON can't take as it is, or that is a part of a longer character. */
+const SPECIAL = Uint8Array.from({ length: 256 }, (_, byte) =>
+  Number(byte < SPACE || byte > 0x7e || byte === QUOTE || byte === BACKSLASH),
+);
+
+function isPlain(utf8: Uint8Array): boolean {
+  let special = 0;
+  for (let i = 0, { length } = utf8; i < length; i++)
+    special |= SPECIAL[utf8[i] as number] as number;
+  return special === 0;
 }
 
 /** Bytes that are collected and taken. */
@@ -53,10 +68,14 @@ export class JsonBytes {
     this.#at += this.#bytes.write(text, this.#at, 'utf8');
   }
 
-  /** Short text of ASCII characters as it is: names of fields, ids. */
+  /** Text of ASCII characters as it is: names of fields, ids. */
   ascii(text: string): void {
     this.#reserve(text.length);
     const bytes = this.#bytes;
+    if (text.length >= COPIED_FROM) {
+      this.#at += bytes.write(text, this.#at, 'latin1');
+      return;
+    }
     let at = this.#at;
     for (let i = 0; i < text.length; i++) bytes[at++] = text.charCodeAt(i);
     this.#at = at;
@@ -90,21 +109,15 @@ export class JsonBytes {
 
   /** The UTF-8 text in `utf8` as a string with quotes; what is not UTF-8 becomes U+FFFD. */
   string(utf8: Uint8Array): void {
-    this.#reserve(utf8.length + 2);
-    const bytes = this.#bytes;
-    let at = this.#at;
-    bytes[at++] = QUOTE;
-    for (let i = 0; i < utf8.length; i++) {
-      const byte = utf8[i] as number;
-      if (byte < SPACE || byte > 0x7e || byte === QUOTE || byte === BACKSLASH) {
-        // Anything but the plainest text is left to JSON.stringify.
-        this.raw(withoutControls(JSON.stringify(Buffer.from(utf8).toString('utf8'))));
-        return;
-      }
-      bytes[at++] = byte;
+    if (!isPlain(utf8)) {
+      this.raw(withoutControls(JSON.stringify(Buffer.from(utf8).toString('utf8'))));
+      return;
     }
-    bytes[at++] = QUOTE;
-    this.#at = at;
+    this.#reserve(utf8.length + 2);
+    this.#bytes[this.#at++] = QUOTE;
+    this.#bytes.set(utf8, this.#at);
+    this.#at += utf8.length;
+    this.#bytes[this.#at++] = QUOTE;
   }
 
   /** Of a value below 2^31: divisions of such integers take a quarter of the time. */

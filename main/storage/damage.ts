@@ -14,6 +14,7 @@ import { ENTRY_KINDS, isWhole, type LogRow } from './log-row.ts';
 import { isUntouched, type RowCounts, sealOf, type StateRow } from './state-row.ts';
 import { loadKnown, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
+import { IS_ACT, IS_ADDITION } from './migrations/0006-indexes.ts';
 
 /** Entries at the end of the log whose chain is checked before anything is built on it. */
 export const CHECKED_AT_OPENING = 1_000;
@@ -152,14 +153,12 @@ function checkIndexes(db: Database, from: number, to: number): string | null {
                      WHERE id = entry.id AND seq = entry.seq)
          OR kind = 1 AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_voters
                                      WHERE kind = 1 AND seq = entry.seq)
-         OR kind = 0 AND substr(body, 1, 1) BETWEEN x'40' AND x'7f'
+         OR ${IS_ACT}
             AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_acts
-                            WHERE kind = 0 AND substr(body, 1, 1) BETWEEN x'40' AND x'7f'
-                              AND seq = entry.seq)
-         OR kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'23')
+                            WHERE ${IS_ACT} AND seq = entry.seq)
+         OR ${IS_ADDITION}
             AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_edits
-                            WHERE kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'23')
-                              AND author = entry.author AND seq = entry.seq)) LIMIT 1`,
+                            WHERE ${IS_ADDITION} AND author = entry.author AND seq = entry.seq)) LIMIT 1`,
     )
     .pluck()
     .get(from, to) as number | undefined;

@@ -21,24 +21,28 @@ import { addonError } from './addon.ts';
 import { checkPages, checkRecent, checkRows, checkState } from './damage.ts';
 import { Eraser } from './eraser.ts';
 import { emptyJournal, writesIn } from './journal.ts';
-import { type LogRow, numberedId, wholeRow } from './log-row.ts';
+import { type LogRow, MESSAGE, storedId, wholeRow } from './log-row.ts';
 import type { EntryRange, FolderFacts, StoredGroup, TailLimits } from './log-store.ts';
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
 import { knowsLocks, withoutLocks } from './locks.ts';
 import { DATABASE_FILE, diskError, OpenFiles, vanished } from './place.ts';
 import { sealOf, type StateRow } from './state-row.ts';
-import { insertRows, placeholders, ROWS_AT_ONCE } from './statements.ts';
-import { loadStored, type MessageRow, type PackedStored } from './stored-state.ts';
+import { PACKED, packedBytes, PackedInsert, placeholders } from './statements.ts';
+import { loadStored, type PackedStored } from './stored-state.ts';
 import { walDamage } from './wal.ts';
 import {
+  bodyAt,
   crcOfKnown,
+  type EntryPlace,
+  type MessagePlace,
   type OpSink,
   packIds,
   packRow,
-  type PendingRow,
+  unpackMessage,
   unpackOps,
 } from './write-codec.ts';
+import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
 
 /**
  * Pages of the WAL after which it is copied into the database, 16 MiB. Fewer copies cost less in
@@ -77,8 +81,7 @@ interface Statements {
   readonly begin: Statement;
   readonly commit: Statement;
   readonly rollback: Statement;
-  readonly insertEntry: Statement;
-  readonly insertEntries: Statement;
+  readonly insertEntries: PackedInsert<EntryPlace>;
   readonly cut: Statement;
   readonly saveState: Statement;
   readonly know: Statement;
@@ -124,8 +127,8 @@ export class LogDatabase {
     );
     this.#sink = {
       cut: (after) => this.#cut(after),
-      append: (rows) => this.#append(rows),
-      addPending: (rows, at) => this.#addPending(rows, at),
+      append: (packed, entries) => this.#append(packed, entries),
+      addPending: (packed, messages, at) => this.#addPending(packed, messages, at),
       promise: (number, leader) => {
         this.#state.promised_number = number;
         this.#state.promised_leader = leader;
@@ -344,33 +347,24 @@ export class LogDatabase {
     this.#db.close();
   }
 
-  #append(rows: readonly LogRow[]): void {
-    for (const row of rows) {
+  #append(packed: Buffer, entries: readonly EntryPlace[]): void {
+    for (const entry of entries) {
       this.#lastSeq++;
-      assert(row[0] === this.#lastSeq, 'stored entries have no gap');
-      if (row[3] !== 0) row[4] = numberedId(row[4], row[0]);
+      assert(entry[4] === this.#lastSeq, 'stored entries have no gap');
     }
-    const { insertEntry, insertEntries } = this.#run;
-    insertRows(rows, insertEntries, insertEntry);
-    if (this.#pending.size > 0) this.#pending.remove(rows.map((row) => row[4]));
-    for (const row of rows) {
-      if (row[3] !== 0 || row[8][0] !== DELETION) continue;
-      const [, , , , id, author, after, sentAt, body] = row;
-      this.#delete([id, author, after, sentAt, body]);
-    }
+    this.#run.insertEntries.run(packed, entries);
+    if (this.#pending.size > 0) this.#pending.remove(packed, entries);
+    for (const entry of entries) if (entry[7] === MESSAGE) this.#deleteIfAsked(packed, entry);
   }
 
-  #addPending(rows: readonly PendingRow[], at: 'front' | 'back'): void {
-    this.#pending.add(rows, at);
-    for (const row of rows) {
-      if (row[5][0] !== DELETION) continue;
-      const [, id, author, after, sentAt, body] = row;
-      this.#delete([id, author, after, sentAt, body]);
-    }
+  #addPending(packed: Buffer, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+    this.#pending.add(packed, messages, at);
+    for (const message of messages) this.#deleteIfAsked(packed, message);
   }
 
-  #delete(deletion: MessageRow): void {
-    if (this.#eraser?.carryOut(deletion) === true) this.#hasTraces = true;
+  #deleteIfAsked(packed: Buffer, place: MessagePlace | EntryPlace): void {
+    if (place[3] === 0 || packed[bodyAt(place)] !== DELETION) return;
+    if (this.#eraser?.carryOut(unpackMessage(packed, place)) === true) this.#hasTraces = true;
   }
 
   #cut(after: number): void {
@@ -435,14 +429,16 @@ function configure(db: Database): void {
 }
 
 function prepare(db: Database): Statements {
-  const entries = (count: number): Statement =>
-    db.prepare(`INSERT INTO log (${LOG_COLUMNS}) VALUES ${placeholders(10, count)}`);
+  const [seq, kind] = ['column5', 'column8'];
+  const columns = {
+    ...{ ...PACKED, seq, epoch_number: 'column6', epoch_leader: 'column7', kind },
+    ...{ id: storedId({ id: PACKED.id, kind, seq }), hash: packedBytes('-32', '32') },
+  };
   return {
     begin: db.prepare('BEGIN IMMEDIATE'),
     commit: db.prepare('COMMIT'),
     rollback: db.prepare('ROLLBACK'),
-    insertEntry: entries(1),
-    insertEntries: entries(ROWS_AT_ONCE),
+    insertEntries: new PackedInsert(db, { table: 'log', width: 8, columns }),
     cut: db.prepare('DELETE FROM log WHERE seq > ?'),
     saveState: db.prepare(
       `UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?,
@@ -470,20 +466,20 @@ function prepare(db: Database): Statements {
     readActs: db
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_acts
-         WHERE kind = 0 AND substr(body, 1, 1) BETWEEN x'40' AND x'7f' AND seq BETWEEN ? AND ?
+         WHERE ${IS_ACT} AND seq BETWEEN ? AND ?
          ORDER BY seq`,
       )
       .raw(),
     readFiles: db
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_files
-         WHERE kind = 0 AND substr(body, 1, 1) = x'03' AND seq BETWEEN ? AND ? ORDER BY seq`,
+         WHERE ${IS_FILE} AND seq BETWEEN ? AND ? ORDER BY seq`,
       )
       .raw(),
     readEdits: db
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_edits
-         WHERE kind = 0 AND substr(body, 1, 1) IN (x'20', x'22', x'23') AND author = ? AND seq BETWEEN ? AND ?
+         WHERE ${IS_ADDITION} AND author = ? AND seq BETWEEN ? AND ?
          ORDER BY seq`,
       )
       .raw(),

@@ -34,11 +34,9 @@ export class Eraser {
    * Carries out a deletion that has just been written. True if something may have been erased: then its text has to
    * leave the write-ahead log as well, also if another write has taken the message itself away before.
    */
-  carryOut(row: MessageRow): boolean {
-    const id = deletedBy(row[4]);
-    if (id === null) return false;
-    const deletion = messageOfRow(row);
-    if (!this.#signatures.isProven(deletion)) return false;
+  carryOut(deletion: Message): boolean {
+    const id = deletedBy(deletion.body);
+    if (id === null || !this.#signatures.isProven(deletion)) return false;
     const key = Buffer.alloc(UUID_BYTES);
     writeUuid(id, key, 0);
     const found = this.#find.get(key) as MessageRow | undefined;

@@ -25,6 +25,8 @@ export type LogRow = [
 /** Kinds by the number that is stored. */
 export const ENTRY_KINDS: readonly EntryKind[] = ['message', 'voters', 'leader'];
 
+export const MESSAGE = ENTRY_KINDS.indexOf('message');
+
 const HASH_BYTES = 32;
 const ID_MAX = 2 ** 31 - 1;
 
@@ -50,14 +52,15 @@ export function isWhole(row: LogRow): boolean {
 }
 
 /**
- * The id under which an entry that is no message is stored. Only messages are found by their ids, and no two messages have
- * the same one. A leader whose program lies can give its other entries any ids, so each has its number behind it.
+ * The id of a packed entry as it is stored, in SQL (statements.ts). Only messages are found by their ids, and no two messages
+ * have the same one. A leader whose program lies can give its other entries any ids, so each has its number behind it.
  */
-export function numberedId(id: Uint8Array, seq: number): Buffer {
-  const column = Buffer.alloc(UUID_BYTES + 8);
-  column.set(id);
-  column.writeBigUInt64BE(BigInt(seq), UUID_BYTES);
-  return column;
+export function storedId({
+  id,
+  kind,
+  seq,
+}: Readonly<Record<'id' | 'kind' | 'seq', string>>): string {
+  return `CASE ${kind} WHEN ${MESSAGE} THEN ${id} ELSE unhex(hex(${id}) || printf('%016X', ${seq})) END`;
 }
 
 /** The id itself in that column. */

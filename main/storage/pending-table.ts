@@ -4,16 +4,20 @@
  * on disk would cost more than the rows, and a whole run of them goes with one DELETE.
  */
 import type { Database, Statement } from 'better-sqlite3';
-import { insertRows, placeholders, ROWS_AT_ONCE } from './statements.ts';
+import { crc32 } from 'node:zlib';
+import { UUID_BYTES } from '../../shared/protocol/uuid.ts';
+import { PACKED, PackedInsert } from './statements.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import { messageOfRow, type MessageRow } from './stored-state.ts';
-import { crcOfMessage, type PendingRow } from './write-codec.ts';
+import { crcOfMessage, endOf, type EntryPlace, type MessagePlace } from './write-codec.ts';
+import { MESSAGE } from './log-row.ts';
+
+type PendingPlace = [...message: MessagePlace, ord: number, crc: number];
 
 /** Used inside a transaction of its owner; after one that failed it must not be used again. */
 export class PendingTable {
   readonly #places = new Map<string, number>();
-  readonly #insertOne: Statement;
-  readonly #insertMany: Statement;
+  readonly #insert: PackedInsert<PendingPlace>;
   readonly #removeRange: Statement;
   readonly #find: Statement;
   readonly #replaceBody: Statement;
@@ -21,11 +25,8 @@ export class PendingTable {
   #next = 1;
 
   constructor(db: Database) {
-    const columns = 'ord, id, author, after, sent_at, body, crc';
-    const insert = (count: number): Statement =>
-      db.prepare(`INSERT INTO pending (${columns}) VALUES ${placeholders(7, count)}`);
-    this.#insertOne = insert(1);
-    this.#insertMany = insert(ROWS_AT_ONCE);
+    const columns = { ...PACKED, ord: 'column5', crc: 'column6' };
+    this.#insert = new PackedInsert(db, { table: 'pending', width: 6, columns });
     this.#removeRange = db.prepare('DELETE FROM pending WHERE ord BETWEEN ? AND ?');
     this.#find = db
       .prepare('SELECT id, author, after, sent_at, body FROM pending WHERE ord = ?')
@@ -49,19 +50,21 @@ export class PendingTable {
    * Adds messages before or behind all others, giving the rows their places; known ids stay where they
    * are. Their places stay empty: only the order of places matters.
    */
-  add(rows: readonly PendingRow[], at: 'front' | 'back'): void {
-    if (at === 'front') this.#first -= rows.length;
+  add(packed: Buffer, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+    if (at === 'front') this.#first -= messages.length;
     let ord = at === 'front' ? this.#first : this.#next;
-    if (at === 'back') this.#next += rows.length;
-    const fresh: PendingRow[] = [];
-    for (const row of rows) {
-      row[0] = ord++;
-      const key = keyOf(row[1]);
-      if (this.#places.has(key)) continue;
-      this.#places.set(key, row[0]);
-      fresh.push(row);
+    if (at === 'back') this.#next += messages.length;
+    const fresh: PendingPlace[] = [];
+    for (const message of messages) {
+      const key = keyOf(packed, message[0]);
+      if (!this.#places.has(key)) {
+        this.#places.set(key, ord);
+        const crc = crc32(packed.subarray(message[0], endOf(message)));
+        fresh.push([message[0], message[1], message[2], message[3], ord, crc]);
+      }
+      ord += 1;
     }
-    insertRows(fresh, this.#insertMany, this.#insertOne);
+    this.#insert.run(packed, fresh);
   }
 
   /** Gives a message another body, if it is held and `change` makes one. */
@@ -73,12 +76,13 @@ export class PendingTable {
     if (body !== null) this.#replaceBody.run(body, crcOfMessage({ ...message, body }), ord);
   }
 
-  /** Removes messages; ids that are not held are left out. */
-  remove(ids: readonly Buffer[]): void {
+  /** Removes the messages of these entries, as far as they are held. */
+  remove(packed: Buffer, entries: readonly EntryPlace[]): void {
     let from = 0;
     let to = -1;
-    for (const id of ids) {
-      const key = keyOf(id);
+    for (const entry of entries) {
+      if (entry[7] !== MESSAGE) continue;
+      const key = keyOf(packed, entry[0]);
       const ord = this.#places.get(key);
       if (ord === undefined) continue;
       this.#places.delete(key);
@@ -93,6 +97,6 @@ export class PendingTable {
 }
 
 /** One character for each byte: compared and hashed faster than the bytes. */
-function keyOf(id: Buffer): string {
-  return id.toString('latin1');
+function keyOf(bytes: Buffer, at = 0): string {
+  return bytes.toString('latin1', at, at + UUID_BYTES);
 }

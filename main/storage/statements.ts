@@ -1,10 +1,29 @@
 /**
- * Statements for many rows: one call for 32 of them costs a third less than 32 calls.
+ * Inserts packed messages (write-codec.ts). SQLite cuts the columns out of the packed bytes itself, and gets only numbers for
+ * each row: a buffer for each column would cost as much as storing it.
  */
-import type { Statement } from 'better-sqlite3';
+import type { Database, Statement } from 'better-sqlite3';
+import { endOf, type MessagePlace } from './write-codec.ts';
 
 /** Rows of one INSERT: beyond it nothing is gained any more. */
-export const ROWS_AT_ONCE = 32;
+const ROWS_AT_ONCE = 32;
+
+/** The hash of an entry stands before its message. */
+const BYTES_BEFORE = 32;
+
+/** So many bytes, so far behind the start of a message. `column1` to `column4` are the numbers of a {@link MessagePlace}. */
+export function packedBytes(behind: string, length: string): string {
+  return `substr(@bytes, column1 - @before + ${behind}, ${length})`;
+}
+
+/** The columns of a message, in SQL. */
+export const PACKED = {
+  id: packedBytes('0', '16'),
+  after: `CASE WHEN column2 THEN ${packedBytes('17', '16')} END`,
+  author: packedBytes('column2 + 17', '32'),
+  sent_at: 'column3',
+  body: packedBytes('column2 + 61', 'column4'),
+};
 
 /** `(?, ?), (?, ?)`: the values of `rows` rows. */
 export function placeholders(columns: number, rows: number): string {
@@ -12,19 +31,38 @@ export function placeholders(columns: number, rows: number): string {
   return Array<string>(rows).fill(row).join(', ');
 }
 
-/** Runs `many` for {@link ROWS_AT_ONCE} rows as long as there are enough, then `one` for each. */
-export function insertRows(
-  rows: readonly (readonly unknown[])[],
-  many: Statement,
-  one: Statement,
-): void {
-  let at = 0;
-  for (; at + ROWS_AT_ONCE <= rows.length; at += ROWS_AT_ONCE) {
-    const parameters: unknown[] = [];
-    for (let i = at; i < at + ROWS_AT_ONCE; i++) {
-      for (const value of rows[i] as readonly unknown[]) parameters.push(value);
-    }
-    many.run(...parameters);
+/** Its owner rolls back the whole transaction if a row is refused. */
+export class PackedInsert<Place extends readonly [...MessagePlace, ...number[]]> {
+  readonly #one: Statement;
+  readonly #many: Statement;
+
+  /** `columns`: how each is made of the `width` numbers of a place. */
+  constructor(
+    db: Database,
+    into: { table: string; width: Place['length']; columns: Readonly<Record<string, string>> },
+  ) {
+    const { columns, table, width } = into;
+    const insert = (rows: number): Statement =>
+      db.prepare(
+        `INSERT OR FAIL INTO ${table} (${Object.keys(columns).join()})
+         SELECT ${Object.values(columns).join()} FROM (VALUES ${placeholders(width, rows)})`,
+      );
+    this.#one = insert(1);
+    this.#many = insert(ROWS_AT_ONCE);
   }
-  for (; at < rows.length; at++) one.run(...(rows[at] as readonly unknown[]));
+
+  /** The places ascend. */
+  run(packed: Buffer, places: readonly Place[]): void {
+    for (let at = 0; at < places.length;) {
+      const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
+      const from = Math.max(0, (places[at] as Place)[0] - BYTES_BEFORE);
+      const bytes = packed.subarray(from, endOf(places[at + count - 1] as Place));
+      const numbers: number[] = [];
+      for (const end = at + count; at < end; at++) {
+        for (const number of places[at] as Place) numbers.push(number);
+      }
+      // SQL counts bytes from 1.
+      (count === 1 ? this.#one : this.#many).run(...numbers, { bytes, before: from - 1 });
+    }
+  }
 }

@@ -7,6 +7,7 @@ import { crc32 } from 'node:zlib';
 import { assertNever } from '../../shared/assert.ts';
 import { ByteReader } from '../../shared/protocol/byte-reader.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
+import { HASH_BYTES } from '../../shared/protocol/entry-codec.ts';
 import type { KnownPeer, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../shared/protocol/key.ts';
@@ -23,22 +24,45 @@ const OP = {
   know: 7,
 } as const satisfies Record<WriteOp['kind'], number>;
 
-/** One row of `pending`; `ord`, its place, is the table's to give. */
-export type PendingRow = [
-  ord: number,
-  id: Buffer,
-  author: Buffer,
-  after: Buffer | null,
-  sentAt: number,
-  body: Buffer,
-  crc: number,
+/** Where a message stands in packed bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body. */
+export type MessagePlace = [at: number, afterBytes: number, sentAt: number, bodyBytes: number];
+
+/** The same for an entry. Its hash stands before its message. */
+export type EntryPlace = [
+  ...message: MessagePlace,
+  seq: number,
+  epochNumber: number,
+  epochLeader: number,
+  kind: number,
 ];
+
+type AnyPlace = Readonly<[...MessagePlace, ...number[]]>;
+
+/** Bytes of a packed message without `after` and body. */
+const FIXED_BYTES = UUID_BYTES + 1 + KEY_BYTES + 8 + 4;
+
+export function bodyAt(place: AnyPlace): number {
+  return place[0] + place[1] + FIXED_BYTES;
+}
+
+export function endOf(place: AnyPlace): number {
+  return bodyAt(place) + place[3];
+}
+
+/** The message at a place. */
+export function unpackMessage(packed: Buffer, place: AnyPlace): Message {
+  return readContent(new ByteReader(packed.subarray(place[0], endOf(place))));
+}
 
 /** Receives unpacked operations in order. */
 export interface OpSink {
   readonly cut: (after: number) => void;
-  readonly append: (rows: readonly LogRow[]) => void;
-  readonly addPending: (rows: readonly PendingRow[], at: 'front' | 'back') => void;
+  readonly append: (packed: Buffer, places: readonly EntryPlace[]) => void;
+  readonly addPending: (
+    packed: Buffer,
+    places: readonly MessagePlace[],
+    at: 'front' | 'back',
+  ) => void;
   readonly promise: (number: number, leader: number) => void;
   readonly mark: (seq: number) => void;
   readonly lastOwn: (id: Buffer) => void;
@@ -125,10 +149,14 @@ function unpackOp(c: Cursor, sink: OpSink): void {
     case OP.cut:
       return sink.cut(c.u53());
     case OP.append:
-      return sink.append(c.list(() => c.entry()));
+      return sink.append(
+        c.packed,
+        c.list(() => c.entry()),
+      );
     case OP['add-pending']: {
       const at = c.u8() === 1 ? 'front' : 'back';
       return sink.addPending(
+        c.packed,
         c.list(() => c.message()),
         at,
       );
@@ -148,32 +176,32 @@ function unpackOp(c: Cursor, sink: OpSink): void {
 
 /** Reads without copies: what it gives refers to the packed bytes. */
 class Cursor {
-  readonly #bytes: Buffer;
+  readonly packed: Buffer;
   at = 0;
 
   constructor(bytes: Buffer) {
-    this.#bytes = bytes;
+    this.packed = bytes;
   }
 
   u8(): number {
-    return this.#bytes[this.at++] as number;
+    return this.packed[this.at++] as number;
   }
 
   u32(): number {
-    const value = this.#bytes.readUInt32BE(this.at);
+    const value = this.packed.readUInt32BE(this.at);
     this.at += 4;
     return value;
   }
 
   u53(): number {
-    const value = this.#bytes.readUInt32BE(this.at) * 0x1_0000_0000;
+    const value = this.packed.readUInt32BE(this.at) * 0x1_0000_0000;
     this.at += 8;
-    return value + this.#bytes.readUInt32BE(this.at - 4);
+    return value + this.packed.readUInt32BE(this.at - 4);
   }
 
   bytes(length: number): Buffer {
     this.at += length;
-    return this.#bytes.subarray(this.at - length, this.at);
+    return this.packed.subarray(this.at - length, this.at);
   }
 
   list<T>(item: () => T): T[] {
@@ -183,33 +211,25 @@ class Cursor {
     return items;
   }
 
-  entry(): LogRow {
+  entry(): EntryPlace {
     const seq = this.u53();
     const epochNumber = this.u53();
     const epochLeader = this.u32();
     const kind = this.u8();
-    const hash = this.bytes(32);
-    const id = this.bytes(UUID_BYTES);
-    const after = this.#after();
-    const author = this.bytes(KEY_BYTES);
-    const sentAt = this.u53();
-    const body = this.bytes(this.u32());
-    return [seq, epochNumber, epochLeader, kind, id, author, after, sentAt, body, hash];
+    this.at += HASH_BYTES;
+    const message = this.message();
+    return [message[0], message[1], message[2], message[3], seq, epochNumber, epochLeader, kind];
   }
 
-  message(): PendingRow {
-    const from = this.at;
-    const id = this.bytes(UUID_BYTES);
-    const after = this.#after();
-    const author = this.bytes(KEY_BYTES);
+  message(): MessagePlace {
+    const { at } = this;
+    this.at += UUID_BYTES;
+    const afterBytes = this.u8() * UUID_BYTES;
+    this.at += afterBytes + KEY_BYTES;
     const sentAt = this.u53();
-    const body = this.bytes(this.u32());
-    const crc = crc32(this.#bytes.subarray(from, this.at));
-    return [0, id, author, after, sentAt, body, crc];
-  }
-
-  #after(): Buffer | null {
-    return this.u8() === 1 ? this.bytes(UUID_BYTES) : null;
+    const bodyBytes = this.u32();
+    this.at += bodyBytes;
+    return [at, afterBytes, sentAt, bodyBytes];
   }
 
   known(): KnownPeer {
@@ -253,16 +273,20 @@ export function unpackEntries(bytes: Uint8Array): Entry[] {
     // One object for a run of entries of one epoch.
     if (number !== epoch.number || leader !== epoch.leader) epoch = { number, leader };
     const kind = ENTRY_KINDS[r.u8()] ?? 'message';
-    const hash = r.bytes(32);
-    const id = r.uuid();
-    const after = r.u8() === 1 ? r.uuid() : null;
-    const author = r.key();
-    const sentAt = r.u53();
-    const body = r.bytes(r.u32());
+    const hash = r.bytes(HASH_BYTES);
+    const { id, author, after, sentAt, body } = readContent(r);
     if (r.error !== null) throw new RangeError(`packed entries: ${r.error}`);
     entries.push({ id, author, after, sentAt, body, seq, epoch, kind, hash });
   }
   return entries;
+}
+
+function readContent(r: ByteReader): Message {
+  const id = r.uuid();
+  const after = r.u8() === 1 ? r.uuid() : null;
+  const author = r.key();
+  const sentAt = r.u53();
+  return { id, author, after, sentAt, body: r.bytes(r.u32()) };
 }
 
 /** Ids in 16 bytes each. */

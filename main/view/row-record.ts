@@ -8,7 +8,6 @@ import { FILE, LIST, textIn } from '../../shared/record/record.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import { saidIn } from '../../shared/record/said.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import { numberedId } from '../storage/log-row.ts';
 
 /** In the order of {@link COLUMNS}. */
 export type RowRecord = [
@@ -139,4 +138,12 @@ export function keyBytes(key: PeerKey): Uint8Array {
   const bytes = new Uint8Array(KEY_BYTES);
   writeKey(key, bytes, 0);
   return bytes;
+}
+
+/** A leader whose program lies can give entries that are no messages any ids, so each has its number behind it. */
+function numberedId(id: Uint8Array, seq: number): Buffer {
+  const column = Buffer.alloc(id.length + 8);
+  column.set(id);
+  column.writeBigUInt64BE(BigInt(seq), id.length);
+  return column;
 }

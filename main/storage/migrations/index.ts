@@ -9,6 +9,7 @@ import { filesMigration } from './0002-files.ts';
 import { previewsMigration } from './0003-previews.ts';
 import { listsMigration } from './0004-lists.ts';
 import { journalMigration } from './0005-journal.ts';
+import { indexesMigration } from './0006-indexes.ts';
 
 /** In order; each leads to the next layout number. */
 const migrations: readonly string[] = [
@@ -17,6 +18,7 @@ const migrations: readonly string[] = [
   previewsMigration,
   listsMigration,
   journalMigration,
+  indexesMigration,
 ];
 
 /** Layouts up to this number were never released, and are not brought forward. */
