@@ -11,6 +11,7 @@ import { defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
+import { EVENTS, REQUEST_NAMES } from './shared/ipc/requests.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const nodeTarget = 'node20.18';
@@ -116,11 +117,23 @@ const preloadConfig: InlineConfig = {
     rolldownOptions: {
       input: `${root}preload/index.ts`,
       external: ['electron'],
+      plugins: [namesOfRequests()],
       output: { format: 'cjs', entryFileNames: 'index.cjs', codeSplitting: false },
     },
   },
   ssr: { noExternal: true, external: ['electron'] },
 };
+
+/** The preload needs only the names of the requests. Their checks and texts would make it fifty times as long. */
+function namesOfRequests(): Plugin {
+  return {
+    name: 'names-of-requests',
+    load: (id) =>
+      id.endsWith('/shared/ipc/requests.ts')
+        ? `export const { EVENTS, REQUEST_NAMES } = ${JSON.stringify({ EVENTS, REQUEST_NAMES })};`
+        : null,
+  };
+}
 
 /** The playground is one page that opens from a file, where a browser loads neither scripts nor styles. */
 const playgroundConfig: InlineConfig = {

@@ -1,6 +1,5 @@
 /** The letters that stand for a person or a group. */
-
-const characters = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
+import { lettersOf } from '../../shared/text/beginning.ts';
 
 /** First characters, as people see them, of the first word and the last one; what stands in brackets after them is no name. */
 export function initialsOf(name: string, most: number): string {
@@ -16,6 +15,6 @@ function wordsIn(text: string, border: RegExp): readonly string[] {
 }
 
 function firstCharacter(word: string): string {
-  for (const { segment } of characters.segment(word)) return segment;
+  for (const { segment } of lettersOf(word)) return segment;
   return '';
 }

@@ -15,6 +15,7 @@ import { withReferences } from '../../shared/text/references.ts';
 import type { TextNode, TextTag } from '../../shared/text/text-node.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { Code } from './code.tsx';
+import { whenNeeded } from '../../shared/when-needed.ts';
 
 /** A text with more than this is folded: about half a window. Length in UTF-16 units. */
 const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;
@@ -26,7 +27,12 @@ const LEFT = { length: 1_000, lines: 12 } as const;
 const CUT_WORD = /\s\S{0,40}$/;
 
 /** A few emoji and nothing else: they are shown large. Written as text, because the flag is newer than our target. */
-const EMOJI = new RegExp('^(?:\\p{RGI_Emoji}\\s*){1,5}$', 'v');
+const fewEmoji = whenNeeded(() => new RegExp('^(?:\\p{RGI_Emoji}\\s*){1,5}$', 'v'));
+
+/** That pattern lists thousands of emoji and takes long to make. Most texts show at once that they don't need it. */
+function isFewEmoji(text: string): boolean {
+  return !/[a-z]/i.test(text) && fewEmoji().test(text);
+}
 
 /** Widest indent of an item's further lines, in characters. */
 const INDENT_MAX = 12;
@@ -64,7 +70,7 @@ export const MessageText = memo(function MessageText(props: {
     was.current = props.unfolded;
   }, [props.unfolded]);
   return (
-    <div className="text" data-emoji={EMOJI.test(props.text)}>
+    <div className="text" data-emoji={isFewEmoji(props.text)}>
       {withReferences(parseText(props.unfolded ? props.text : folded), props.mentions ?? []).map(
         render,
       )}

@@ -32,6 +32,7 @@ import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
 import { type Attachment, readAttachment, writeAttachment } from './attachment.ts';
 import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
 import { type List, type NewList, readList, writeList } from './list.ts';
+import { lettersOf } from '../text/beginning.ts';
 
 /** A text, with the message and the people that it refers to, and perhaps with a file or a list. */
 export interface Text {
@@ -195,11 +196,9 @@ export function nameIn(content: Uint8Array): string | null {
   return name === null || name.trim() === '' || /\p{Cc}/u.test(name) ? null : name;
 }
 
-const signs = new Intl.Segmenter();
-
 /** Whether this is one emoji, as somebody sees it: a flag, a family or a hand with its colour is one. */
 export function isOneEmoji(text: string): boolean {
-  return isEmoji(text) && [...signs.segment(text)].length === 1;
+  return isEmoji(text) && [...lettersOf(text)].length === 1;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** What the catalogues build their sentences with: plurals, lists and numbers in the manner of a language. Pure. */
 import { inRegion } from './region.ts';
+import { whenNeeded } from '../when-needed.ts';
 
 /** Units of a file's size, the largest first. */
 const UNITS = [
@@ -50,11 +51,6 @@ function numbersIn(locale: string): Intl.NumberFormat {
   const format = numbers.get(locale) ?? new Intl.NumberFormat(locale);
   numbers.set(locale, format);
   return format;
-}
-
-function whenNeeded<Tool>(make: () => Tool): () => Tool {
-  let tool: Tool | undefined;
-  return () => (tool ??= make());
 }
 
 /** A sentence with parts that are more than text, such as a name in bold: it is translated as a whole. */
