@@ -76,6 +76,9 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
         plugins: [addonsOfDht()],
         output: {
           format: 'es',
+          // Node reads a short file with one byte a character faster.
+          comments: false,
+          charset: 'ascii',
           entryFileNames: '[name].js',
           chunkFileNames: 'chunk-[name]-[hash].js',
         },

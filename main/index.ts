@@ -12,6 +12,7 @@ import {
   app,
   clipboard,
   dialog,
+  Menu,
   nativeTheme,
   powerMonitor,
   powerSaveBlocker,
@@ -72,7 +73,6 @@ import { asksPeople } from './node/firewall.ts';
 import { openPeer } from './node/peer.ts';
 import { prepareThread } from './storage/storage-threads.ts';
 import { Views } from './view/views.ts';
-import { lookAt } from './web/page-look.ts';
 import { WAYS_OUT } from './web/ways-out.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -96,6 +96,8 @@ endOnBugs(
 registerPageScheme();
 enableSandbox();
 denyHosts();
+// Otherwise Electron builds a menu of its own before ours.
+Menu.setApplicationMenu(null);
 // A clone has no shortcut. Windows then knows the app by its program.
 app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath);
 // Until it is known what somebody has chosen.
@@ -130,9 +132,6 @@ function start(line: CommandLine): void {
     app.exit(1);
     return;
   }
-  // These threads get ready while Electron does.
-  if (groups.groups().length > 0) prepareThread();
-  const views = new Views(log);
   const links: string[] = [];
   const keepLink = (event: { preventDefault: () => void }, url: string): void => {
     event.preventDefault();
@@ -142,7 +141,7 @@ function start(line: CommandLine): void {
   void app.whenReady().then(() => {
     app.off('open-url', keepLink);
     const link = links.find(isInviteLink) ?? line.link;
-    boot({ ...line, link }, root, { groups, views });
+    boot({ ...line, link }, root, groups);
   });
 }
 
@@ -159,33 +158,24 @@ function openerFor(
   return (options, onEvent) => openPeer({ opensLate, ...options, ...forTests, ...around }, onEvent);
 }
 
-/** The app opens these before Electron is ready. */
-interface Prepared {
-  readonly groups: Groups;
-  readonly views: Views;
-}
-
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, prepared: Prepared): void {
-  const { groups } = prepared;
+function boot(line: CommandLine, root: string, groups: Groups): void {
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = groups.settings().theme;
   speak(groups.settings().language, app.getLocale(), systemRegion());
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
-  let window: BrowserWindow | null = null;
-  const toFront = (): void => {
-    if (window !== null) focusWindow(window);
-  };
-  const tell = (event: PageEvent): void => {
-    if (window !== null) sendEvent(window, event);
-  };
-  const isFocused = (): boolean => window?.isFocused() === true;
-  const parts = openHome(line, prepared, { isFocused, tell, toFront });
-  const { home, neighbours, room, viewer } = parts;
   const findFile: FindFile = (group, message) =>
     home.get(group)?.participant?.files.whole(message) ?? null;
   guardPage(groups.settings(), findFile);
+  const hidden = isStartedAtLogin(line);
+  // First of all: its page takes longest, and the groups open meanwhile.
+  const window = openWindow({ groups, preload, icon: developmentIcon(), hidden, log });
+  const toFront = (): void => focusWindow(window);
+  const tell = (event: PageEvent): void => sendEvent(window, event);
+  const isFocused = (): boolean => window.isFocused();
+  const parts = openHome(line, groups, { isFocused, tell, toFront });
+  const { home, neighbours, room, viewer } = parts;
   const tray = openTray(groups, toFront);
   const wakefulness = keepAwake(groups);
   const run = (command: Command): void => {
@@ -202,7 +192,7 @@ function boot(line: CommandLine, root: string, prepared: Prepared): void {
       speak(now.language, app.getLocale(), systemRegion());
       setMenu(menu);
     }
-    if (window !== null) applyTextSize(window, now);
+    applyTextSize(window, now);
     for (const part of [home, neighbours, tray, wakefulness]) void part.renew();
     void room.tidy();
     applyToSystem(now, before, line.data === null ? [] : ['--data', root]);
@@ -211,30 +201,30 @@ function boot(line: CommandLine, root: string, prepared: Prepared): void {
     ...{ sights, home, viewer, groups, room, applySettings },
     openLink: (url) => openLink(window, url),
     lookAtPage: (url) => lookAtPage(window, url),
-    askWhere: async (title, form) => (window === null ? null : askWhere(window, title, form)),
-    askWhereFile: async (name) => (window === null ? null : askWhereFile(window, name)),
+    askWhere: (title, form) => askWhere(window, title, form),
+    askWhereFile: (name) => askWhereFile(window, name),
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.hasPlace(),
     takeUpdate: () => parts.updates.take(() => void openLink(window, releases ?? '')),
   });
   serveRequests({ groups: home, viewer, computer }, log);
-  const hidden = isStartedAtLogin(line);
-  window = openWindow({ groups, preload, icon: developmentIcon(), hidden, log });
-  leaveOnClose(window, { ...parts, ...prepared, tray });
+  leaveOnClose(window, { ...parts, groups, tray });
   followLinks(window, viewer);
   // An app without a window and without an icon could not be reached.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
 
-/** What the groups do with the window, as long as there is one. */
-interface WindowAhead {
+/** What the groups do with the window. */
+interface HomeWindow {
   readonly isFocused: () => boolean;
   readonly tell: (event: PageEvent) => void;
   readonly toFront: () => void;
 }
 
 /** Opens the groups of this user, and finds others in the same network. */
-function openHome(line: CommandLine, { groups, views }: Prepared, window: WindowAhead) {
+function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
+  if (groups.groups().length > 0) prepareThread();
+  const views = new Views(log);
   const notifications = new Notifications((group, message) => {
     window.toFront();
     if (message === null) viewer.select(group);
@@ -273,7 +263,7 @@ function openHome(line: CommandLine, { groups, views }: Prepared, window: Window
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = takeFirstStep({ home, viewer, groups, readClipboard }, line);
   viewer.wait(within(firstStep, patienceMs));
-  return { home, neighbours, notifications, rest, room, updates, viewer };
+  return { home, neighbours, notifications, rest, room, updates, viewer, views };
 }
 
 /** Hears of new versions, if this build names a place for them. */
@@ -293,19 +283,20 @@ function openUpdates(changed: () => void): Updates {
 }
 
 /** Opens an address for which somebody has clicked in the window. */
-async function openLink(window: BrowserWindow | null, url: string): Promise<void> {
-  if (window !== null) await openExternalLink(url, window.webContents, log);
+async function openLink(window: BrowserWindow, url: string): Promise<void> {
+  await openExternalLink(url, window.webContents, log);
 }
 
 /** Asks the site behind an address for which somebody has clicked in the window. */
-async function lookAtPage(window: BrowserWindow | null, url: string): Promise<PageLook | null> {
-  const isMeant = window !== null && (await isPreviewWanted(url, window.webContents));
-  return isMeant ? lookAt(url, WAYS_OUT) : null;
+async function lookAtPage(window: BrowserWindow, url: string): Promise<PageLook | null> {
+  const isMeant = await isPreviewWanted(url, window.webContents);
+  // Its reader of HTML is large, and most starts never need it.
+  return isMeant ? (await import('./web/page-look.ts')).lookAt(url, WAYS_OUT) : null;
 }
 
 /** How much of a long task is done, in the system's list of windows. */
-function showProgress(window: BrowserWindow | null, share: number | null): void {
-  if (window?.isDestroyed() === false) window.setProgressBar(share ?? -1);
+function showProgress(window: BrowserWindow, share: number | null): void {
+  if (!window.isDestroyed()) window.setProgressBar(share ?? -1);
 }
 
 /** Windows that show the protocol at work. */
