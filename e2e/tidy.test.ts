@@ -22,6 +22,8 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0002-files.ts': '788841acb447b1fce767b0e3a21e76bd916e50a2658a428d0cbb3ff4ba2f33d3',
   '0003-previews.ts': 'd3954e6a2c095e8a9944efcef02743dbbce118f0437930b476854ac183760c9f',
   '0004-lists.ts': 'a20aa3ffad91eeb448e53a8a3854eb898cf1edccddaf51a11786f086bf5d147a',
+  '0005-journal.ts': '203fa6ab79891e412f9c096d45559a6985892eacc943eb8260625b87fb6e4f93',
+  '0006-indexes.ts': '3ffa64f0857f922055840ac51f2a54ffddf9c5ec638cac1606032b9018bcf018',
 };
 
 const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], {
