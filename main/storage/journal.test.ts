@@ -111,6 +111,13 @@ describe('a store', () => {
     expect(await afterCrash()).toEqual(log);
   });
 
+  test('opens after a write without operations', async () => {
+    const { write } = await founded();
+    await write();
+    await write(append(...log.slice(1, 2)));
+    expect(await afterCrash()).toEqual(log.slice(0, 2));
+  });
+
   test('refuses a damaged journal', async () => {
     const { write } = await founded();
     for (const entry of log.slice(1, 5)) await write(append(entry));

@@ -1,15 +1,16 @@
 /**
- * The journal: a small file beside the database, for writes that come one at a time. A transaction of SQLite takes two
- * hand-overs between threads and four pages, and a record here takes one call to the system. A write in the journal is
- * durable. The database gets it a moment later, or at the next opening after a crash.
+ * The journal: a small file beside the database, for writes that come one at a time. For a transaction, another
+ * thread has to run SQLite and write four pages of the database; a record here takes one call to the system. A write in the
+ * journal is durable. The database gets it a moment later, or at the next opening after a crash.
  *
  * Records stand one behind the other from the start of the file: key 8 · length 4 · CRC 4 · packed operations. Only records
- * with the key that the database names count. Each write to the database names a new key, which empties the journal.
+ * with the key that the database names count. Each write to the database names a new key, so older records count no more.
  * The key is secret, so nobody can send a text that looks like a record.
  */
 import { closeSync, constants, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
+import type { NodeError } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 
 /** Name of the journal in its data folder. */
@@ -57,21 +58,21 @@ function packedAt(journal: Buffer, at: number, mark: Buffer): Buffer | null {
 }
 
 /**
- * Gives `take` what the journal of a folder holds, and empties the file afterwards unless `take` objects. A folder without a
- * journal gets one.
+ * Gives `take` the bytes of a folder's journal, and then fills the file with zeros. If `take` returns an error, the file stays
+ * as it is. A folder without a journal gets one.
  */
-export function emptyJournal<Objection>(
+export function emptyJournal(
   folder: string,
-  take: (journal: Buffer) => Objection | null,
-): Objection | null {
+  take: (journal: Buffer) => NodeError | null,
+): NodeError | null {
   const file = openSync(join(folder, JOURNAL_FILE), constants.O_RDWR | constants.O_CREAT, 0o600);
   try {
     const [journal, empty] = [readFileSync(file), Buffer.alloc(JOURNAL_BYTES)];
-    const objection = take(journal);
-    if (objection !== null || journal.equals(empty)) return objection;
+    const failure = take(journal);
+    if (failure !== null || journal.equals(empty)) return failure;
     for (let at = 0; at < empty.length;) at += writeSync(file, empty, at, empty.length - at, at);
     fsyncSync(file);
-    if (journal.length === 0) syncFolder(folder);
+    if (journal.length < JOURNAL_BYTES) syncFolder(folder);
     return null;
   } finally {
     closeSync(file);

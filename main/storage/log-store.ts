@@ -78,7 +78,7 @@ export interface EntryRange {
 export interface StoreHandlers {
   /** Every write up to this number is durable. */
   readonly persisted: (upTo: number) => void;
-  /** The disk refused a write (DISK), or damage was found (CORRUPT). Told once; nothing is written after. */
+  /** The disk refused a write (DISK), or damage was found (CORRUPT). Told once; no later write is stored. */
   readonly failed: (error: NodeError) => void;
 }
 

@@ -1,5 +1,6 @@
 /** The files in a data folder, and whether somebody has taken them away while they are open. */
-import { statSync } from 'node:fs';
+import { type BigIntStats, statSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { NodeError } from '../../shared/model.ts';
 
@@ -8,16 +9,13 @@ export const DATABASE_FILE = 'lockstep.db';
 
 /**
  * The files of an open database. Most systems let anybody delete or replace them; SQLite then goes on writing to files
- * that nobody finds again. Windows keeps files that are open.
+ * that nobody finds again.
  */
 export class OpenFiles {
   readonly #identities: ReadonlyMap<string, string | null>;
 
-  /** `more`: names of further files in the folder. */
-  constructor(folder: string, ...more: readonly string[]) {
-    const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`, ...more];
-    const files = process.platform === 'win32' ? [] : names.map((name) => join(folder, name));
-    this.#identities = new Map(files.map((each) => [each, identityOf(each)]));
+  constructor(folder: string) {
+    this.#identities = new Map(removableIn(folder).map((each) => [each, identityOf(each)]));
   }
 
   /** Whether they are still where they were opened. */
@@ -26,15 +24,33 @@ export class OpenFiles {
   }
 }
 
+/** A text that changes when one of these files, or the further one, is deleted or replaced. It does not hold up this thread. */
+export async function identityOfFiles(folder: string, further: string): Promise<string> {
+  const identities: (string | null)[] = [];
+  for (const file of removableIn(folder, further)) {
+    identities.push(await stat(file, { bigint: true }).then(identityIn, () => null));
+  }
+  return identities.join();
+}
+
+/** Windows keeps files that are open. */
+function removableIn(folder: string, ...further: readonly string[]): readonly string[] {
+  const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`, ...further];
+  return process.platform === 'win32' ? [] : names.map((name) => join(folder, name));
+}
+
 /** Which file has this name; null if there is none. */
 function identityOf(file: string): string | null {
   try {
-    const { dev, ino } = statSync(file, { bigint: true });
-    return `${dev}:${ino}`;
+    return identityIn(statSync(file, { bigint: true }));
   } catch {
     // Deleted, or the drive is gone.
     return null;
   }
+}
+
+function identityIn({ dev, ino }: BigIntStats): string {
+  return `${dev}:${ino}`;
 }
 
 /** The error for files that are not there any more. */

@@ -8,7 +8,6 @@ import type { Entry, MessageId } from '../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../shared/protocol/uuid.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { JournalWriter } from './journal-writer.ts';
-import { JOURNAL_FILE } from './journal.ts';
 import type {
   EntryRange,
   FolderFacts,
@@ -18,7 +17,7 @@ import type {
   StoreHandlers,
   StoreOptions,
 } from './log-store.ts';
-import { diskError, OpenFiles, vanished } from './place.ts';
+import { diskError } from './place.ts';
 import { type PackedStored, unpackStored } from './stored-state.ts';
 import type { Reply, Request } from './storage-server.ts';
 import { diskOf, type Line, openLine } from './storage-threads.ts';
@@ -31,21 +30,22 @@ const NOTHING = new Uint8Array(0);
 export async function openSqliteLogStore(
   options: StoreOptions,
 ): Promise<Result<LogStore, NodeError>> {
-  const { folder, tail } = options;
+  const { folder, tail, handlers } = options;
   const line = openLine(folder, tail, await diskOf(folder));
   const [reply] = (await once(line.port, 'message')) as [Reply];
   if (reply.kind === 'refused') return line.closed.then(() => err(reply.error));
   assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
   try {
     const journal = await JournalWriter.open(folder);
-    return ok(new SqliteLogStore({ ...options, line, journal }, reply.stored));
+    return ok(new SqliteLogStore({ handlers, line, journal }, reply.stored));
   } catch (error) {
     line.port.postMessage({ kind: 'close' } satisfies Request, []);
     return line.closed.then(() => err(diskError(folder, (error as Error).message)));
   }
 }
 
-interface Opened extends StoreOptions {
+interface Opened {
+  readonly handlers: StoreHandlers;
   readonly line: Line;
   readonly journal: JournalWriter;
 }
@@ -61,20 +61,18 @@ class SqliteLogStore implements LogStore {
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor({ folder, handlers, journal, line }: Opened, stored: PackedStored) {
+  constructor({ handlers, journal, line }: Opened, stored: PackedStored) {
     this.stored = unpackStored(stored);
     this.#line = line;
     this.#journal = journal;
     this.#handlers = handlers;
-    const files = new OpenFiles(folder, JOURNAL_FILE);
     this.#writes = new WriteQueue({
       journal,
       highestId: stored.highestId,
       isAsked: () => this.#answers.size > 0,
-      checkPlace: () => (files.areThere() ? undefined : this.#fail(vanished(folder))),
       toDatabase: (request) => this.#post(request, request.packed),
       persisted: handlers.persisted,
-      failed: (error) => this.#fail(diskError(folder, error.message)),
+      failed: (error) => this.#fail(error),
     });
     line.port.on('message', (reply: Reply) => this.#onReply(reply));
   }
@@ -110,7 +108,7 @@ class SqliteLogStore implements LogStore {
   }
 
   write(write: Write): void {
-    this.#writes.write(write);
+    if (this.#closing === null) this.#writes.write(write);
   }
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
@@ -139,13 +137,14 @@ class SqliteLogStore implements LogStore {
 
   async abandon(): Promise<void> {
     this.#end();
+    await this.#journal.close();
     this.#line.cut();
     await this.close();
   }
 
   async #close(): Promise<void> {
     await this.#writes.finish();
-    // While this process still has the lock of the database.
+    // The next process may use the journal as soon as the database is closed.
     await this.#journal.close();
     this.#post({ kind: 'close' });
     await this.#line.closed;

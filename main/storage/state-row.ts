@@ -53,7 +53,7 @@ export function sealOf(state: StateRow, { pending, known }: RowCounts): Buffer {
     state.created_at,
     pending,
     known,
-    // Seals of earlier layouts have no place for it.
+    // Without a key the seal is the same as in the layouts before the journal.
     ...(state.journal_key === null ? [] : [state.journal_key]),
   ];
   return Buffer.from(sha256(Buffer.from(JSON.stringify(content))));

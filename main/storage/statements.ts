@@ -11,7 +11,7 @@ const ROWS_AT_ONCE = 32;
 /** The hash of an entry stands before its message. */
 const BYTES_BEFORE = 32;
 
-/** So many bytes, so far behind the start of a message. `column1` to `column4` are the numbers of a {@link MessagePlace}. */
+/** SQL for `length` bytes that begin `behind` bytes after the start of a message. `column1` to `column4` are the numbers of a {@link MessagePlace}. */
 export function packedBytes(behind: string, length: string): string {
   return `substr(@bytes, column1 - @before + ${behind}, ${length})`;
 }
@@ -31,7 +31,7 @@ export function placeholders(columns: number, rows: number): string {
   return Array<string>(rows).fill(row).join(', ');
 }
 
-/** Its owner rolls back the whole transaction if a row is refused. */
+/** A refused row leaves those before it in the table, so the caller must roll back its transaction. */
 export class PackedInsert<Place extends readonly [...MessagePlace, ...number[]]> {
   readonly #one: Statement;
   readonly #many: Statement;
@@ -51,7 +51,7 @@ export class PackedInsert<Place extends readonly [...MessagePlace, ...number[]]>
     this.#many = insert(ROWS_AT_ONCE);
   }
 
-  /** The places ascend. */
+  /** `places` are in the order in which they stand in `packed`. */
   run(packed: Buffer, places: readonly Place[]): void {
     for (let at = 0; at < places.length;) {
       const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;

@@ -38,7 +38,6 @@ class Disk {
     journal: this.#journal(),
     highestId: '',
     isAsked: () => false,
-    checkPlace: () => {},
     toDatabase: (request) => this.requests.push(request),
     persisted: (upTo) => {
       this.reported = upTo;
@@ -58,7 +57,7 @@ class Disk {
     };
     const journal = {
       isBusy: false,
-      hasRoomFor: () => this.#at < ROOM,
+      takes: () => this.#at < ROOM,
       renew: () => {
         this.#at = 0;
         return ++this.#key;
@@ -140,4 +139,24 @@ test('a journal that hangs delays a write only until the database has it', () =>
   vi.advanceTimersByTime(LAZY_MS);
   disk.finishDatabase();
   expect(disk.reported).toBe(2);
+});
+
+test('later writes do not wait for a journal that the database has overtaken', () => {
+  const disk = new Disk();
+  for (const number of [1, 2, 3]) {
+    disk.queue.write({ number, ops: [{ kind: 'mark', seq: number }], urgent: true });
+    if (number === 2) vi.advanceTimersByTime(LAZY_MS);
+    disk.finishDatabase();
+  }
+  expect(disk.reported).toBe(3);
+});
+
+test('writes are stored whatever numbers their callers give them', () => {
+  const disk = new Disk();
+  for (const [at, number] of [0, 1, 1, 1].entries()) {
+    disk.queue.write({ number, ops: [{ kind: 'mark', seq: at + 1 }], urgent: true });
+    disk.queue.handOver();
+    disk.finishDatabase();
+  }
+  expect([disk.database.numbers, disk.reported]).toEqual([upTo(4), 1]);
 });

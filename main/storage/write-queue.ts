@@ -3,6 +3,7 @@
  * the journal (journal.ts). Every other write goes to the database, together with all that the journal holds. A write that
  * nothing waits for stays in memory until an urgent one comes.
  */
+import type { NodeError } from '../../shared/model.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Message, MessageId } from '../../shared/protocol/types.ts';
@@ -15,16 +16,14 @@ import { packOp } from './write-codec.ts';
 export const LAZY_MS = 50;
 
 export interface WriteQueueOptions {
-  readonly journal: Pick<JournalWriter, 'append' | 'hasRoomFor' | 'isBusy' | 'renew' | 'wipe'>;
+  readonly journal: Pick<JournalWriter, 'append' | 'isBusy' | 'renew' | 'takes' | 'wipe'>;
   /** No message in the log has a higher id. */
   readonly highestId: MessageId;
   /** The database works on a request that is no write of this queue. */
   readonly isAsked: () => boolean;
-  /** Ends the queue if the folder has lost the files that were opened. */
-  readonly checkPlace: () => void;
   readonly toDatabase: (request: Extract<Request, { kind: 'write' }>) => void;
   readonly persisted: (upTo: number) => void;
-  readonly failed: (error: Error) => void;
+  readonly failed: (error: NodeError) => void;
 }
 
 export class WriteQueue {
@@ -32,10 +31,12 @@ export class WriteQueue {
   /** All that the database has not been given, and how many of these bytes the journal has been given. */
   readonly #packer = new ByteWriter();
   #journaledBytes = 0;
-  /** Numbers of the last write that was taken, given to the database, stored there, and reported. */
+  /** How many writes were taken, given to the database, stored there, and reported. */
   readonly #last = { taken: 0, handed: 0, stored: 0, reported: 0 };
+  /** The numbers of those that are not reported. A peer that ends or starts makes writes of its own, and these may repeat one. */
+  readonly #numbers: number[] = [];
   #highestId: MessageId;
-  /** Something waits for a write that is on neither way yet. */
+  /** Something waits for a write that neither journal nor database has been given. */
   #isUrgent = false;
   /** The packed writes have something that only the database can do. */
   #needsDatabase = false;
@@ -53,7 +54,8 @@ export class WriteQueue {
 
   write({ number, ops, urgent }: Write): void {
     if (this.#hasEnded) return;
-    this.#last.taken = number;
+    this.#last.taken += 1;
+    this.#numbers.push(number);
     for (const op of ops) {
       this.#note(op);
       packOp(this.#packer, op);
@@ -99,7 +101,7 @@ export class WriteQueue {
     this.#options.toDatabase({ kind: 'write', upTo: last.handed, packed, journalKey });
   }
 
-  /** The database has stored the writes up to this number. */
+  /** The database has stored the writes of the request with this `upTo`. */
   stored(upTo: number): void {
     this.#last.stored = upTo;
     this.#goOn();
@@ -108,8 +110,8 @@ export class WriteQueue {
 
   /** Resolves once the database has every write and no deleted text is in the journal, or the queue has ended. */
   async finish(): Promise<void> {
+    this.handOver();
     while (!this.#hasEnded && (this.#last.stored < this.#last.taken || this.#deletedIn !== null)) {
-      this.handOver();
       await new Promise<void>((resolve) => {
         this.#moved = resolve;
       });
@@ -135,8 +137,10 @@ export class WriteQueue {
     }
     if (!this.#isUrgent) return;
     const isBehind = last.stored < last.handed || isAsked();
-    const hasRoom = journal.hasRoomFor(this.#packer.length - this.#journaledBytes);
-    if (isBehind || this.#needsDatabase || !hasRoom) this.handOver();
+    // The database has overtaken the journal's last write, which may hang.
+    const isLate = journal.isBusy && this.#journaledBytes === 0;
+    const fits = journal.takes(this.#packer.length - this.#journaledBytes);
+    if (isBehind || isLate || this.#needsDatabase || !fits) this.handOver();
     else if (!journal.isBusy) this.#append();
   }
 
@@ -147,11 +151,9 @@ export class WriteQueue {
     this.#isUrgent = false;
     this.#timer?.refresh();
     this.#options.journal.append(packed, (error) => this.#afterJournal(error, upTo));
-    // While the disk works.
-    this.#options.checkPlace();
   }
 
-  #afterJournal(error: Error | null, upTo: number): void {
+  #afterJournal(error: NodeError | null, upTo: number): void {
     if (error !== null) {
       this.#options.failed(error);
       return;
@@ -160,11 +162,12 @@ export class WriteQueue {
     this.#report(upTo);
   }
 
-  /** A write may be on both ways, and either can be faster. */
+  /** Journal and database may both be storing a write, and either can be faster. */
   #report(upTo: number): void {
     if (this.#hasEnded || upTo <= this.#last.reported) return;
+    const number = this.#numbers.splice(0, upTo - this.#last.reported).at(-1) ?? 0;
     this.#last.reported = upTo;
-    this.#options.persisted(upTo);
+    if (number > 0) this.#options.persisted(number);
   }
 
   #clearTimer(): void {
