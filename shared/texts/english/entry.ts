@@ -185,7 +185,7 @@ export const entry = {
     },
     mayClose: {
       title: 'You can close this window',
-      words: 'Lockstep waits while your computer is on, and notifies you when you are in.',
+      words: 'Lockstep waits while your computer is awake, and notifies you when you are in.',
     },
     mayMinimise: {
       title: 'Leave Lockstep open',

@@ -189,7 +189,7 @@ export const entry = {
     mayClose: {
       title: 'Du kannst dieses Fenster schließen',
       words:
-        'Lockstep wartet, solange dein Computer läuft, und benachrichtigt dich, wenn du dabei bist.',
+        'Lockstep wartet, solange dein Computer wach ist, und benachrichtigt dich, wenn du dabei bist.',
     },
     mayMinimise: {
       title: 'Lass Lockstep offen',
