@@ -9,6 +9,6 @@ export function packagesIn(target: string): readonly string[] {
     .filter((name) => name.endsWith('.map'))
     .map((name) => readFileSync(join(folder, name), 'utf8'));
   const packages = [...maps.join('\n').matchAll(/\/node_modules\/((?:@[^/"]+\/)?[^/"@]+)\//g)];
-  if (packages.length === 0) throw new Error(`dist/${target} has no source maps`);
+  if (maps.length === 0) throw new Error(`dist/${target} has no source maps`);
   return [...new Set(packages.map(([, name = '']) => name))];
 }

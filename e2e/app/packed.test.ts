@@ -82,6 +82,7 @@ test('everything by others in it is named beside it', () => {
     ...['main', 'preload', 'renderer'].flatMap(packagesIn),
     ...['libsodium', 'SQLite', 'dictionary-de', 'dictionary-en', 'dictionary-en-gb'],
   ];
+  expect(named).toEqual(expect.arrayContaining(['hyperdht', 'react']));
   expect(named.filter((name) => !licences.includes(`\n${name}`))).toEqual([]);
   expect(licences).toContain('GNU GENERAL PUBLIC LICENSE');
 });
