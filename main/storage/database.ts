@@ -28,7 +28,7 @@ import { PendingTable } from './pending-table.ts';
 import { knowsLocks, withoutLocks } from './locks.ts';
 import { DATABASE_FILE, diskError, OpenFiles, vanished } from './place.ts';
 import { sealOf, type StateRow } from './state-row.ts';
-import { PACKED, packedBytes, PackedInsert, placeholders } from './statements.ts';
+import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './statements.ts';
 import { loadStored, type PackedStored } from './stored-state.ts';
 import { walDamage } from './wal.ts';
 import {
@@ -432,7 +432,7 @@ function prepare(db: Database): Statements {
   const [seq, kind] = ['column5', 'column8'];
   const columns = {
     ...{ ...PACKED, seq, epoch_number: 'column6', epoch_leader: 'column7', kind },
-    ...{ id: storedId({ id: PACKED.id, kind, seq }), hash: packedBytes('-32', '32') },
+    ...{ id: storedId({ id: PACKED.id, kind, seq }), hash: PACKED_HASH },
   };
   return {
     begin: db.prepare('BEGIN IMMEDIATE'),

@@ -4,6 +4,7 @@
  */
 import { BODY_BYTES_MAX } from '../../shared/model.ts';
 import { decodeVoters } from '../../shared/protocol/codec.ts';
+import { HASH_BYTES } from '../../shared/protocol/entry-codec.ts';
 import type { EntryKind } from '../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../shared/protocol/key.ts';
 import { readUuid, UUID_BYTES } from '../../shared/protocol/uuid.ts';
@@ -27,7 +28,6 @@ export const ENTRY_KINDS: readonly EntryKind[] = ['message', 'voters', 'leader']
 
 export const MESSAGE = ENTRY_KINDS.indexOf('message');
 
-const HASH_BYTES = 32;
 const ID_MAX = 2 ** 31 - 1;
 
 /** Whether every value has a type and a range that an entry can have; its hash is not looked at. */

@@ -3,27 +3,30 @@
  * each row: a buffer for each column would cost as much as storing it.
  */
 import type { Database, Statement } from 'better-sqlite3';
-import { endOf, type MessagePlace } from './write-codec.ts';
+import { HASH_BYTES } from '../../shared/protocol/entry-codec.ts';
+import { KEY_BYTES } from '../../shared/protocol/key.ts';
+import { UUID_BYTES } from '../../shared/protocol/uuid.ts';
+import { type AnyPlace, endOf, FIXED_BYTES } from './write-codec.ts';
 
 /** Rows of one INSERT: beyond it nothing is gained any more. */
 const ROWS_AT_ONCE = 32;
 
-/** The hash of an entry stands before its message. */
-const BYTES_BEFORE = 32;
-
-/** SQL for `length` bytes that begin `behind` bytes after the start of a message. `column1` to `column4` are the numbers of a {@link MessagePlace}. */
-export function packedBytes(behind: string, length: string): string {
+/** SQL for `length` bytes that begin `behind` bytes after the start of a message. `column1` to `column4` are the numbers of its place. */
+function packedBytes(behind: string | number, length: string | number): string {
   return `substr(@bytes, column1 - @before + ${behind}, ${length})`;
 }
 
 /** The columns of a message, in SQL. */
 export const PACKED = {
-  id: packedBytes('0', '16'),
-  after: `CASE WHEN column2 THEN ${packedBytes('17', '16')} END`,
-  author: packedBytes('column2 + 17', '32'),
+  id: packedBytes(0, UUID_BYTES),
+  after: `CASE WHEN column2 THEN ${packedBytes(UUID_BYTES + 1, UUID_BYTES)} END`,
+  author: packedBytes(`column2 + ${UUID_BYTES + 1}`, KEY_BYTES),
   sent_at: 'column3',
-  body: packedBytes('column2 + 61', 'column4'),
+  body: packedBytes(`column2 + ${FIXED_BYTES}`, 'column4'),
 };
+
+/** The hash of an entry, in SQL. It stands before the entry's message. */
+export const PACKED_HASH = packedBytes(-HASH_BYTES, HASH_BYTES);
 
 /** `(?, ?), (?, ?)`: the values of `rows` rows. */
 export function placeholders(columns: number, rows: number): string {
@@ -32,7 +35,7 @@ export function placeholders(columns: number, rows: number): string {
 }
 
 /** A refused row leaves those before it in the table, so the caller must roll back its transaction. */
-export class PackedInsert<Place extends readonly [...MessagePlace, ...number[]]> {
+export class PackedInsert<Place extends AnyPlace> {
   readonly #one: Statement;
   readonly #many: Statement;
 
@@ -55,7 +58,7 @@ export class PackedInsert<Place extends readonly [...MessagePlace, ...number[]]>
   run(packed: Buffer, places: readonly Place[]): void {
     for (let at = 0; at < places.length;) {
       const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
-      const from = Math.max(0, (places[at] as Place)[0] - BYTES_BEFORE);
+      const from = Math.max(0, (places[at] as Place)[0] - HASH_BYTES);
       const bytes = packed.subarray(from, endOf(places[at + count - 1] as Place));
       const numbers: number[] = [];
       for (const end = at + count; at < end; at++) {

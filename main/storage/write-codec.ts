@@ -2,6 +2,8 @@
  * How writes travel to the storage thread and entries come back: packed bytes whose ownership moves,
  * because cloning a hundred small objects costs more than storing them. Both ends are this program in
  * one process, so nothing here is checked as if it came from a stranger.
+ *
+ * The journal (journal.ts) keeps packed writes on disk. After a crash a newer version may read them, so their layout must stay.
  */
 import { crc32 } from 'node:zlib';
 import { assertNever } from '../../shared/assert.ts';
@@ -36,10 +38,10 @@ export type EntryPlace = [
   kind: number,
 ];
 
-type AnyPlace = Readonly<[...MessagePlace, ...number[]]>;
+export type AnyPlace = Readonly<[...MessagePlace, ...number[]]>;
 
 /** Bytes of a packed message without `after` and body. */
-const FIXED_BYTES = UUID_BYTES + 1 + KEY_BYTES + 8 + 4;
+export const FIXED_BYTES = UUID_BYTES + 1 + KEY_BYTES + 8 + 4;
 
 export function bodyAt(place: AnyPlace): number {
   return place[0] + place[1] + FIXED_BYTES;

@@ -17,12 +17,17 @@ export function useStayingOnline() {
   const settings = useChat((state) => state.app.settings);
   const lacksTray = useTray() === false;
   const goesOnClosed = settings.alwaysOn === true || (settings.keepRunning && !lacksTray);
+  const step = stepOf(settings, goesOnClosed);
+  const endsClosed = lacksTray || (step === 'computer' && !goesOnClosed);
   return {
-    step: stepOf(settings, goesOnClosed),
+    step,
+    /** Explains the third step, or warns that closing the window ends the app all the same. */
+    computerHint: endsClosed ? t.online.endsClosed : t.online.steps.computer.hint,
     /** The app goes on when its window is closed. */
     goesOnClosed,
     lacksTray,
-    choose: (step: Step) => chooseSettings(withStep(settings, step)),
+    choose: (next: Step) => chooseSettings(withStep(settings, next)),
+    startByHand: () => chooseSettings({ ...settings, startAtLogin: false }),
   };
 }
 
@@ -45,12 +50,11 @@ function withStep(settings: Settings, step: Step): Settings {
 
 /** All steps, for the settings. */
 export function StayingOnline() {
-  const { choose, goesOnClosed, lacksTray, step: chosen } = useStayingOnline();
-  const { endsClosed, noTray, steps, title } = t.online;
+  const { choose, computerHint, lacksTray, step: chosen } = useStayingOnline();
+  const { noTray, steps, title } = t.online;
   const hintOf = (step: Step): string => {
     if (step === 'background' && lacksTray) return noTray;
-    const ends = lacksTray || (chosen === step && !goesOnClosed);
-    return step === 'computer' && ends ? endsClosed : steps[step].hint;
+    return step === 'computer' ? computerHint : steps[step].hint;
   };
   return (
     <fieldset className="settings-part">
@@ -72,21 +76,14 @@ export function StayingOnline() {
 
 /** The third step as one click, where somebody waits for others. An app that is always on needs none. */
 export function WithComputerOption(props: { readonly words: string; readonly hint?: string }) {
-  const { choose, goesOnClosed, lacksTray, step } = useStayingOnline();
-  const { chooseSettings } = useActions();
-  const settings = useChat((state) => state.app.settings);
+  const { choose, computerHint, startByHand, step } = useStayingOnline();
   if (step === 'always') return null;
-  const isOn = step === 'computer';
-  const ends = lacksTray || (isOn && !goesOnClosed);
-  const hint = ends ? t.online.endsClosed : t.online.steps.computer.hint;
   return (
     <Option
       words={props.words}
-      hint={props.hint ?? hint}
-      checked={isOn}
-      onChange={(checked) =>
-        checked ? choose('computer') : chooseSettings({ ...settings, startAtLogin: false })
-      }
+      hint={props.hint ?? computerHint}
+      checked={step === 'computer'}
+      onChange={(checked) => (checked ? choose('computer') : startByHand())}
     />
   );
 }
