@@ -214,7 +214,7 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
 
-/** What the groups do with the window. */
+/** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
 interface HomeWindow {
   readonly isFocused: () => boolean;
   readonly tell: (event: PageEvent) => void;

@@ -45,7 +45,7 @@ export function InvitationField(props: InvitationFieldProps) {
   );
 }
 
-/** Says who learns of this computer if the invitation leads through the public network, and warns if it leads less far. */
+/** Says who learns of this computer if the invitation leads through the public network, and warns if it works in one network only. */
 export function ReachHint({ reading }: { readonly reading: Reading }) {
   if (reading.kind !== 'read') return null;
   const { seeds } = reading.invite;

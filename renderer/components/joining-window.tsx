@@ -73,7 +73,7 @@ function CancelButton({ className }: { readonly className: string }) {
   );
 }
 
-/** Only a member is missing. An address that leads less far may itself be the reason why nobody answers. */
+/** Only a member is missing. An address for one network or one computer may itself be the reason why nobody answers. */
 function lacksOnlyMember(phase: Joining): boolean {
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }

@@ -159,7 +159,7 @@ export const entry = {
       `You join automatically when ${by === '' ? 'somebody from the group' : `${by} or another member`} is online, too.`,
     waitsFor: (by: string) => `Waiting for ${by || 'the group'}`,
     whyWait: 'The conversation is only on the group’s own computers, so one of them has to be on.',
-    /** What has to be so where the address leads less far. */
+    /** For an address that works only on this computer, or only in one network. */
     needed: {
       computer: (by: string) =>
         `You join automatically when ${by || 'somebody from the group'} is online on this same computer. To join a group on another one, ask for a new invitation.`,
