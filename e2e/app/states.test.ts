@@ -5,7 +5,6 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import SqliteDatabase from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { chainHash } from '../../main/record/proofs.ts';
 import { unsignedText } from '../../shared/record/testing/unsigned.ts';
@@ -15,6 +14,7 @@ import { ChaosProxy } from '../../main/lab/proxy.ts';
 import { Cluster } from '../processes/cluster.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { freePort } from '../free-port.ts';
+import { openStoredRows } from '../stored-rows.ts';
 import { type App, Desk, PATIENCE_MS } from './electron-app.ts';
 
 const patient = { timeout: PATIENCE_MS };
@@ -339,7 +339,7 @@ interface StoredEntry {
 /** Gives the last message another text, and every entry from there the hash that it then has. */
 function falsify(data: string, text: string): void {
   const groups = join(data, 'groups');
-  const db = new SqliteDatabase(join(groups, readdirSync(groups)[0] ?? '', 'lockstep.db'));
+  const db = openStoredRows(join(groups, readdirSync(groups)[0] ?? ''));
   const triggers = db
     .prepare(
       "SELECT sql FROM sqlite_master WHERE name IN ('log_keeps_entries', 'log_keeps_bodies')",

@@ -1,11 +1,10 @@
 /** What somebody deletes is gone: from every screen and every disk, whoever was away, and the history still holds. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import SqliteDatabase from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { sha256 } from '../../main/keys/identity.ts';
-import { DATABASE_FILE } from '../../main/storage/place.ts';
 import { lastingPart } from '../../shared/record/record.ts';
+import { openStoredRows } from '../stored-rows.ts';
 import { plain, trial, type Trial } from './trial.ts';
 import type { Wiring } from './wiring.ts';
 
@@ -171,11 +170,12 @@ test('a text that one peer withholds comes from another', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const [text = '', ...others] = group.send(2, 3);
     await group.final(group.ids, [text, ...others]);
-    const last = others.at(-1) ?? '';
+    // A disk takes writes in their order: with a later message, it has the numbers of these.
+    const [last = ''] = group.send(2, 1);
     await expect.poll(() => findOnDisk(group, [1], last), soon).not.toEqual([]);
     const message = group.peer(2).accepted.get(text) ?? '';
     await Promise.all([group.peer(1).kill(), group.peer(2).kill()]);
-    const db = new SqliteDatabase(join(group.cluster.dataOf(1), DATABASE_FILE));
+    const db = openStoredRows(group.cluster.dataOf(1));
     const id = Buffer.from(message.replaceAll('-', ''), 'hex');
     const body = db.prepare('SELECT body FROM log WHERE id = ?').pluck().get(id) as Buffer;
     db.prepare('UPDATE log SET body = ? WHERE id = ?').run(lastingPart(sha256, body), id);
