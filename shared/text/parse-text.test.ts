@@ -256,6 +256,37 @@ describe('nothing that was written is lost', () => {
     );
   });
 
+  test('a line that is read without markdown-it has no mark that markdown-it would find', () => {
+    const pieces = [
+      'a',
+      'B',
+      ' ',
+      '\t',
+      'WWW.',
+      'b.example',
+      '//',
+      '@',
+      '>',
+      '- ',
+      '1.',
+      '\\',
+      '<',
+      '&',
+    ];
+    const marks = ['*a*', '_a_', '~~a~~', '`a`', 'https://', 'mailto:', '[a](www.b.example)'];
+    const lines = fc.array(fc.constantFrom(...pieces, ...marks), { minLength: 1, maxLength: 5 });
+    fc.assert(
+      fc.property(lines, (parts) => {
+        const text = parts.join('');
+        // The colon takes the line to markdown-it.
+        const longer = `${text} :`;
+        fc.pre(show(parseText(text)) === `p(${text})` && /^[a-z]/i.test(text));
+        expect(show(parseText(longer))).toBe(`p(${longer})`);
+      }),
+      { numRuns: 1_000, seed: 1 },
+    );
+  });
+
   const long = 64 * 1024;
   test.each([
     ['deep quotes', `${'>'.repeat(200)} end`],

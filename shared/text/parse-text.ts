@@ -12,9 +12,16 @@ import { BLANKLESS, BLANKLESS_STOPS } from './word-borders.ts';
 /** Deepest nesting of marks in a line; those that go deeper are shown as typed. */
 const MARKS_MAX = 6;
 
+/**
+ * One line that begins with a letter, and has no sign of a mark or an address. Most texts are such lines, and markdown-it would
+ * take as long as drawing them.
+ */
+const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:]*$/i;
+
 /** A message's text as nodes. */
 export function parseText(text: string): readonly TextNode[] {
   if (text === '') return [];
+  if (PLAIN.test(text)) return [{ tag: 'p', children: [text] }];
   // A break at the end of a text begins a line as well.
   const lines = `${text.replaceAll(/\r\n?/g, '\n')}\n`;
   const nodes = toNodes(markdown.parse(lines, {}).values());
