@@ -1,32 +1,29 @@
 /** One position of the conversation, with the dividers that stand above it. */
 import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { PersonKey } from '../../shared/model.ts';
-import type { Place, ProtocolRun } from '../../shared/view/row.ts';
+import type { ProtocolRun } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Tile } from '../store/albums.ts';
-import type { Conversation } from '../store/conversation.ts';
+import type { ChatState } from '../store/chat-state.ts';
 import { isOnlyHere, isReadByAll } from '../store/holders.ts';
 import {
-  arrivalsAround,
   awaitedBy,
   continuesGroup,
   describeRow,
   describeRun,
   describeWaitingArrival,
-  rowAt,
   stateIn,
 } from '../store/rows.ts';
-import type { NoteRow } from '../store/rows.ts';
+import type { NoteRow, RowInPlace, ShownRow } from '../store/rows.ts';
 import { authorIn, colourIn } from '../store/selectors.ts';
 import { useChat } from '../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../text/dates.ts';
 import { MessageLine } from './message-line.tsx';
 import { RowNumber } from './row-number.tsx';
 
-interface ConversationRowProps {
-  readonly conversation: Conversation;
-  readonly place: Place;
+export interface ConversationRowProps extends RowInPlace {
   readonly self: PersonKey;
   /** The newest time at which any row above it was written, but for times to come; 0 if there is none. */
   readonly newestAbove: number;
@@ -45,52 +42,27 @@ interface ConversationRowProps {
   readonly isLast: boolean;
 }
 
-/** A row with its dividers. Scrolling draws the list again and again, and leaves the props of most rows as they are. */
+/** A row with its dividers. */
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
-  const { conversation, fresh, newestAbove, place, protocol, today } = props;
-  const row = rowAt(conversation, place);
-  const above = place === 1 ? null : rowAt(conversation, place - 1);
-  // Below the last row stands what has happened in the protocol since.
-  const end = place === conversation.places ? conversation.end : null;
-  const author = row.kind === 'message' ? row.author : '';
-  const name = useChat((state) => authorIn(state.status, author));
-  const colour = useChat((chat) => colourIn(chat.status, author));
-  const state = useChat((chat) => (row.kind === 'message' ? stateIn(chat, row) : null));
-  const isHeldBack = useChat(
-    (chat) => row.kind === 'message' && author === props.self && isOnlyHere(chat, row),
-  );
-  const isRead = useChat(
-    (chat) =>
-      row.kind === 'message' &&
-      author === props.self &&
-      row.seq !== null &&
-      isReadByAll(chat, row.seq),
-  );
-  const waitsAs = isHeldBack ? 'unsent' : state;
-  const awaited = useChat((chat) => (waitsAs === null ? '' : awaitedBy(chat, waitsAs)));
+  const { above, arrivedAbove, arrivedBelow, end, fresh, newestAbove, protocol, row, today } =
+    props;
+  const standing = useChat(useShallow((chat) => standingOf(chat, row, props.self)));
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
   const day = above?.kind !== 'gap' && beginsDay;
-  const arrived = arrivalsAround(conversation, row.id, place);
   const hasRun = protocol && row.protocol !== null;
-  const isSetApart = day || fresh || hasRun || arrived.above !== undefined;
+  const isSetApart = day || fresh || hasRun || arrivedAbove !== undefined;
   return (
     <>
       {hasRun && <RunLine run={row.protocol} />}
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {fresh && <FreshDivider />}
-      {arrived.above && <ArrivalLine people={arrived.above} isFirst={above?.kind === 'message'} />}
-      {row.kind === 'note' ? (
-        <NoteLine row={row} isFirst={above?.kind === 'message'} />
-      ) : (
+      {arrivedAbove && <ArrivalLine people={arrivedAbove} isFirst={above?.kind === 'message'} />}
+      {row.kind === 'note' && <NoteLine row={row} isFirst={above?.kind === 'message'} />}
+      {row.kind === 'message' && standing !== null && (
         <MessageLine
           {...row}
-          state={state ?? row.state}
-          awaited={awaited}
-          isHeldBack={isHeldBack}
-          isRead={isRead}
-          name={name}
-          colour={colour}
+          {...standing}
           isLate={isOutOfOrder}
           today={today}
           self={props.self}
@@ -102,10 +74,26 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
         />
       )}
       {protocol && end !== null && <RunLine run={end} />}
-      {arrived.below && <ArrivalLine people={arrived.below} isFirst={row.kind === 'message'} />}
+      {arrivedBelow && <ArrivalLine people={arrivedBelow} isFirst={row.kind === 'message'} />}
     </>
   );
 });
+
+/** Who has written a message, and how far it has come; null for other rows. */
+function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
+  if (row.kind !== 'message') return null;
+  const { author, seq } = row;
+  const state = stateIn(chat, row);
+  const isHeldBack = author === self && isOnlyHere(chat, row);
+  return {
+    name: authorIn(chat.status, author),
+    colour: colourIn(chat.status, author),
+    state,
+    isHeldBack,
+    isRead: author === self && seq !== null && isReadByAll(chat, seq),
+    awaited: awaitedBy(chat, isHeldBack ? 'unsent' : state),
+  };
+}
 
 /**
  * Rows stand in the order of their numbers, and a message may be final days after it was written: a day that has begun does

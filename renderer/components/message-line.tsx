@@ -53,6 +53,7 @@ type MessageLineProps = MessageRow &
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
+  const written = formatFull(sentAt);
   const { isActive: isBusy, ...signs } = useActive(id);
   // Only the tooltip names them, so the other rows are spared the work.
   const readers = useChat((chat) =>
@@ -101,7 +102,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
     >
       <RowNumber
         text={words.place}
-        title={`${words.long}\n${formatFull(sentAt)}`}
+        title={`${words.long}\n${written}`}
         tick={author === self ? tickOf(props) : null}
       />
       {isChoosing && isText(props) ? (
@@ -109,7 +110,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       ) : (
         first && <Avatar name={name} colour={props.colour} size="large" />
       )}
-      {first && <MessageHead {...props} time={time} isActive={isActive} />}
+      {first && <MessageHead {...props} time={time} written={written} isActive={isActive} />}
       <MessageBody {...props} isActive={isActive} />
       {isActive && isText(props) && <MessageActions message={props} />}
     </article>
@@ -117,13 +118,17 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
 });
 
 function MessageHead(
-  props: MessageLineProps & { readonly time: string; readonly isActive: boolean },
+  props: MessageLineProps & {
+    readonly time: string;
+    readonly written: string;
+    readonly isActive: boolean;
+  },
 ) {
-  const { isActive, name, sentAt, time, topic } = props;
+  const { isActive, name, sentAt, time, topic, written } = props;
   return (
     <header className="row-head">
       <bdi className="row-author">{name}</bdi>
-      <time className="row-time" dateTime={isoTime(sentAt)} title={formatFull(sentAt)}>
+      <time className="row-time" dateTime={isoTime(sentAt)} title={written}>
         {time}
       </time>
       {topic !== undefined && <TopicLabel topic={topic} isReachable={isActive} />}

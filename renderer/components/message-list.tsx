@@ -5,27 +5,23 @@
  * difference is scrolled away.
  */
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
-import type { ReactVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { ALONE, type Tile, tilesIn } from '../store/albums.ts';
 import { bandAround, boundBand, endBand, moveBand, startBand } from '../store/band.ts';
 import type { Destination } from '../store/chat-state.ts';
 import type { Band } from '../store/band.ts';
 import { finalRowAt } from '../store/conversation.ts';
 import type { Conversation } from '../store/conversation.ts';
-import { newestAbove, newestMessagePlace, rowAt, rowCount } from '../store/rows.ts';
+import { rowCount } from '../store/rows.ts';
 import { isAlone as isAloneIn } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { dayAfter } from '../text/dates.ts';
-import { Boundary } from './boundary.tsx';
-import { useAnnouncement, useFocused, useToday } from './conversation-hooks.ts';
-import { BrokenLine, ConversationRow } from './conversation-row.tsx';
+import { useAnnouncement, useFocused } from './conversation-hooks.ts';
 import { EmptyConversation } from './empty-conversation.tsx';
+import { ListRows, type RowVirtualizer } from './list-rows.tsx';
 import { MessagePopups } from './message-popups.tsx';
 import { endsOfSelection } from './selected-rows.ts';
 import { useCopying } from './use-copying.ts';
@@ -111,7 +107,7 @@ function NumberedList(props: MessageListProps) {
         onScroll={list.onScroll}
       >
         <MessagePopups>
-          <Rows list={list} conversation={conversation} self={props.self} />
+          <ListRows list={list} conversation={conversation} self={props.self} />
         </MessagePopups>
         {!isOpening && <EmptyConversation conversation={conversation} onInvite={props.onInvite} />}
       </div>
@@ -164,135 +160,7 @@ function useDestination({ jump, spot, standAt }: List): void {
   }, [destination, jump, spot, standAt]);
 }
 
-/** The place of the row that somebody was taken to, for a moment; `fade` ends it. */
-function useSought(): { readonly sought: Place | null; readonly fade: () => void } {
-  const destination = useChat((state) => state.destination);
-  const [faded, setFaded] = useState<Destination | null>(null);
-  const isNew = destination !== faded && destination?.kind === 'row';
-  return { sought: isNew ? destination.place : null, fade: () => setFaded(destination) };
-}
-
 type List = ReturnType<typeof useList>;
-type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
-
-function Rows(props: {
-  readonly list: List;
-  readonly conversation: Conversation;
-  readonly self: PersonKey;
-}) {
-  const { conversation, list } = props;
-  const { items, band, virtualizer } = list;
-  const freshFrom = useChat((state) => state.attention.freshFrom);
-  const { protocol } = useChat((state) => state.app.settings);
-  const { toggle, unfolded } = useUnfolded(list);
-  const today = useToday();
-  const { fade, sought } = useSought();
-  const measure = useMeasure(virtualizer);
-  const from = band.from + (items[0]?.index ?? 0);
-  const to = band.from + (items.at(-1)?.index ?? -1);
-  const newest = newestAbove(conversation, { from, to, until: dayAfter(today) });
-  const tiles = useTiles(conversation, from, to);
-  const lastMessage = newestMessagePlace(conversation);
-  const ids = new Set<string>();
-  return (
-    <div className="list-sizer" style={{ height: virtualizer.getTotalSize() }}>
-      {items.map((item) => {
-        const place = band.from + item.index;
-        const row = rowAt(conversation, place);
-        const id = row.kind === 'gap' ? null : row.id;
-        // A leader may lie, and use an id twice; of two elements with one key the first would never go away.
-        const isRepeated = id !== null && ids.has(id);
-        if (id !== null) ids.add(id);
-        return (
-          <div
-            // A message keeps its element while it turns from pending to final.
-            key={id === null || isRepeated ? place : id}
-            // An unmeasured gap leaves the first measurement, which keeps the place, to the loaded row.
-            ref={id === null ? undefined : measure}
-            className="list-slot"
-            data-index={item.index}
-            data-place={place}
-            data-sought={place === sought ? true : undefined}
-            onAnimationEnd={({ animationName }) => {
-              if (animationName === 'sought') fade();
-            }}
-            style={{ transform: `translateY(${item.start}px)` }}
-          >
-            <Boundary instead={<BrokenLine seq={row.kind === 'gap' ? null : row.seq} />}>
-              <ConversationRow
-                conversation={conversation}
-                place={place}
-                newestAbove={newest[place - from] ?? 0}
-                tile={tiles[place - from] ?? ALONE}
-                today={today}
-                self={props.self}
-                fresh={place === freshFrom}
-                protocol={protocol}
-                unfolded={id !== null && unfolded.has(id)}
-                onToggle={toggle}
-                isLast={place === lastMessage}
-              />
-            </Boundary>
-          </div>
-        );
-      })}
-    </div>
-  );
-}
-
-/** The long texts that are shown in full. */
-function useUnfolded({ leaveEnd }: List) {
-  const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(new Set());
-  const toggle = useCallback(
-    (id: string) => {
-      // What is unfolded is read from its beginning, although the end then moves away.
-      leaveEnd();
-      setUnfolded((ids) => {
-        const next = new Set(ids);
-        if (!next.delete(id)) next.add(id);
-        return next;
-      });
-    },
-    [leaveEnd],
-  );
-  return { toggle, unfolded };
-}
-
-/** How pictures stand beside each other, between two places. A line above a row ends the block before it. */
-function useTiles(conversation: Conversation, from: Place, to: Place): readonly Tile[] {
-  const freshFrom = useChat((state) => state.attention.freshFrom);
-  const { protocol } = useChat((state) => state.app.settings);
-  return tilesIn(conversation, {
-    ...{ from, to },
-    isApart: (row, place) =>
-      place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),
-  });
-}
-
-/** Rounds of measuring in one frame. React gives up a page that draws itself anew fifty times in a row. */
-const ROUNDS_MAX = 16;
-
-/**
- * Measures rows as they come. Where hundreds come at once, each round may bring further rows on the screen, whose heights
- * bring others. After some rounds the next one waits for the next frame.
- */
-function useMeasure(virtualizer: RowVirtualizer): (row: HTMLDivElement | null) => void {
-  const rounds = useRef(0);
-  useLayoutEffect(() => {
-    rounds.current += 1;
-    if (rounds.current > 1) return;
-    requestAnimationFrame(() => {
-      rounds.current = 0;
-    });
-  });
-  return useCallback(
-    (row) => {
-      if (row === null || rounds.current < ROUNDS_MAX) virtualizer.measureElement(row);
-      else requestAnimationFrame(() => row.isConnected && virtualizer.measureElement(row));
-    },
-    [virtualizer],
-  );
-}
 
 /** A jump is asked for, is under way until its scroll event comes, or there is none. */
 type Jump = 'start' | 'end' | 'missed' | 'spot' | 'landing' | null;

@@ -143,3 +143,10 @@ describe('the newest time above rows', () => {
     }
   });
 });
+
+test('a row stays the same object while other pages come, so it is not drawn again', () => {
+  const before = { ...conversationIn(conversationOf(textRows(1, 2)), []), places: 900 };
+  const after = withRows(before, textRows(500, 501));
+  expect(rowAt(after, 500).kind).toBe('message');
+  expect(rowAt(after, 2)).toBe(rowAt(before, 2));
+});

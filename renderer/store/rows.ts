@@ -88,11 +88,28 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
   return stored === undefined ? GAP : rowShown(conversation, stored);
 }
 
-/** People whose admission has no number yet, and stands right above or below a row. */
-export function arrivalsAround(conversation: Conversation, row: MessageId, place: Place) {
+/** A row, and what else of the conversation decides how it is drawn. */
+export interface RowInPlace {
+  readonly row: ShownRow;
+  /** Null for the first row. */
+  readonly above: ShownRow | null;
+  /** People whose admission has no number yet, and stands right above or below the row. */
+  readonly arrivedAbove: readonly PersonKey[] | undefined;
+  readonly arrivedBelow: readonly PersonKey[] | undefined;
+  /** For the last final row: what has happened in the protocol since. */
+  readonly end: ProtocolRun | null;
+}
+
+export function rowInPlace(conversation: Conversation, place: Place): RowInPlace {
   const { arrivals } = conversation.onTop;
-  const isLast = place === rowCount(conversation);
-  return { above: arrivals.get(row), below: isLast ? arrivals.get(null) : undefined };
+  const row = rowAt(conversation, place);
+  return {
+    row,
+    above: place === 1 ? null : rowAt(conversation, place - 1),
+    arrivedAbove: row.kind === 'gap' ? undefined : arrivals.get(row.id),
+    arrivedBelow: place === rowCount(conversation) ? arrivals.get(null) : undefined,
+    end: place === conversation.places ? conversation.end : null,
+  };
 }
 
 /** The place of the newest message that this window has; lines about people may stand below it. */
@@ -122,9 +139,19 @@ export function rowsBetween(
   return rows;
 }
 
+/** A row that nothing changes is the same object each time, so the list does not draw it again. */
+const unchanged = new WeakMap<Row, MessageRow | NoteRow>();
+
 /** A final row, with what waits and changes it. */
 export function rowShown({ onTop }: Conversation, stored: Row): MessageRow | NoteRow {
-  const row = rowAfter(stored, onTop.changes.get(stored.id) ?? []);
+  const changes = onTop.changes.get(stored.id);
+  if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
+  const shown = unchanged.get(stored) ?? shownAs(stored, stored);
+  unchanged.set(stored, shown);
+  return shown;
+}
+
+function shownAs(row: Row, stored: Row): MessageRow | NoteRow {
   const { id, protocol, sentAt, seq } = row;
   switch (row.kind) {
     case 'text':
