@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { NodeError } from '../../shared/model.ts';
+import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { DELETION } from '../../shared/record/record.ts';
@@ -13,6 +14,7 @@ import type { LogStore } from './log-store.ts';
 import { DATABASE_FILE } from './place.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import { facts, group, makeLog, messageOf, wideTail } from './store.acceptance.ts';
+import { packOp } from './write-codec.ts';
 
 describe('records', () => {
   const key = 2 ** 47 + 5;
@@ -29,6 +31,28 @@ describe('records', () => {
     }
     expect(writesIn(whole, key)).toEqual(ok(writes));
     expect(writesIn(whole, key + 1)).toEqual(ok([]));
+  });
+
+  test('they keep their bytes: after a crash a newer version may read them', () => {
+    const member = { id: 2, key: 'ab'.repeat(32), name: 'Bén', address: 'b:2' };
+    const epoch = { number: 4, leader: 2 };
+    const id = '01890000-0000-7000-8000-000000000002';
+    const after = '01890000-0000-7000-8000-000000000001';
+    const message = { id, author: member.key, after, sentAt: 5, body: Uint8Array.of(1, 2) };
+    const hash = new Uint8Array(32).fill(0xcd);
+    const ops: readonly WriteOp[] = [
+      { kind: 'cut', after: 6 },
+      { kind: 'append', entries: [{ ...message, kind: 'message', seq: 7, epoch, hash }] },
+      { kind: 'add-pending', messages: [{ ...message, after: null }], at: 'front' },
+      { kind: 'promise', epoch },
+      { kind: 'mark', seq: 7 },
+      { kind: 'last-own', id },
+      { kind: 'know', peer: { member, bound: true, promised: epoch, nonce: 9 } },
+    ];
+    const writer = new ByteWriter();
+    for (const op of ops) packOp(writer, op);
+    const stored = readFileSync(new URL('testdata/record.journal', import.meta.url));
+    expect(recordOf(key, writer.take())).toEqual(stored);
   });
 
   test('any changed bit before the last one is damage', () => {
