@@ -7,7 +7,7 @@ import { CONNECT_MS, WINDOWS_CONNECT_MS } from './limits.ts';
 import { createTlsCarrier } from './tls-carrier.ts';
 
 /** Networks that every home and office may have, and VPNs. */
-const PRIVATE = subnets([
+const PRIVATE = [
   '10.0.0.0/8',
   '172.16.0.0/12',
   '192.168.0.0/16',
@@ -15,7 +15,7 @@ const PRIVATE = subnets([
   '100.64.0.0/10',
   'fc00::/7',
   'fe80::/10',
-]);
+];
 
 /** What is at this place. */
 export async function examine(
@@ -37,7 +37,7 @@ export async function examine(
     // macOS says so at once of whatever is in the network, if it keeps a program from there.
     return platform === 'darwin' && why === 'EHOSTUNREACH' ? 'kept-away' : 'silent';
   }
-  return isIn(PRIVATE, host) ? 'other-network' : 'behind-router';
+  return isIn(subnets(PRIVATE), host) ? 'other-network' : 'behind-router';
 }
 
 function ownNetworks(): BlockList {
