@@ -754,11 +754,13 @@ describe('the details', () => {
   test('the invite dialog says who has to be online for the link to work', async () => {
     const fake = show({ app: inviting, snapshot: conversation() });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
-    expect(await screen.findByText('They can join while you are online.')).toBeDefined();
-    const link = `${inviteView().link}&seed=2:192.168.1.12:6001&seed=2:10.0.0.2:6001&seed=3:c:1`;
+    expect(
+      await screen.findByText('They can join while you are online in this network.'),
+    ).toBeDefined();
+    const link = `${inviteView().link}&seed=2:192.168.1.12:6001&seed=2:10.0.0.2:6001&seed=3:c.example:1`;
     fake.answers.invites = [inviteView({ link })];
     act(() => fake.emit('status-changed', status()));
-    expect(await screen.findByText(/while you, Ben Okafor or Chiara is online/)).toBeDefined();
+    expect(await screen.findByText(/while you, Ben Okafor or Chiara is online\./)).toBeDefined();
   });
 
   test('somebody who invites people elsewhere stays online for them with one click', async () => {

@@ -6,7 +6,7 @@ import type { PeerId } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { nameOf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { seedsIn } from '../text/invite-link.ts';
+import { isNear, seedsIn } from '../text/invite-link.ts';
 import { isInPublicNetwork, leadsElsewhere, reachOf } from '../text/reach.ts';
 import { Dialog } from './dialog.tsx';
 import { FriendsQuestion } from './friends-question.tsx';
@@ -131,15 +131,14 @@ function ToSend(props: {
   readonly onCopy: () => void;
 }) {
   const { friends, link, onCopy, self } = props;
-  const seeds = seedsIn(link);
-  const isLocal = reachOf(seeds) === 'computer';
+  const isLocal = reachOf(seedsIn(link)) === 'computer';
   return (
     <>
       {isLocal && <OnlyThisComputer isOffline={reachOf([self.host]) !== 'computer'} />}
       <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>
-          <Hosts seeds={seeds} self={self.id} />
+          <Hosts link={link} self={self.id} />
         </p>
         {friends === 'elsewhere' && <WithComputerOption words={t.invite.stayOnline} />}
       </div>
@@ -148,11 +147,13 @@ function ToSend(props: {
 }
 
 /** The people of whom one has to be online for the link to work. Any of them can make another link. */
-function Hosts({ seeds, self }: { readonly seeds: readonly string[]; readonly self: PeerId }) {
+function Hosts({ link, self }: { readonly link: string; readonly self: PeerId }) {
   const status = useChat((state) => state.status);
-  const ids = new Set(seeds.map((seed) => Number.parseInt(seed, 10)));
+  const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));
   const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
-  return others.length === 0 ? t.invite.onlyYou : t.invite.hosts(others);
+  return others.length === 0
+    ? t.invite.onlyYou(isNear(link))
+    : t.invite.hosts(others, isNear(link));
 }
 
 function CopyButton(props: {

@@ -57,10 +57,11 @@ export const invite = {
     renew: 'Make a new link',
     code: 'QR code of the invite link',
     noCode: 'This link is too long for a QR code.',
-    onlyYou: 'They can join while you are online.',
+    onlyYou: (isNear: boolean) =>
+      `They can join while you are online${isNear ? ' in this network' : ''}.`,
     stayOnline: 'Start Lockstep with this computer',
-    hosts: (others: readonly string[]) =>
-      `They can join while ${or(['you', ...others])} is online.`,
+    hosts: (others: readonly string[], isNear: boolean) =>
+      `They can join while ${or(['you', ...others])} is online${isNear ? ' in this network' : ''}.`,
     trust: 'Whoever joins can read everything that was said here.',
     more: 'More options',
     all: (invites: number) => `All open invitations (${count(invites)})`,
