@@ -17,3 +17,11 @@ test.each([
 test('a clock that nobody knows is believed', () => {
   expect(writtenAt({ author: 'ben', sentAt: 13 * HOUR }, NO_CLOCKS)).toBe(13 * HOUR);
 });
+
+test('a clock is corrected also if its time was longer on the way than the message', () => {
+  const now = 100 * HOUR;
+  // The author's clock is 26 hours behind, and its time came 300 ms late.
+  const ahead = { ada: -26 * HOUR - 300 };
+  const sentAt = now - 26 * HOUR - 20;
+  expect(writtenAt({ author: 'ada', sentAt }, { now, ahead })).toBe(now + 280);
+});

@@ -12,6 +12,9 @@ export interface Clocks {
 /** Everybody's clock may be right. */
 export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 
+/** Somebody's time takes a while to arrive, so a corrected time may be too late by up to this much, milliseconds. */
+const UNSURE_MS = 60_000;
+
 /** Milliseconds since 1970 by a right clock, as far as the author's is known. */
 export function writtenAt(
   { author, sentAt }: { readonly author: PeerKey; readonly sentAt: number },
@@ -19,5 +22,5 @@ export function writtenAt(
 ): number {
   const at = sentAt - (ahead[author] ?? 0);
   // Nothing is written in the future: the author has set the clock since.
-  return at > now ? sentAt : at;
+  return at > now + UNSURE_MS ? sentAt : at;
 }
