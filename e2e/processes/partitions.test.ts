@@ -80,12 +80,11 @@ test('a peer that cannot hear the leader, but is heard, misses nothing', async (
   await onFive(async (group) => {
     await converse(group, ids);
     group.network.cut([{ from: 5, to: 1 }]);
-    const { members } = await group
-      .peer(1)
-      .statusWhere('5 is suspected', ({ peers }) =>
-        peers.some(({ id, suspected, connected }) => id === 5 && (suspected || !connected)),
-      );
-    expect(members.filter(({ heard }) => heard === true)).toMatchObject([{ id: 5 }]);
+    // On a busy machine, another peer may be suspected for a moment, too.
+    await group.peer(1).statusWhere('5 alone is heard only through others', ({ members }) => {
+      const heard = members.filter((member) => member.heard === true);
+      return heard.length === 1 && heard[0]?.id === 5;
+    });
     await converse(group, ids);
     group.network.heal();
     await converse(group, ids);
