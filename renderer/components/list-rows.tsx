@@ -1,4 +1,4 @@
-/** The rows that the virtual list (message-list.tsx) has on the screen or near it, each at its height. */
+/** The rows that the virtual list (message-list.tsx) has on the screen or near it, each at its offset. */
 import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
 import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import type { PersonKey } from '../../shared/model.ts';
@@ -13,6 +13,7 @@ import { dayAfter } from '../text/dates.ts';
 import { Boundary } from './boundary.tsx';
 import { useToday } from './conversation-hooks.ts';
 import { BrokenLine, ConversationRow, type ConversationRowProps } from './conversation-row.tsx';
+import { useShift } from './use-shift.ts';
 
 export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
@@ -37,7 +38,8 @@ export function ListRows(props: {
   const today = useToday();
   const { fade, sought } = useSought();
   const measure = useMeasure(virtualizer);
-  const shift = useShift(items);
+  const height = virtualizer.getTotalSize();
+  const shift = useShift(items, height);
   const from = band.from + (items[0]?.index ?? 0);
   const to = band.from + (items.at(-1)?.index ?? -1);
   const newest = newestAbove(conversation, { from, to, until: dayAfter(today) });
@@ -75,18 +77,18 @@ export function ListRows(props: {
     );
   });
   return (
-    <div className="list-sizer" style={{ height: virtualizer.getTotalSize() }}>
+    <div className="list-sizer" style={{ height }}>
       <div style={{ transform: `translateY(${shift}px)` }}>{slots}</div>
     </div>
   );
 }
 
 interface SlotProps extends ConversationRowProps {
-  /** In the band. */
+  /** The row's index in the band. */
   readonly index: number;
   readonly place: Place;
   readonly isNearEnd: boolean;
-  /** px. */
+  /** Offset from the top of the element that holds all slots, px. */
   readonly top: number;
   readonly measure: (slot: HTMLDivElement | null) => void;
   /** Ends the highlight of the row that somebody was taken to; null for every other row. */
@@ -117,19 +119,6 @@ const Slot = memo(function Slot(props: SlotProps) {
     </div>
   );
 });
-
-/**
- * How far the element that holds all slots is moved down, px. A row that is measured moves all rows below it by the same
- * distance. Then only that element moves, and the browser styles and paints none of those rows again.
- */
-function useShift(items: readonly VirtualItem[]): number {
-  const anchor = useRef({ key: items[0]?.key, top: 0 });
-  const kept = items.find(({ key }) => key === anchor.current.key);
-  const shift = kept === undefined ? (items[0]?.start ?? 0) : kept.start - anchor.current.top;
-  const middle = items[items.length >> 1];
-  anchor.current = { key: middle?.key, top: (middle?.start ?? shift) - shift };
-  return shift;
-}
 
 /** The place of the row that somebody was taken to, for a moment; `fade` ends it. */
 function useSought(): { readonly sought: Place | null; readonly fade: () => void } {
