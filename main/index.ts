@@ -101,7 +101,7 @@ Menu.setApplicationMenu(null);
 // A clone has no shortcut. Windows then knows the app by its program.
 app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath);
 // Until it is known what somebody has chosen.
-speak('system', app.getPreferredSystemLanguages()[0] ?? 'en');
+speak('system', app.getPreferredSystemLanguages()[0] ?? 'en', 'en');
 const line = readCommandLine(process.argv.slice(1));
 // Everybody on this computer can read the command line of a process. The new title takes its place.
 if (hasInvite(process.argv)) process.title = 'lockstep';

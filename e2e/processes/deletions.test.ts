@@ -170,7 +170,7 @@ test('a text that one peer withholds comes from another', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const [text = '', ...others] = group.send(2, 3);
     await group.final(group.ids, [text, ...others]);
-    // A disk takes writes in their order: with a later message, it has the numbers of these.
+    // A disk takes writes in their order. Once it has a later message, it has the numbers of the first three.
     const [last = ''] = group.send(2, 1);
     await expect.poll(() => findOnDisk(group, [1], last), soon).not.toEqual([]);
     const message = group.peer(2).accepted.get(text) ?? '';

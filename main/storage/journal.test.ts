@@ -33,7 +33,7 @@ describe('records', () => {
     expect(writesIn(whole, key + 1)).toEqual(ok([]));
   });
 
-  test('they keep their bytes: after a crash a newer version may read them', () => {
+  test('a record keeps its bytes: after a crash a newer version may read it', () => {
     const member = { id: 2, key: 'ab'.repeat(32), name: 'Bén', address: 'b:2' };
     const epoch = { number: 4, leader: 2 };
     const id = '01890000-0000-7000-8000-000000000002';

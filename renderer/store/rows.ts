@@ -88,12 +88,12 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
   return stored === undefined ? GAP : rowShown(conversation, stored);
 }
 
-/** A row, and what else of the conversation decides how it is drawn. */
+/** A row with its neighbour above, and with the lines that are drawn around it. */
 export interface RowInPlace {
   readonly row: ShownRow;
   /** Null for the first row. */
   readonly above: ShownRow | null;
-  /** People whose admission has no number yet, and stands right above or below the row. */
+  /** People who have joined right above or below the row, and whose admission has no number yet. */
   readonly arrivedAbove: readonly PersonKey[] | undefined;
   readonly arrivedBelow: readonly PersonKey[] | undefined;
   /** For the last final row: what has happened in the protocol since. */
@@ -139,7 +139,7 @@ export function rowsBetween(
   return rows;
 }
 
-/** A row that nothing changes is the same object each time, so the list does not draw it again. */
+/** A row without waiting changes is the same object each time, so the list does not draw it again. */
 const unchanged = new WeakMap<Row, MessageRow | NoteRow>();
 
 /** A final row, with what waits and changes it. */

@@ -13,8 +13,8 @@ import { BLANKLESS, BLANKLESS_STOPS } from './word-borders.ts';
 const MARKS_MAX = 6;
 
 /**
- * One line that begins with a letter, and has no sign of a mark or an address. Most texts are such lines, and markdown-it would
- * take as long as drawing them.
+ * One line that begins with a letter, and has no sign of a mark or an address. Most texts are such lines, and they need
+ * no markdown-it.
  */
 const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:]*$/i;
 
