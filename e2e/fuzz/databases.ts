@@ -17,7 +17,8 @@ import type { Stored } from '../../main/storage/log-store.ts';
 import { unpackStored } from '../../main/storage/stored-state.ts';
 import { packIds, unpackEntries } from '../../main/storage/write-codec.ts';
 import { demand, type Input, type Kind } from './kind.ts';
-import { chainHash, CHECKPOINTED, log, makeFolders, packed } from './peer-folder.ts';
+import { packOps } from '../../main/storage/write-codec.ts';
+import { chainHash, CHECKPOINTED, log, makeFolders } from './peer-folder.ts';
 import { scratchFolder } from './scratch.ts';
 
 const CHANGES_MAX = 3;
@@ -178,7 +179,7 @@ function goOn(db: LogDatabase, entries: readonly Entry[]): string | null {
   if (last === undefined) return null;
   const unhashed = { ...last, ...messageOf(99, 1), kind: 'message', seq: last.seq + 1 } as const;
   const next = { ...unhashed, hash: new Uint8Array(chainHash(last.hash, unhashed)) };
-  const error = db.transaction(() => db.apply(packed({ kind: 'append', entries: [next] })));
+  const error = db.transaction(() => db.apply(packOps([{ kind: 'append', entries: [next] }])));
   if (error !== null) return error.code;
   const now = unpackEntries(db.readEntries({ from: 1, to: 1_000, bytesMax: 1_000_000 }));
   demand(isDeepStrictEqual(now, [...entries, next]), 'another entry changes what was there');

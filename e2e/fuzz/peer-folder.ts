@@ -4,7 +4,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chainHashWith, encodeVoters, groupHash } from '../../shared/protocol/codec.ts';
-import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { WriteOp } from '../../shared/protocol/ready.ts';
 import { idOf, memberOf, messageOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -12,7 +11,7 @@ import { sha256 } from '../../main/keys/identity.ts';
 import { stored, testGroup } from '../../main/keys/testing/groups.ts';
 import { LogDatabase } from '../../main/storage/database.ts';
 import { DATABASE_FILE } from '../../main/storage/place.ts';
-import { packOp } from '../../main/storage/write-codec.ts';
+import { packOps } from '../../main/storage/write-codec.ts';
 import type { Input } from './kind.ts';
 
 const ENTRIES = 12;
@@ -68,7 +67,7 @@ export function makeFolders(folder: string): Folders {
   if (!opened.ok) throw new Error(opened.error.message);
   const db = opened.value;
   const write = (...ops: readonly WriteOp[]): void => {
-    const error = db.transaction(() => db.apply(packed(...ops)));
+    const error = db.transaction(() => db.apply(packOps(ops)));
     if (error !== null) throw new Error(error.message);
   };
   db.transaction(() => {
@@ -91,11 +90,4 @@ export function makeFolders(folder: string): Folders {
   const killed = files(file, `${file}-wal`);
   db.close();
   return { closed: [...files(file), new Uint8Array(0)], killed };
-}
-
-/** Operations as the storage thread gets them. */
-export function packed(...ops: readonly WriteOp[]): Buffer {
-  const w = new ByteWriter();
-  for (const op of ops) packOp(w, op);
-  return Buffer.from(w.take());
 }

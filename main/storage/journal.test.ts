@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { NodeError } from '../../shared/model.ts';
-import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { DELETION } from '../../shared/record/record.ts';
@@ -14,7 +13,7 @@ import type { LogStore } from './log-store.ts';
 import { DATABASE_FILE } from './place.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import { facts, group, makeLog, messageOf, wideTail } from './store.acceptance.ts';
-import { packOp } from './write-codec.ts';
+import { packOps } from './write-codec.ts';
 
 describe('records', () => {
   const key = 2 ** 47 + 5;
@@ -49,10 +48,8 @@ describe('records', () => {
       { kind: 'last-own', id },
       { kind: 'know', peer: { member, bound: true, promised: epoch, nonce: 9 } },
     ];
-    const writer = new ByteWriter();
-    for (const op of ops) packOp(writer, op);
     const stored = readFileSync(new URL('testdata/record.journal', import.meta.url));
-    expect(recordOf(key, writer.take())).toEqual(stored);
+    expect(recordOf(key, packOps(ops))).toEqual(stored);
   });
 
   test('any changed bit before the last one is damage', () => {

@@ -2,7 +2,6 @@
 import { once } from 'node:events';
 import { assert } from '../../shared/assert.ts';
 import type { NodeError, Seq } from '../../shared/model.ts';
-import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, MessageId } from '../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../shared/protocol/uuid.ts';
@@ -21,7 +20,7 @@ import { diskError } from './place.ts';
 import { type PackedStored, unpackStored } from './stored-state.ts';
 import type { Reply, Request } from './storage-server.ts';
 import { diskOf, type Line, openLine } from './storage-threads.ts';
-import { packIds, packOp, unpackEntries } from './write-codec.ts';
+import { packIds, packOps, unpackEntries } from './write-codec.ts';
 import { WriteQueue } from './write-queue.ts';
 
 const NOTHING = new Uint8Array(0);
@@ -101,9 +100,7 @@ class SqliteLogStore implements LogStore {
     keep: Seq | null,
     changes: readonly WriteOp[],
   ): Promise<void> {
-    const w = new ByteWriter();
-    for (const op of changes) packOp(w, op);
-    const ops = w.take();
+    const ops = packOps(changes);
     await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }
 

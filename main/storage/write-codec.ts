@@ -100,6 +100,13 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
   }
 }
 
+/** These operations in memory of their own. */
+export function packOps(ops: readonly WriteOp[]): Buffer {
+  const w = new ByteWriter();
+  for (const op of ops) packOp(w, op);
+  return Buffer.from(w.take().buffer);
+}
+
 function packEntry(w: ByteWriter, entry: Entry): void {
   w.u53(entry.seq);
   w.u53(entry.epoch.number);

@@ -1,6 +1,5 @@
 /** People who write real records, and a log of them, for tests of what becomes of messages on a disk. */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
-import { ByteWriter } from '../../../shared/protocol/byte-writer.ts';
 import { groupHash } from '../../../shared/protocol/codec.ts';
 import type { WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, UnhashedEntry } from '../../../shared/protocol/types.ts';
@@ -8,7 +7,7 @@ import { type Identity, sha256 } from '../../keys/identity.ts';
 import { chainHash } from '../../record/proofs.ts';
 import { RecordWriter } from '../../record/record-writer.ts';
 import type { LogDatabase } from '../database.ts';
-import { packOp } from '../write-codec.ts';
+import { packOps } from '../write-codec.ts';
 
 /** When everything is written, milliseconds since 1970. */
 const SENT_AT = 1_800_000_000_000;
@@ -57,8 +56,6 @@ export function logOf(
 
 /** Stores operations of the core in one transaction. */
 export function store(db: LogDatabase, ...ops: readonly WriteOp[]): void {
-  const w = new ByteWriter();
-  for (const op of ops) packOp(w, op);
-  const error = db.transaction(() => db.apply(Buffer.from(w.take())));
+  const error = db.transaction(() => db.apply(packOps(ops)));
   if (error !== null) throw new Error(error.message);
 }
