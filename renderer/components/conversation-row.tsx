@@ -79,7 +79,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
 });
 
-/** Who has written a message, and how far it has come; null for other rows. */
+/** The name and colour of a message's author, and the state of its delivery. Null for a row that is no message. */
 function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   if (row.kind !== 'message') return null;
   const { author, seq } = row;

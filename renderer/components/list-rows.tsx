@@ -3,7 +3,7 @@ import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
 import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
-import { ALONE, type Tile, tilesIn } from '../store/albums.ts';
+import { ALONE, tilesIn } from '../store/albums.ts';
 import type { Band } from '../store/band.ts';
 import type { Destination } from '../store/chat-state.ts';
 import type { Conversation } from '../store/conversation.ts';
@@ -43,7 +43,12 @@ export function ListRows(props: {
   const from = band.from + (items[0]?.index ?? 0);
   const to = band.from + (items.at(-1)?.index ?? -1);
   const newest = newestAbove(conversation, { from, to, until: dayAfter(today) });
-  const tiles = useTiles(conversation, from, to);
+  const tiles = tilesIn(conversation, {
+    ...{ from, to },
+    // A line above a row ends the album before it.
+    isApart: (row, place) =>
+      place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),
+  });
   const lastMessage = newestMessagePlace(conversation);
   const ids = new Set<string>();
   const slots = items.map(({ index, start }) => {
@@ -133,7 +138,7 @@ function useUnfolded(leaveEnd: () => void) {
   const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(new Set());
   const toggle = useCallback(
     (id: string) => {
-      // What is unfolded is read from its beginning, although the end then moves away.
+      // People read an unfolded text from its beginning, so the list must not follow its end.
       leaveEnd();
       setUnfolded((ids) => {
         const next = new Set(ids);
@@ -144,17 +149,6 @@ function useUnfolded(leaveEnd: () => void) {
     [leaveEnd],
   );
   return { toggle, unfolded };
-}
-
-/** How pictures stand beside each other, between two places. A line above a row ends the block before it. */
-function useTiles(conversation: Conversation, from: Place, to: Place): readonly Tile[] {
-  const freshFrom = useChat((state) => state.attention.freshFrom);
-  const { protocol } = useChat((state) => state.app.settings);
-  return tilesIn(conversation, {
-    ...{ from, to },
-    isApart: (row, place) =>
-      place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),
-  });
 }
 
 /** Rounds of measuring in one frame. React gives up a page that draws itself anew fifty times in a row. */

@@ -18,13 +18,13 @@ function shiftsFor(...steps: readonly (readonly [number, number, number])[]): re
   });
 }
 
-test('it stays while somebody scrolls, and follows when a row above grows', () => {
+test('the element stays while somebody scrolls, and follows when a row above grows', () => {
   expect(shiftsFor([20, 1_000, 2_000], [19, 950, 2_000], [19, 980, 2_030])).toEqual([
     1_000, 1_000, 1_030,
   ]);
 });
 
-test('it begins anew when the list becomes lower than it lies', () => {
+test('the element moves back to the first row when it would lie below the end of the list', () => {
   expect(shiftsFor([20, 1_000, 2_000], [19, 950, 2_000], [18, 900, 2_000], [17, 850, 990])).toEqual(
     [1_000, 1_000, 1_000, 850],
   );
