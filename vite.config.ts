@@ -7,7 +7,7 @@
 import react from '@vitejs/plugin-react';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
@@ -199,6 +199,19 @@ export const buildConfigs: Readonly<
   playground: playgroundConfig,
 };
 
+/**
+ * The test files that match these globs. LOCKSTEP_SUITE selects by name: `long` takes `*.long.test.*`, `short` all others.
+ * Without it Vitest finds both, so that any file can be run by its name.
+ */
+function testsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
+  const suite = process.env['LOCKSTEP_SUITE'];
+  const name = suite === 'long' ? '*.long.test' : '*.test';
+  return {
+    include: globs.map((glob) => glob.replace('*.test', name)),
+    exclude: [...defaultExclude, ...(suite === 'short' ? ['**/*.long.test.*'] : [])],
+  };
+}
+
 export default defineConfig({
   ...rendererConfig,
   test: {
@@ -210,11 +223,11 @@ export default defineConfig({
           root,
           maxWorkers: allCores,
           testTimeout: BUSY_MS,
-          include: [
+          ...testsIn(
             '{shared,main,preload,playground,scripts,site}/**/*.test.ts',
             'e2e/*.test.ts',
             'e2e/sim/**/*.test.ts',
-          ],
+          ),
         },
       },
       {
@@ -228,7 +241,7 @@ export default defineConfig({
           // Makes a page in half the time that a process of its own takes.
           pool: 'vmForks',
           testTimeout: BUSY_MS,
-          include: ['renderer/**/*.test.{ts,tsx}', 'playground/**/*.test.tsx'],
+          ...testsIn('renderer/**/*.test.{ts,tsx}', 'playground/**/*.test.tsx'),
         },
       },
       {
@@ -236,7 +249,7 @@ export default defineConfig({
         test: {
           name: 'processes',
           root,
-          include: ['e2e/processes/**/*.test.ts'],
+          ...testsIn('e2e/processes/**/*.test.ts'),
           pool: 'forks',
           maxWorkers: 2,
           testTimeout: 60_000,
@@ -248,7 +261,7 @@ export default defineConfig({
         test: {
           name: 'app',
           root,
-          include: ['e2e/app/**/*.test.ts'],
+          ...testsIn('e2e/app/**/*.test.ts'),
           pool: 'forks',
           // Windows on one display share its clipboard: then one file at a time. Without one, each test opens its own.
           maxWorkers: hasDisplay() ? 1 : 2,

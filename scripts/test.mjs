@@ -1,25 +1,28 @@
 /**
- * `npm test`: makes everything ready, builds, and runs every tier in order, the quick ones first. A
+ * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order. A
  * tier that fails does not keep the next one from running. Ends with each failure, how long each
  * tier took, and the line `N passed, N failed` over all of them.
  */
 import { targets } from './lib/freshness.mjs';
+import { readOptions } from './lib/options.mjs';
 import { runScript, secondsSince } from './lib/terminal.mjs';
-import { tiers } from './lib/tiers.mjs';
+import { tiers, tiersOf } from './lib/tiers.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
 runScript(async () => {
+  const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
+  const suite = values.long ? 'long' : 'short';
   await setUp({ electron: true, displayServer: !hasDisplay(), sleep: true });
   await buildIfStale(targets);
   const lines = [];
   /** @type {string[]} */
   const failures = [];
   const total = { passed: 0, failed: 0, skipped: 0 };
-  for (const [name, run] of Object.entries(tiers)) {
+  for (const name of tiersOf[suite]) {
     console.log(`\n━━ ${name} ━━`);
     const begin = performance.now();
-    const outcome = await run([]);
+    const outcome = await tiers[name](suite, []);
     total.passed += outcome.passed;
     total.failed += outcome.failed;
     total.skipped += outcome.skipped;

@@ -1,5 +1,6 @@
 /**
- * Runs one tier by itself, with everything it needs: `node scripts/tier.mjs app [vitest arguments]`.
+ * Runs one tier by itself, with everything it needs: `node scripts/tier.mjs app [--short | --long] [vitest arguments]`.
+ * Without `--short` or `--long` it runs the files of both suites.
  */
 import { targets } from './lib/freshness.mjs';
 import { Complaint, runScript } from './lib/terminal.mjs';
@@ -8,12 +9,14 @@ import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
 runScript(async () => {
-  const [name = '', ...args] = process.argv.slice(2);
+  const [name = '', ...words] = process.argv.slice(2);
+  const suite = words.includes('--long') ? 'long' : words.includes('--short') ? 'short' : 'both';
+  const args = words.filter((word) => word !== `--${suite}`);
   const windows = name === 'app';
   await setUp({ electron: windows, displayServer: windows && !hasDisplay(), sleep: windows });
   if (!Object.hasOwn(tiers, name)) {
     throw new Complaint(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }
   await buildIfStale(targets);
-  return (await tiers[/** @type {keyof typeof tiers} */ (name)](args)).code;
+  return (await tiers[/** @type {keyof typeof tiers} */ (name)](suite, args)).code;
 });

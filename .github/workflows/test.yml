@@ -1,4 +1,4 @@
-# Everything that `npm test` runs, on the three systems that the app is made for.
+# Both test suites, on the three systems that the app is made for.
 name: Test
 on:
   push:
@@ -27,6 +27,7 @@ jobs:
           node-version-file: .nvmrc
       # Root may cut networks and mount small disks for the tests, and install the libraries that are missing.
       - if: runner.os == 'Linux'
-        run: sudo env "PATH=$PATH" CI=true npm test
+        run: sudo env "PATH=$PATH" CI=true .ci/run
       - if: runner.os != 'Linux'
-        run: npm test
+        run: .ci/run
+        shell: bash

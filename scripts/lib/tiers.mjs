@@ -12,25 +12,34 @@ import { readReport } from './report.mjs';
 
 /** @typedef {import('./report.mjs').Report & { code: number }} Outcome */
 /** @typedef {'check' | 'unit' | 'sim' | 'fuzz' | 'processes' | 'app'} TierName */
+/** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*`, `short` all others. */
 
 const minuteMs = 60_000;
+/** The same commit gives the same result. `npm run sim` and `npm run fuzz` draw fresh seeds. */
+const SEED = '--seed=1';
 
-/** @type {Readonly<Record<TierName, (args: readonly string[]) => Promise<Outcome>>>} */
+/** @type {Readonly<Record<TierName, (suite: Suite, args: readonly string[]) => Promise<Outcome>>>} */
 export const tiers = {
   check: async () => {
     const { passed, failures } = await runChecks();
     const failed = failures.length;
     return { passed, failed, skipped: 0, failures, code: failed === 0 ? 0 : 1 };
   },
-  unit: (args) => runVitest(['--project=unit', '--project=renderer', ...args], 15 * minuteMs),
-  sim: async (args) => {
+  unit: (suite, args) => runVitest(suite, ['--project=unit', '--project=renderer', ...args]),
+  sim: async (_, args) => {
     if (args.length > 0) return await runTool('sim', args);
-    const quick = [['--quick'], ['--quick', '--liars']].map((each) => runTool('sim', each));
+    const quick = [[], ['--liars']].map((each) => runTool('sim', ['--quick', SEED, ...each]));
     return (await Promise.all(quick)).reduce(sumOf);
   },
-  fuzz: (args) => runTool('fuzz', args),
-  processes: (args) => runVitest(['--project=processes', ...args], 15 * minuteMs),
-  app: (args) => runVitest(['--project=app', ...args], 18 * minuteMs),
+  fuzz: (_, args) => runTool('fuzz', args.length > 0 ? args : [SEED]),
+  processes: (suite, args) => runVitest(suite, ['--project=processes', ...args]),
+  app: (suite, args) => runVitest(suite, ['--project=app', ...args]),
+};
+
+/** @type {Readonly<Record<'short' | 'long', readonly TierName[]>>} */
+export const tiersOf = {
+  short: ['check', 'unit', 'sim', 'fuzz', 'processes', 'app'],
+  long: ['unit', 'processes', 'app'],
 };
 
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
@@ -55,20 +64,21 @@ async function runTool(name, args) {
 }
 
 /**
+ * @param {Suite} suite
  * @param {readonly string[]} args
- * @param {number} limitMs
  * @returns {Promise<Outcome>}
  */
-async function runVitest(args, limitMs) {
+async function runVitest(suite, args) {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-tests-'));
   try {
     const report = join(folder, 'report.json');
     const vitest = join(nodeModules, 'vitest', 'vitest.mjs');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...args], {
+    const empty = suite === 'long' ? ['--passWithNoTests'] : [];
+    const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...empty, ...args], {
       // Hundreds of peers and workers start from the same files: each is compiled once.
-      env: { ...toolsFirst(), NODE_COMPILE_CACHE: join(folder, 'compiled') },
-      limitMs,
+      env: { ...toolsFirst(), NODE_COMPILE_CACHE: join(folder, 'compiled'), LOCKSTEP_SUITE: suite },
+      limitMs: 18 * minuteMs,
     });
     return await outcomeOf(report, code);
   } finally {
