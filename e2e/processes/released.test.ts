@@ -1,8 +1,7 @@
-/** Peers of the released version, and today's: they talk in one group, and today's opens what the older one has stored. */
+/** Peers of the released versions, and today's: they talk in one group, and today's opens what the older one has stored. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { createLogger } from '../../main/log.ts';
 import { openPeer, type Peer } from '../../main/node/peer.ts';
@@ -12,10 +11,9 @@ import { onSite } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { Cluster, historyFaults } from './cluster.ts';
 import { cliPath, type PeerProcess } from './peer-process.ts';
+import { released, RELEASES } from './releases.ts';
 
-const released = {
-  program: fileURLToPath(new URL('testdata/released/cli.js', import.meta.url)),
-};
+const firstRelease = released('e07d30d');
 
 let group: Cluster | null = null;
 
@@ -30,10 +28,12 @@ async function says(author: PeerProcess, text: string): Promise<void> {
   );
 }
 
-test.each([
-  ['an older peer joins', {}, released],
-  ['a newer peer joins', released, {}],
-])('%s, and all talk, also under the next leader', async (_who, first, then) => {
+test.each(
+  RELEASES.flatMap((release) => [
+    [`a peer of ${release} joins`, {}, released(release)] as const,
+    [`a newer peer joins those of ${release}`, released(release), {}] as const,
+  ]),
+)('%s, and all talk, also under the next leader', async (_who, first, then) => {
   group = new Cluster();
   const founder = await group.startPeer(1, [], first);
   const second = await group.startPeer(2, [], then);
@@ -52,9 +52,9 @@ test.each([
   expect(historyFaults([founder, second, third].map(({ final }) => final))).toEqual([]);
 });
 
-test('what the older version has stored opens whole, and goes on', async () => {
+test.each(RELEASES)('what %s has stored opens whole, and goes on', async (release) => {
   group = new Cluster();
-  const older = await group.startPeer(1, [], released);
+  const older = await group.startPeer(1, [], released(release));
   older.send({ cmd: 'name-group', name: 'Lake weekend' });
   await says(older, 'who comes along?');
   const [question] = older.final.filter(({ text }) => text === 'who comes along?');
@@ -78,7 +78,7 @@ test('the older version shows a text without its preview, also when it is hidden
   const newer = await group.startPeer(1);
   // It reads the invitations of an app with a site, too.
   const invitation = onSite('https://a.example', await newer.invite());
-  const older = await group.startPeer(2, ['--invite', invitation], released);
+  const older = await group.startPeer(2, ['--invite', invitation], firstRelease);
   const address = 'https://a.example';
   await says(newer, address);
   const [text] = newer.final.filter((entry) => entry.text === address);
@@ -102,7 +102,7 @@ test('the older version shows a text without its preview, also when it is hidden
 test('the older version shows the words of a topic, and what it exports of a list can be verified', async () => {
   group = new Cluster();
   const newer = await group.startPeer(1);
-  const older = await group.startPeer(2, [], released);
+  const older = await group.startPeer(2, [], firstRelease);
   const message = await newer.say({
     cmd: 'list',
     look: 'task',
@@ -153,7 +153,7 @@ async function openLaterPeer(id: number, invite: string): Promise<Peer> {
 
 test('a later app says what it can read, which tells people with an older app nothing', async () => {
   group = new Cluster();
-  const older = await group.startPeer(1, [], released);
+  const older = await group.startPeer(1, [], firstRelease);
   const later = await openLaterPeer(2, await older.invite());
   try {
     const { key } = later.status();
@@ -171,6 +171,6 @@ test('a later app says what it can read, which tells people with an older app no
     await later.leave();
   }
   await older.quit();
-  const again = await group.startPeer(1, [], released);
+  const again = await group.startPeer(1, [], firstRelease);
   await says(again, 'all is here');
 });
