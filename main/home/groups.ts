@@ -34,6 +34,7 @@ import type { PeerId, PeerKey, Seq, TopicId } from '../../shared/model.ts';
 import { makePrivateFolder } from '../folders.ts';
 import { patientlyNow } from '../patience.ts';
 import type { Logger } from '../log.ts';
+import { draftKey, movedToShownTopics, topicsWithEntry } from './draft-keys.ts';
 import type { Through } from './opening.ts';
 
 /** A group with what is needed to open it again, and to show it before it is open. */
@@ -127,7 +128,9 @@ export interface Remembered {
   /** Groups that have not answered yet. */
   readonly joins: readonly JoinRecord[];
   readonly settings: Settings;
-  /** Unsent text, by group. */
+  /** Missing in files that have one draft for a whole group. */
+  readonly hasTopicDrafts?: boolean | undefined;
+  /** Unsent text, by {@link draftKey}. */
   readonly drafts: Readonly<Record<string, string>>;
   /** What the unsent text will be, if it is more than a plain message. */
   readonly aims: Readonly<Record<string, Aim>>;
@@ -200,6 +203,7 @@ const rememberedSchema = v.object({
   // Older versions did not write it.
   joins: v.optional(v.array(joinSchema), []),
   settings,
+  hasTopicDrafts: v.optional(v.boolean()),
   drafts: v.record(v.string(), v.string()),
   aims: v.record(v.string(), aim),
   // Older versions did not write it.
@@ -237,7 +241,7 @@ export class Groups {
 
   constructor(root: string, remembered: Remembered, log: Logger, isNew = false) {
     this.#root = root;
-    this.#now = remembered;
+    this.#now = withTopicDrafts(remembered);
     this.#log = log;
     this.#isNew = isNew;
   }
@@ -264,14 +268,19 @@ export class Groups {
     return this.#now.place;
   }
 
-  /** Unsent text of a group; empty if none. */
-  draft(ref: GroupRef): string {
-    return this.#now.drafts[ref] ?? '';
+  /** Unsent text of a topic, or without one of the view of all topics; empty if none. */
+  draft(ref: GroupRef, topic?: TopicId): string {
+    return this.#now.drafts[draftKey(ref, topic)] ?? '';
   }
 
-  /** What the unsent text of a group is to be; null for a message by itself. */
-  aim(ref: GroupRef): Aim | null {
-    return this.#now.aims[ref] ?? null;
+  /** What that text is to be; null for a message by itself. */
+  aim(ref: GroupRef, topic?: TopicId): Aim | null {
+    return this.#now.aims[draftKey(ref, topic)] ?? null;
+  }
+
+  /** The topics of a group with unsent text or an aim; undefined stands for the view of all topics. */
+  draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
+    return topicsWithEntry({ ...this.#now.drafts, ...this.#now.aims }, ref);
   }
 
   /** The messages that wait until a group lets this user in. See {@link Remembered.early} for `to`. */
@@ -314,10 +323,12 @@ export class Groups {
     if (joins.length < this.#now.joins.length) this.#changeBoth({ joins });
   }
 
-  /** Removes a group and its draft; on disk when this returns. */
+  /** Removes a group and its drafts; on disk when this returns. */
   forgetGroup(ref: GroupRef): void {
-    this.saveDraft(ref, '');
-    this.saveAim(ref, null);
+    for (const topic of this.draftTopics(ref)) {
+      this.saveDraft(ref, '', topic);
+      this.saveAim(ref, null, topic);
+    }
     if (this.group(ref) === null) return;
     this.#changeBoth({ groups: this.#others(ref) });
   }
@@ -361,16 +372,18 @@ export class Groups {
     this.#change({ place });
   }
 
-  saveDraft(ref: GroupRef, text: string): void {
-    if (text === this.draft(ref)) return;
-    const { [ref]: _old, ...others } = this.#now.drafts;
-    this.#change({ drafts: text === '' ? others : { ...others, [ref]: text } });
+  saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
+    if (text === this.draft(ref, topic)) return;
+    const key = draftKey(ref, topic);
+    const { [key]: _old, ...others } = this.#now.drafts;
+    this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
   }
 
-  saveAim(ref: GroupRef, aim: Aim | null): void {
-    if (isDeepStrictEqual(aim, this.aim(ref))) return;
-    const { [ref]: _old, ...others } = this.#now.aims;
-    this.#change({ aims: aim === null ? others : { ...others, [ref]: aim } });
+  saveAim(ref: GroupRef, aim: Aim | null, topic?: TopicId): void {
+    if (isDeepStrictEqual(aim, this.aim(ref, topic))) return;
+    const key = draftKey(ref, topic);
+    const { [key]: _old, ...others } = this.#now.aims;
+    this.#change({ aims: aim === null ? others : { ...others, [key]: aim } });
   }
 
   /** On disk when this returns. */
@@ -442,6 +455,17 @@ export class Groups {
     this.#timer = setTimeout(() => this.flush(), delayMs);
     this.#due = due;
   }
+}
+
+function withTopicDrafts(remembered: Remembered): Remembered {
+  if (remembered.hasTopicDrafts === true) return remembered;
+  const { aims, drafts, groups } = remembered;
+  return {
+    ...remembered,
+    hasTopicDrafts: true,
+    drafts: movedToShownTopics(drafts, groups),
+    aims: movedToShownTopics(aims, groups),
+  };
 }
 
 /**
@@ -519,6 +543,7 @@ function rescued(json: unknown, copy: Remembered): Remembered {
     groups: [...known, ...others],
     joins: itemsIn(found['joins'], joinSchema).map(([, join]) => join),
     settings: v.parse(v.fallback(settings, copy.settings), found['settings']),
+    hasTopicDrafts: found['hasTopicDrafts'] === true,
     drafts: Object.fromEntries(itemsIn(found['drafts'], v.string())),
     aims: Object.fromEntries(itemsIn(found['aims'], aim)),
     early: Object.fromEntries(itemsIn(found['early'], v.array(v.string()))),

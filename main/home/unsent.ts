@@ -1,25 +1,28 @@
 /**
- * What a person has written in one group and no message holds yet: the words in the composer, and the
- * texts that have left it while the node has not accepted them. Both are kept as the group's draft, so that
+ * What a person has written in one topic and no message holds yet: the words in the composer, and the
+ * texts that have left it while the node has not accepted them. Both are kept as the topic's draft, so that
  * whatever ends the app, they stand in the composer at the next start. A text leaves the draft when it is
  * accepted; one that is refused goes back to the words.
  */
 import type { GroupRef } from '../../shared/ipc/contract.ts';
+import type { TopicId } from '../../shared/model.ts';
 import type { Groups } from './groups.ts';
 
-/** The unsent words of one group. */
+/** The unsent words of one topic, or of a group's view of all topics. */
 export class Unsent {
   readonly #drafts: Pick<Groups, 'draft' | 'saveDraft'>;
   readonly #group: GroupRef;
+  readonly #topic: TopicId | undefined;
   readonly #leaving: string[] = [];
   /** Refused, in their order, and not in the composer yet. */
   #returned: readonly string[] = [];
   #words: string;
 
-  constructor(drafts: Pick<Groups, 'draft' | 'saveDraft'>, group: GroupRef) {
+  constructor(drafts: Pick<Groups, 'draft' | 'saveDraft'>, group: GroupRef, topic?: TopicId) {
     this.#drafts = drafts;
     this.#group = group;
-    this.#words = drafts.draft(group);
+    this.#topic = topic;
+    this.#words = drafts.draft(group, topic);
   }
 
   /** What stands in the composer, or has to. */
@@ -31,6 +34,12 @@ export class Unsent {
   setWords(words: string): void {
     this.#returned = [];
     this.#words = words;
+    this.#save();
+  }
+
+  /** Puts a text that has not been sent above the words. */
+  takeBack(text: string): void {
+    this.#returned = [...this.#returned, text];
     this.#save();
   }
 
@@ -49,7 +58,7 @@ export class Unsent {
   }
 
   #save(): void {
-    this.#drafts.saveDraft(this.#group, joined([...this.#leaving, this.words()]));
+    this.#drafts.saveDraft(this.#group, joined([...this.#leaving, this.words()]), this.#topic);
   }
 }
 

@@ -5,6 +5,7 @@
 import type {
   AppView,
   FormError,
+  GroupCard,
   GroupEvent,
   GroupRef,
   Invitation,
@@ -23,11 +24,12 @@ import {
   REQUESTS,
   type VIEWER_REQUESTS,
 } from '../../shared/ipc/requests.ts';
-import type { MessageId, NodeError } from '../../shared/model.ts';
+import type { MessageId, NodeError, TopicId, TopicView } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { hexOf } from '../bytes.ts';
 import { parseInvite } from '../keys/invite.ts';
+import { draftKey } from './draft-keys.ts';
 import { forwardFile } from './forwarding.ts';
 import type { Groups, JoinRecord } from './groups.ts';
 import type { Home } from './home.ts';
@@ -77,7 +79,8 @@ const NEWS: ReadonlySet<GroupEvent['kind']> = new Set([
 export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   readonly #options: ViewerOptions;
   readonly #outbox: Outbox;
-  readonly #drafts = new Map<GroupRef, Unsent>();
+  /** By {@link draftKey}. */
+  readonly #drafts = new Map<string, Unsent>();
   /** Errors that came while their group was not on screen. */
   readonly #notices = new Map<GroupRef, NodeError>();
   #selected: GroupRef | null;
@@ -118,8 +121,11 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     return {
       groups: home.list().map((group) => {
         const early = group.phase.kind === 'open' ? [] : groups.early(addresseeOf(group));
-        const hasDraft = this.#draftOf(group.ref).words() !== '';
-        return { ...group.card(), hasDraft, ...(early.length > 0 && { early }) };
+        return {
+          ...group.card(),
+          ...this.#draftsOnCard(group.ref),
+          ...(early.length > 0 && { early }),
+        };
       }),
       selected: this.#selected,
       settings: groups.settings(),
@@ -148,8 +154,10 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     const notice = this.#notices.get(ref) ?? null;
     this.#notices.delete(ref);
     const isOpen = view.phase.kind === 'open';
-    const draft = isOpen || view.phase.kind === 'joining' ? this.#draftOf(ref).words() : '';
-    return { ...view, draft, aim: isOpen ? groups.aim(ref) : null, notice };
+    const { topic } = view.conversation;
+    if (view.status !== null && topic === undefined) this.#adoptOrphans(ref, view.status.topics);
+    const draft = isOpen || view.phase.kind === 'joining' ? this.#draftOf(ref, topic).words() : '';
+    return { ...view, draft, aim: isOpen ? groups.aim(ref, topic) : null, notice };
   }
 
   selectGroup({ group }: Args<'selectGroup'>): null {
@@ -169,7 +177,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     const sent = participant.ask(({ speech }) =>
       speech.sendMessage(text, { re: re ?? undefined, topic }),
     );
-    return this.#draftOf(ref).keepUntil(sent, text);
+    // An answer goes into the topic of its message, also when it is written in the view of all topics.
+    const isInTopic = this.#options.groups.group(ref)?.topic !== undefined;
+    return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
   }
 
   /** Keeps a message until the group has let this user in. That may have happened while the page asked. */
@@ -208,22 +218,28 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   }
 
   /** Keeps unsent text, also of a group that is just being left. */
-  saveDraft({ group, text }: Args<'saveDraft'>): null {
+  saveDraft({ group, text, topic }: Args<'saveDraft'>): null {
     const of = this.#options.home.get(group);
     if (of === null) return null;
     // The page saves what is typed while it is typed.
     of.presences.typed(text === '');
-    this.#draftOf(group).setWords(text);
+    this.#draftOf(group, topic).setWords(text);
+    this.renew();
+    return null;
+  }
+
+  returnToDraft({ group, text, topic }: Args<'returnToDraft'>): null {
+    if (this.#options.home.get(group) !== null) this.#draftOf(group, topic).takeBack(text);
     this.renew();
     return null;
   }
 
   /** Keeps what the unsent text is to be. */
-  saveAim({ aim, group }: Args<'saveAim'>): null {
+  saveAim({ aim, group, topic }: Args<'saveAim'>): null {
     const of = this.#options.home.get(group);
     if (of === null) return null;
     of.presences.typed(aim?.kind !== 'edit' || aim.typed === aim.text);
-    this.#options.groups.saveAim(group, aim);
+    this.#options.groups.saveAim(group, aim, topic);
     return null;
   }
 
@@ -477,10 +493,34 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     this.renew();
   }
 
-  #draftOf(ref: GroupRef): Unsent {
-    const known = this.#drafts.get(ref) ?? new Unsent(this.#options.groups, ref);
-    this.#drafts.set(ref, known);
+  #draftOf(ref: GroupRef, topic: TopicId | undefined): Unsent {
+    const key = draftKey(ref, topic);
+    const known = this.#drafts.get(key) ?? new Unsent(this.#options.groups, ref, topic);
+    this.#drafts.set(key, known);
     return known;
+  }
+
+  #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
+    const { groups } = this.#options;
+    const shownTopic = groups.group(ref)?.topic;
+    const draftTopics = groups
+      .draftTopics(ref)
+      .filter((topic) => this.#draftOf(ref, topic).words() !== '')
+      .map((topic) => topic ?? null);
+    const hasDraft = draftTopics.length > 0;
+    return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
+  }
+
+  /** A group that has gone on without some members may have lost topics. Their drafts move to the view of all topics. */
+  #adoptOrphans(ref: GroupRef, topics: readonly TopicView[] = []): void {
+    const { groups } = this.#options;
+    for (const topic of groups.draftTopics(ref)) {
+      if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
+      const orphan = this.#draftOf(ref, topic);
+      this.#draftOf(ref, undefined).takeBack(orphan.words());
+      orphan.setWords('');
+      groups.saveAim(ref, null, topic);
+    }
   }
 
   /** Keeps the figures of a group up to date while somebody can see them. */

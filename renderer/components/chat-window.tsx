@@ -34,6 +34,7 @@ export function ChatWindow(props: {
   const isSearching = useChat((state) => state.searching !== null);
   const isChoosing = useChat((state) => state.choice !== null);
   const isClosed = useChat(isInClosedTopic);
+  const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
   const isRemoved = removerIn(status) !== null;
   const { language, protocol } = useChat((state) => state.app.settings);
@@ -65,7 +66,7 @@ export function ChatWindow(props: {
             <>
               {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
-              <Composer hint={situation?.composerHint ?? ''} />
+              <Composer key={topic} hint={situation?.composerHint ?? ''} />
             </>
           )}
         </main>

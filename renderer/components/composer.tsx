@@ -39,7 +39,7 @@ const ACCEPT_MS = 300;
 /** A longer title of the group would be cut off in the empty field, UTF-16 units. */
 const TITLE_LENGTH = 32;
 
-/** The composer; `hint` says what new messages wait for, empty when for nothing. */
+/** The composer of one topic; `hint` says what new messages wait for, empty when for nothing. */
 export function Composer({ hint }: { readonly hint: string }) {
   const files = useOwnFiles();
   const waiting = files.filter(({ taken }) => taken === null);
@@ -50,8 +50,9 @@ export function Composer({ hint }: { readonly hint: string }) {
   const { aim, text } = compose;
   const [recording, setRecording] = useState<'held' | 'pressed' | null>(null);
   const isRecording = recording !== null;
-  const isAside = useChat((state) => state.choice !== null || isInClosedTopic(state));
-  const topic = useChat(({ conversation }) => conversation.topic);
+  // A draft stays within reach when its topic is closed.
+  const isEmpty = text === '' && files.length === 0;
+  const isAside = useChat((state) => state.choice !== null || (isEmpty && isInClosedTopic(state)));
 
   useStrayTyping(field);
 
@@ -62,7 +63,7 @@ export function Composer({ hint }: { readonly hint: string }) {
     field.current?.focus();
     // A draft, and a text that is edited, go on where they end.
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, [aimed, isAside, isRecording, topic]);
+  }, [aimed, isAside, isRecording]);
 
   return (
     <form

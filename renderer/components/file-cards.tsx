@@ -1,20 +1,19 @@
 /** What will be sent with the next message, above the field of the composer. Each file can be taken off again. */
 import { File as FileIcon, Files, X } from 'lucide-react';
-import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { mayTellPlace } from '../store/file-facts.ts';
 import { MANY, type OwnFile } from '../store/own-files.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { isDraftShown } from '../store/topics.ts';
 import { dataOf, FileName } from './file-parts.tsx';
 import { OwnSound } from './sound.tsx';
 import './file-cards.css';
 
-/** The files of the selected group that are not sent yet. */
+/** The files of the draft on screen that are not sent yet. */
 export function useOwnFiles(): readonly OwnFile[] {
-  const selected = useChat(({ app }) => app.selected);
-  const files = useChat(({ ownFiles }) => ownFiles);
-  return useMemo(() => files.filter(({ group }) => group === selected), [files, selected]);
+  return useChat(useShallow((state) => state.ownFiles.filter((file) => isDraftShown(state, file))));
 }
 
 export function FileCards({ files }: { readonly files: readonly OwnFile[] }) {

@@ -88,6 +88,7 @@ function GroupLine(props: {
   const { newest, trouble } = group;
   const muted = isQuiet(group);
   const unread = useChat((state) => unreadIn(state, group));
+  const hasFiles = useChat(({ ownFiles }) => ownFiles.some((file) => file.group === group.ref));
   const today = useToday();
   const name = oneLine(group.name);
   const home = useRef<HTMLLIElement>(null);
@@ -113,7 +114,7 @@ function GroupLine(props: {
               )}
             </span>
             <span className="group-bottom">
-              {group.hasDraft && !isSelected && (
+              {(group.hasDraft || hasFiles) && !isSelected && (
                 <span className="group-draft">{t.groups.draft}</span>
               )}
               <GroupWords group={group} />

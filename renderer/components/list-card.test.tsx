@@ -138,17 +138,6 @@ test('an answer goes into the topic of its message', async () => {
   expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Yes', re: 'm1', topic: TRIP }]);
 });
 
-test('an answer does not follow into another topic', async () => {
-  const rows = [textRow(1, { id: 'm1' })];
-  show({
-    ...withTrip(),
-    conversation: conversationOf(rows),
-    aim: { kind: 'reply', message: 'm1' },
-  });
-  await userEvent.click(await screen.findByRole('button', { name: 'Trip' }));
-  expect(asked('saveAim')).toEqual([{ group: 'here', aim: null }]);
-});
-
 test('a closed topic says so in the place of the composer', async () => {
   show({ ...withTrip(true), conversation: { ...conversationOf([]), topic: TRIP } });
   await screen.findByText('This topic is closed. Its messages stay.');

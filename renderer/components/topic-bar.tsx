@@ -2,13 +2,14 @@
 import { Menu } from '@base-ui/react/menu';
 import { Bell, BellOff, Settings2, Lock, LockOpen, PenLine, Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import type { TopicView } from '../../shared/model.ts';
+import { useShallow } from 'zustand/react/shallow';
+import type { TopicId, TopicView } from '../../shared/model.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../shared/view/row.ts';
 import { canSpeak, selectedGroup } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { mayManage, topicsHere, topicsIn } from '../store/topics.ts';
+import { hasHiddenDraft, mayManage, topicsHere, topicsIn } from '../store/topics.ts';
 import { MenuButton } from './menu-button.tsx';
 import './topic-bar.css';
 
@@ -19,10 +20,13 @@ export function TopicBar() {
   const mayOpen = useChat(({ status }) => canSpeak(status));
   const { unread } = useChat(topicsHere);
   const inGroup = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
-  if (topics.length === 0) return null;
-  const closed = topics.filter(
-    ({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined,
+  const withDraft = useChat(
+    useShallow((state) => topics.filter(({ id }) => hasHiddenDraft(state, id))),
   );
+  if (topics.length === 0) return null;
+  const closed = topics
+    .filter(({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined)
+    .filter((topic) => !withDraft.includes(topic));
   const current = topics.find(({ id }) => id === shown);
   return (
     <nav className="topics" aria-label={t.topics.title}>
@@ -34,6 +38,7 @@ export function TopicBar() {
           onClick={() => void showTopic({ topic: null })}
         >
           {t.topics.everything}
+          <DraftMark topic={null} />
           {shown !== undefined && <Count unread={inGroup} />}
         </button>
         {topics
@@ -90,9 +95,15 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       <bdi>{oneLine(topic.name)}</bdi>
       {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
+      <DraftMark topic={topic.id} />
       <Count unread={unread} />
     </button>
   );
+}
+
+function DraftMark({ topic }: { readonly topic: TopicId | null }) {
+  const hasDraft = useChat((state) => hasHiddenDraft(state, topic));
+  return hasDraft ? <PenLine size={12} role="img" aria-label={t.groups.draft} /> : null;
 }
 
 function Count({ unread }: { readonly unread: number }) {

@@ -1,5 +1,5 @@
 /**
- * What is written, and sending it. A new text is kept as the group's draft; another text for an old message lies over it
+ * What is written, and sending it. A new text is kept as the topic's draft; another text for an old message lies over it
  * and is not. A text that is not accepted yet stays in sight, and a refused one comes back into the field.
  */
 import { useEffect, useRef, useState } from 'react';
@@ -76,32 +76,16 @@ function useEdit() {
 
 /** A new message, as an answer to `re` if that is not null. It goes with the files that stand above it. */
 function useDraft(re: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, aimAt, keepDraft, sendFiles, sendMessage } = useActions();
+  const { addLinkPreview, aimAt, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const draft = useChat((state) => state.draft);
-  const [text, setText] = useState(draft);
+  const returnToDraft = useReturnToDraft();
+  const { latest, put, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
   const [leaving, setLeaving] = useState<readonly Leaving[]>([]);
   const sends = useRef(0);
-  const typed = useRef(false);
-  const latest = useRef(draft);
   const mounted = useMounted();
   /** Refused texts with which the field begins. */
   const returned = useRef('');
-
-  // The snapshot with the draft may come after the composer; it must not undo what was typed since.
-  useEffect(() => {
-    if (typed.current) return;
-    latest.current = draft;
-    setText(draft);
-  }, [draft]);
-
-  function put(next: string): void {
-    typed.current = true;
-    latest.current = next;
-    setText(next);
-    keepDraft(next);
-  }
 
   function change(next: string): void {
     setError(null);
@@ -119,6 +103,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
 
   async function submitFiles(text: string): Promise<void> {
     const unsent = await sendFiles({ text, re });
+    if (unsent !== '' && !mounted.current) returnToDraft(unsent);
     if (unsent === '' || !mounted.current) return;
     putBack(unsent);
     if (re !== null) aimAt({ kind: 'reply', message: re });
@@ -134,7 +119,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
       void addLinkPreview({ group, message: said.value, preview });
     }
     setLeaving((all) => all.filter((one) => one.key !== key));
-    // Another group may be on screen by now; the draft of this one has the text.
+    // Another group or topic may be on screen by now; the draft of this one has the text.
     if (said.ok || !mounted.current) return;
     setError(said.error.message);
     putBack(sent);
@@ -149,6 +134,41 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
       change('');
       if (re !== null) aimAt(null);
     },
+  };
+}
+
+/** The text in the field: the stored draft until a key changes it. */
+function useDraftText() {
+  const { keepDraft } = useActions();
+  const draft = useChat((state) => state.draft);
+  const [text, setText] = useState(draft);
+  const typed = useRef(false);
+  const latest = useRef(draft);
+
+  // The snapshot with the draft may come after the composer; it must not undo what was typed since.
+  useEffect(() => {
+    if (typed.current) return;
+    latest.current = draft;
+    setText(draft);
+  }, [draft]);
+
+  function put(next: string): void {
+    typed.current = true;
+    latest.current = next;
+    setText(next);
+    keepDraft(next);
+  }
+
+  return { text, latest, put };
+}
+
+/** Puts a text back into this composer's draft, after another one has come on screen. */
+function useReturnToDraft(): (text: string) => void {
+  const { returnToDraft } = useActions();
+  const group = useChat(({ app }) => app.selected);
+  const topic = useChat(({ conversation }) => conversation.topic);
+  return (text) => {
+    if (group !== null) void returnToDraft({ group, text, topic });
   };
 }
 

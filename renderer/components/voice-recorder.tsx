@@ -96,10 +96,11 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
   );
 }
 
-/** Records while it is on screen. What was not cancelled stands above the field of its group afterwards, or is sent. */
+/** Records while it is on screen. What was not cancelled stands above the field of its topic afterwards, or is sent. */
 function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   const { aimAt, keepRecording, report, sendRecording } = useActions();
   const group = useChat(({ app }) => app.selected) ?? '';
+  const topic = useChat(({ conversation }) => conversation.topic);
   const [levels, setLevels] = useState<readonly number[]>([]);
   const recording = useRef<Recording | null>(null);
   /** Set once somebody sends it. */
@@ -114,11 +115,11 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
       end.current();
       if (!ended.ok) report(t.voice[ended.error]);
       else if (ended.value === null) return;
-      else if (sent.current === null) keepRecording({ group, ...ended.value });
-      else void sendRecording({ group, ...ended.value, ...sent.current });
+      else if (sent.current === null) keepRecording({ group, topic, ...ended.value });
+      else void sendRecording({ group, topic, ...ended.value, ...sent.current });
     });
     return () => now.stop();
-  }, [group, keepRecording, report, sendRecording]);
+  }, [group, keepRecording, report, sendRecording, topic]);
   const send = (): void => {
     sent.current = { re };
     recording.current?.stop();

@@ -316,7 +316,8 @@ function applySnapshot(
   const isSame = state.app.selected === app.selected;
   const searching = isSame ? state.searching : null;
   const lookedFor = searching === null ? '' : state.lookedFor;
-  const kept = { dialog, searching, lookedFor, aim: (isSame ? state.aim : null) ?? aim };
+  const isSameDraft = isSame && state.conversation.topic === conversation.topic;
+  const kept = { dialog, searching, lookedFor, aim: (isSameDraft ? state.aim : null) ?? aim };
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
   return { ...NO_GROUP, ...shown, ...kept, ...outside, draft, notice };
 }

@@ -119,7 +119,7 @@ export interface ChatState {
   readonly unsent: ReadonlySet<MessageId>;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;
-  /** Draft as it was when the group was opened; the composer owns it from then on. */
+  /** Draft as it was when its group or topic came on screen; the composer owns it from then on. */
   readonly draft: string;
   /** What is written next; null for a message by itself. */
   readonly aim: Aim | null;

@@ -17,6 +17,7 @@ import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import { createChoice } from './choice.ts';
 import { createRunner } from './commands.ts';
+import { createDraftSaver } from './draft-saver.ts';
 import { OwnFiles } from './own-files.ts';
 import { PAGE_SIZE, finalRowAt, isPageComplete, pageOf, within } from './conversation.ts';
 import { editOf, lastOwn, messageWith } from './references.ts';
@@ -25,9 +26,6 @@ import { topicFor } from './topics.ts';
 
 /** Messages that one request may ask for. */
 const ASKED_AT_ONCE = 100;
-
-/** Longest time for which typed text is not saved yet, milliseconds: a crash costs no more than that. */
-const DRAFT_SAVE_MS = 400;
 
 export interface ChatStore {
   readonly store: StoreApi<ChatState>;
@@ -46,10 +44,10 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
     store.setState(next, true);
   };
   const feed = createFeed(bridge, store, apply);
-  const draft = createDraftSaver(bridge, store);
   const loader = createPageLoader(bridge, store, apply);
   const stopMarks = tellWhatIsRead(bridge, store);
   const asks = createAsks(bridge, () => store.getState().app.selected);
+  const draft = createDraftSaver(asks, store);
   const ownFiles = new OwnFiles({ asks, store, apply }).actions;
   const means = {
     ...createActions(asks, store, apply),
@@ -218,15 +216,11 @@ async function showEverything(
 
 /** What one message has to do with another. */
 function createReferences(
-  {
-    bridge,
-    deleteMessage,
-    showTopic,
-  }: { readonly bridge: LockstepBridge } & Pick<Asks, 'deleteMessage' | 'showTopic'>,
+  { bridge, deleteMessage }: { readonly bridge: LockstepBridge } & Pick<Asks, 'deleteMessage'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
   saveAim: (aim: Aim | null) => void,
-): Pick<ChatActions, 'aimAt' | 'deleteMessage' | 'editLast' | 'needMessage' | 'showTopic'> {
+): Pick<ChatActions, 'aimAt' | 'deleteMessage' | 'editLast' | 'needMessage'> {
   const wanted = new Set<MessageId>();
 
   function aimAt(aim: Aim | null): void {
@@ -252,11 +246,6 @@ function createReferences(
       // The composer may hold another text for it.
       if (aim?.kind === 'edit' && aim.message === args.message) aimAt(null);
       return deleteMessage(args);
-    },
-    showTopic: (args) => {
-      // An answer belongs to the topic of its message, and not to the one that comes on screen.
-      if (store.getState().aim?.kind === 'reply' && args.topic !== null) aimAt(null);
-      return showTopic(args);
     },
     editLast: () => {
       const last = lastOwn(store.getState());
@@ -432,57 +421,6 @@ function createPageLoader(
     if (conversation !== before.conversation) complete();
   });
   return { showRange, close };
-}
-
-/**
- * Saves the draft, and what it is to be, while it is typed, and at once when it is emptied, another group comes on screen,
- * or the window goes.
- */
-function createDraftSaver(
-  bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-): {
-  readonly save: (text: string) => void;
-  readonly saveAim: (aim: Aim | null) => void;
-  readonly close: () => void;
-} {
-  /** What to do, by what it saves. */
-  const unsaved = new Map<'text' | 'aim', () => Promise<null>>();
-  let timer: ReturnType<typeof setTimeout> | undefined;
-
-  function flush(): void {
-    clearTimeout(timer);
-    timer = undefined;
-    for (const save of unsaved.values()) ignoreFailure(save());
-    unsaved.clear();
-  }
-
-  /** What was sent or cleared may not come back after a crash: that is saved at once. */
-  function keep(what: 'text' | 'aim', isGone: boolean, save: () => Promise<null>): void {
-    unsaved.set(what, save);
-    if (isGone) flush();
-    else timer ??= setTimeout(flush, DRAFT_SAVE_MS);
-  }
-
-  const unsubscribe = store.subscribe(({ app }, before) => {
-    if (app.selected !== before.app.selected) flush();
-  });
-  window.addEventListener('pagehide', flush);
-  return {
-    save: (text) => {
-      const group = store.getState().app.selected;
-      if (group !== null) keep('text', text === '', () => bridge.saveDraft({ group, text }));
-    },
-    saveAim: (aim) => {
-      const group = store.getState().app.selected;
-      if (group !== null) keep('aim', aim === null, () => bridge.saveAim({ group, aim }));
-    },
-    close: () => {
-      flush();
-      unsubscribe();
-      window.removeEventListener('pagehide', flush);
-    },
-  };
 }
 
 /** Tells how far the selected group was read, whenever somebody who looks sees something new. */

@@ -1,6 +1,6 @@
 /**
- * Files that this user is about to send. They stay with their group while another one is on screen. The page hands their
- * bytes to the app, one file after the other.
+ * Files that this user is about to send. They stay with their group and topic while another one is on screen. The page
+ * hands their bytes to the app, one file after the other.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
@@ -13,11 +13,10 @@ import type { ChatEvent } from './apply-event.ts';
 import type { Asks } from './asks.ts';
 import type { ChatState } from './chat-state.ts';
 import { asFile, bodyOf, type FileFacts, factsOf } from './file-facts.ts';
-import { topicFor } from './topics.ts';
+import { type DraftPlace, draftPlaceIn, isDraftShown, topicFor } from './topics.ts';
 
-export interface OwnFile {
+export interface OwnFile extends DraftPlace {
   readonly id: number;
-  readonly group: GroupRef;
   readonly file: File;
   /** Null until somebody has looked into it. */
   readonly facts: FileFacts | null;
@@ -33,8 +32,7 @@ export interface OwnFile {
 export const MANY = 20;
 
 /** A file that this app has made itself. */
-export interface Recorded {
-  readonly group: GroupRef;
+export interface Recorded extends DraftPlace {
   readonly file: File;
   readonly facts: FileFacts;
 }
@@ -109,7 +107,8 @@ export class OwnFiles {
       this.#apply({ kind: 'dialog-opened', dialog: { kind: 'many-files', files, to: group } });
       return;
     }
-    this.#add(files.map((file) => this.#attach(group, file, this.#lookInto(file))));
+    const place = draftPlaceIn(this.#store.getState(), group);
+    this.#add(files.map((file) => this.#attach(place, file, this.#lookInto(file))));
   }
 
   /** One file after the other: the pictures of a whole holiday would need more memory than there is. */
@@ -124,20 +123,20 @@ export class OwnFiles {
     this.#apply({ kind: 'own-files-changed', files: [...ownFiles, ...attached] });
   }
 
-  #keepRecording({ facts, file, group }: Recorded): OwnFile {
-    const recorded = { ...this.#attach(group, file, Promise.resolve(facts)), facts };
+  #keepRecording({ facts, file, ...place }: Recorded): OwnFile {
+    const recorded = { ...this.#attach(place, file, Promise.resolve(facts)), facts };
     this.#add([recorded]);
     return recorded;
   }
 
   async #sendRecording({ re, ...recorded }: Recorded & Pick<Words, 're'>): Promise<void> {
-    await this.#sendInTurn(recorded.group, [this.#keepRecording(recorded)], { text: '', re });
+    await this.#sendInTurn(recorded, [this.#keepRecording(recorded)], { text: '', re });
   }
 
   #keepUnchanged(isUnchanged: boolean): void {
-    const { selected } = this.#store.getState().app;
+    const state = this.#store.getState();
     this.#change((file) =>
-      file.group === selected && file.taken === null ? { ...file, isUnchanged } : file,
+      isDraftShown(state, file) && file.taken === null ? { ...file, isUnchanged } : file,
     );
   }
 
@@ -147,18 +146,19 @@ export class OwnFiles {
   }
 
   #send(words: Words): Promise<string> {
-    const { app, ownFiles } = this.#store.getState();
-    const group = app.selected;
+    const state = this.#store.getState();
+    const group = state.app.selected;
     if (group === null) return Promise.resolve(words.text);
-    const files = ownFiles.filter((file) => file.group === group && file.taken === null);
-    return this.#sendInTurn(group, files, words);
+    const files = state.ownFiles.filter((file) => isDraftShown(state, file) && file.taken === null);
+    return this.#sendInTurn(draftPlaceIn(state, group), files, words);
   }
 
-  #sendInTurn(group: GroupRef, files: readonly OwnFile[], words: Words): Promise<string> {
+  #sendInTurn(place: DraftPlace, files: readonly OwnFile[], words: Words): Promise<string> {
+    const { group, topic } = place;
     for (const { id } of files) this.#put(id, { taken: 0 });
     // Another topic may be on screen by the time that it is their turn.
     const state = this.#store.getState();
-    const where = state.app.selected === group ? topicFor(state, words.re) : {};
+    const where = isDraftShown(state, place) ? topicFor(state, words.re) : topic && { topic };
     const sent = this.#turn.then(() => this.#sendAll(group, files, { ...words, ...where }));
     this.#turn = sent;
     return sent;
@@ -168,7 +168,7 @@ export class OwnFiles {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   }
 
-  #attach(group: GroupRef, file: File, facts: Promise<FileFacts>): OwnFile {
+  #attach(place: DraftPlace, file: File, facts: Promise<FileFacts>): OwnFile {
     this.#last += 1;
     const id = this.#last;
     this.#facts.set(id, facts);
@@ -177,7 +177,7 @@ export class OwnFiles {
       (known) => this.#put(id, { facts: known }),
       () => undefined,
     );
-    return { id, group, file, facts: null, isUnchanged: false, taken: null, isLost: false };
+    return { id, ...place, file, facts: null, isUnchanged: false, taken: null, isLost: false };
   }
 
   #change(next: (file: OwnFile) => OwnFile | null): void {

@@ -108,6 +108,10 @@ export interface GroupCard {
   /** Which of its messages the system announces; null: as the settings say. */
   readonly announced: Announced | null;
   readonly hasDraft: boolean;
+  /** The topics with unsent text, null for the view of all topics; missing without any. */
+  readonly draftTopics?: readonly (TopicId | null)[];
+  /** The topic that comes on screen with the group; missing for the view of all topics. */
+  readonly shownTopic?: TopicId;
   /** Messages that go out when the group has let this user in; missing without any. */
   readonly early?: readonly string[];
   /** Missing while the group has no topics. */
@@ -359,7 +363,7 @@ export interface Snapshot {
   readonly presence: PresenceView;
   /** Members whose keys somebody has compared with them, on this computer. */
   readonly compared: readonly PersonKey[];
-  /** Unsent text of the composer. */
+  /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
   readonly aim: Aim | null;
   /** Null before anybody has looked at this group here. */

@@ -273,8 +273,11 @@ export const VIEWER_REQUESTS = {
   deleteEarly: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
   /** Says in another group what was sent in one, with its file. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
-  saveDraft: inGroup({ text }, done),
-  saveAim: inGroup({ aim: v.nullable(aim) }, done),
+  /** Each topic has its own draft, and so has the view of all topics. */
+  saveDraft: inGroup({ text, topic: v.optional(topic) }, done),
+  saveAim: inGroup({ aim: v.nullable(aim), topic: v.optional(topic) }, done),
+  /** Puts the caption of files that were not sent above a draft that is no longer on screen. */
+  returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
   startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
   joinGroup: ask({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
   /** Ends the search for a group that has not answered yet, and goes back to the first card. */

@@ -1,0 +1,67 @@
+/**
+ * Saves the draft on screen and its aim while it is typed, and at once when it is emptied, another group or topic comes on
+ * screen, or the window goes.
+ */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Aim } from '../../shared/ipc/contract.ts';
+import type { Asks } from './asks.ts';
+import type { ChatState } from './chat-state.ts';
+import { within } from './conversation.ts';
+
+/** Longest time for which typed text is not saved yet, milliseconds: a crash costs no more than that. */
+const DRAFT_SAVE_MS = 400;
+
+interface DraftSaver {
+  readonly save: (text: string) => void;
+  readonly saveAim: (aim: Aim | null) => void;
+  readonly close: () => void;
+}
+
+export function createDraftSaver(
+  asks: Pick<Asks, 'saveAim' | 'saveDraft'>,
+  store: StoreApi<ChatState>,
+): DraftSaver {
+  /** What to do, by what it saves. */
+  const unsaved = new Map<'text' | 'aim', () => Promise<null>>();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function flush(): void {
+    clearTimeout(timer);
+    timer = undefined;
+    for (const save of unsaved.values()) void save();
+    unsaved.clear();
+  }
+
+  /** What was sent or cleared may not come back after a crash: that is saved at once. */
+  function keep(what: 'text' | 'aim', isGone: boolean, save: () => Promise<null>): void {
+    unsaved.set(what, save);
+    if (isGone) flush();
+    else timer ??= setTimeout(flush, DRAFT_SAVE_MS);
+  }
+
+  const unsubscribe = store.subscribe(({ app, conversation }, before) => {
+    const isSame =
+      app.selected === before.app.selected && conversation.topic === before.conversation.topic;
+    if (!isSame) flush();
+  });
+  window.addEventListener('pagehide', flush);
+  return {
+    save: (text) => {
+      const { app, conversation } = store.getState();
+      const group = app.selected;
+      if (group === null) return;
+      keep('text', text === '', () => asks.saveDraft({ group, text, ...within(conversation) }));
+    },
+    saveAim: (aim) => {
+      const { app, conversation } = store.getState();
+      const group = app.selected;
+      if (group === null) return;
+      keep('aim', aim === null, () => asks.saveAim({ group, aim, ...within(conversation) }));
+    },
+    close: () => {
+      flush();
+      unsubscribe();
+      window.removeEventListener('pagehide', flush);
+    },
+  };
+}
