@@ -24,7 +24,7 @@ import type { Telling } from '../../shared/seeing/facts.ts';
 import type { Peer } from '../node/peer.ts';
 import { membersOf } from '../node/views.ts';
 import { saveFileTo, sendFileAt } from './files.ts';
-import type { JsonBytes } from './json-bytes.ts';
+import { type JsonBytes, withoutControls } from './json-bytes.ts';
 import { decideTogether, TOGETHER_COMMANDS, wantedTopic } from './machine-together.ts';
 import type { Output } from './output.ts';
 import { Turns } from './turns.ts';
@@ -345,7 +345,7 @@ export class MachineInterface implements UserInterface {
   }
 
   #tell(event: string, fields: object, ref: unknown): void {
-    this.#output.line(`${JSON.stringify({ event, ...fields }).slice(0, -1)}${refField(ref)}}`);
+    this.#output.line(`${safeJson({ event, ...fields }).slice(0, -1)}${refField(ref)}}`);
   }
 
   /** What went well is told as `accepted`. */
@@ -482,7 +482,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
 
 function provisionalLine({ author, id: message, n, said }: WaitingMessage): string {
   const { text = null, ...others } = fieldsOf(said);
-  return JSON.stringify({ event: 'provisional', message, author, text, ...others, n });
+  return safeJson({ event: 'provisional', message, author, text, ...others, n });
 }
 
 /** A `ref` that is an object or a list, as the JSON text that goes back. */
@@ -539,7 +539,7 @@ export function writeFields(bytes: JsonBytes, entry: Entry): void {
   bytes.ascii(',"hash":"');
   bytes.hex(entry.hash);
   bytes.ascii('"');
-  if (entry.kind === 'voters') bytes.raw(`,"voters":${JSON.stringify(membersOf(entry))}`);
+  if (entry.kind === 'voters') bytes.raw(`,"voters":${safeJson(membersOf(entry))}`);
 }
 
 /** Takes each entry in order, and adds the topic to a message that has one. */
@@ -552,10 +552,15 @@ function writeTopic(bytes: JsonBytes, filings: Filings, entry: Entry): void {
 /** The text and further fields of a message that is no plain text. */
 function writeSaid(bytes: JsonBytes, said: Said): void {
   const { text = null, ...others } = fieldsOf(said);
-  bytes.raw(JSON.stringify(text));
+  bytes.raw(safeJson(text));
   for (const [name, value] of Object.entries(others)) {
-    if (value !== undefined) bytes.raw(`,"${name}":${JSON.stringify(value)}`);
+    if (value !== undefined) bytes.raw(`,"${name}":${safeJson(value)}`);
   }
+}
+
+/** JSON that a terminal can print. */
+function safeJson(value: unknown): string {
+  return withoutControls(JSON.stringify(value));
 }
 
 /** What programs are told of a file; its preview is for windows. */

@@ -34,6 +34,7 @@ export async function verifyFile(
 }
 
 function describe({ hash, messages, seq, unsigned }: VerifiedConversation): string {
+  if (seq === 0) return 'The file has no entries.';
   const named = unsigned.slice(0, NAMED_MAX).map((number) => `#${number}`);
   const more = unsigned.length > NAMED_MAX ? ` and ${unsigned.length - NAMED_MAX} more` : '';
   const signed =

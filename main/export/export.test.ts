@@ -13,7 +13,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { encodeVoters } from '../../shared/protocol/codec.ts';
-import { DELETION, deletionOf, MEMBER_NAME, TEXT } from '../../shared/record/record.ts';
+import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
+import {
+  DELETION,
+  deletionOf,
+  EDIT,
+  LIST,
+  MEMBER_NAME,
+  REFERRING_TEXT,
+  TEXT,
+} from '../../shared/record/record.ts';
 import { speak } from '../../shared/texts/texts.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { verifyFile } from '../cli/verify.ts';
@@ -98,6 +107,35 @@ test('the JSON proves itself', async () => {
   const { code, words } = await verified(text);
   expect(words).toMatch(/^The chain holds from #1 to #5: .*\nAll 4 messages are signed/);
   expect(code).toBe(0);
+});
+
+test('no field of the JSON holds a control character, and each reads as it was written', async () => {
+  const text = String.fromCharCode(...Array.from({ length: 0xa0 }, (_, code) => code));
+  const options = [{ label: 'Yes', seats: 0 }];
+  const voters = encodeVoters(members.map((one) => ({ ...one, address: '\u009d0;x\u009c:1' })));
+  const log = [
+    { ...honest[0], body: voters },
+    ben.write(TEXT, Buffer.from(text)),
+    ben.write(REFERRING_TEXT, encodeText({ text, re: typo.id })),
+    ben.write(EDIT, encodeEdit({ text, message: typo.id })),
+    ben.write(LIST, encodeList({ text }, { look: 'poll', isSingle: true, options })),
+  ];
+  const json = await textOf(jsonOf(sourceFor(log)));
+  expect(json.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
+  const said = [{}, { text }, { text }, { edits: { text } }, { text }];
+  expect(JSON.parse(json)).toMatchObject({ entries: said });
+  expect(await verified(json)).toMatchObject({ code: 0 });
+});
+
+test('an export of 5cbec3fa with every kind of message and raw control characters holds', async () => {
+  const file = join(import.meta.dirname, 'testdata', '5cbec3fa.json');
+  expect(readFileSync(file, 'utf8')).toContain('\u009b');
+  expect(await verifyFile(file)).toMatchObject({ code: 0 });
+});
+
+test('the export of a peer without final entries holds, and says that it is empty', async () => {
+  const { code, words } = await verified(await textOf(jsonOf(sourceFor([]))));
+  expect([code, words]).toEqual([0, 'The file has no entries.']);
 });
 
 test('a change is found out', async () => {

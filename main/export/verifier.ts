@@ -52,7 +52,7 @@ export class Verifier {
     if (this.#isWhole) return 'Something stands behind the end of the conversation.';
     if (this.#signatures === null) return this.#begin(line);
     const goesOn = line.endsWith(',');
-    if (line === END && !this.#goesOn) {
+    if (line === END && (!this.#goesOn || this.#seq === 0)) {
       this.#isWhole = true;
       return null;
     }
