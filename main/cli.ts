@@ -152,8 +152,10 @@ async function logOf(peer: Peer, from: Seq): Promise<LogPart | null> {
   const roots = peer.history.roots();
   if (roots === null) return null;
   const { commit } = peer.status();
+  const waiting = from === 1 ? peer.history.waiting() : [];
+  const hidings = waiting.filter(({ said }) => said.kind === 'hiding');
   const entries = await peer.history.packedEntries(from);
-  return { roots: base64(roots), commit, entries: base64(entries) };
+  return { roots: base64(roots), commit, entries: base64(entries), hidings };
 }
 
 function base64(bytes: Uint8Array): string {

@@ -2,6 +2,8 @@
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { HIDING } from '../../shared/record/record.ts';
+import { waitingOf } from '../../shared/record/said.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { speak } from '../../shared/texts/texts.ts';
 import { OPTIONS, parseCommandLine } from '../config.ts';
@@ -10,6 +12,7 @@ import { type Log, sourceOfLog } from '../export/log-source.ts';
 import { saveAs } from '../export/save.ts';
 import { Interrupted } from '../export/source.ts';
 import { decodeRoots, groupOf } from '../keys/group.ts';
+import { Signatures } from '../record/proofs.ts';
 import { DATABASE_FILE } from '../storage/place.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { askPeer } from './running-peer.ts';
@@ -87,6 +90,7 @@ async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
   return ok({
     group: groupOf(roots),
     commit: first.value.commit,
+    hidings: first.value.hidings ?? [],
     readEntries: async (from) => {
       const part = await askPeer(folder, 'log', from);
       return Buffer.from((part.ok && part.value?.entries) || '', 'base64');
@@ -110,10 +114,16 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
     await store.close();
     return err('This peer has not found its group yet.');
   }
-  const { mark: commit } = durable;
+  const { mark: commit, pending, tail } = durable;
+  const signatures = new Signatures(groupOf(roots).origin);
+  const open = tail.filter(({ kind, seq }) => kind === 'message' && seq > commit);
+  const hidings = [...open, ...pending]
+    .filter(({ body }) => body[0] === HIDING)
+    .map((message) => waitingOf(message, null, () => signatures.isProven(message)));
   return ok({
     group: groupOf(roots),
     commit,
+    hidings,
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     close: () => store.close(),
   });

@@ -9,7 +9,7 @@ import { connect, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import type { NodeStatus, Seq } from '../../shared/model.ts';
+import type { NodeStatus, Seq, WaitingMessage } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../log.ts';
 import { noteOn } from './belonging.ts';
@@ -32,6 +32,8 @@ export interface LogPart {
   readonly commit: Seq;
   /** As the log packs them. */
   readonly entries: string;
+  /** Hidings that are not final yet. Only the part from 1 has them, and older peers leave them out. */
+  readonly hidings?: readonly WaitingMessage[];
 }
 
 type Question = keyof Answers;

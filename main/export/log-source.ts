@@ -5,9 +5,11 @@
 import {
   type MemberEntry,
   type MemberView,
+  type PersonKey,
   personOf,
   type Seq,
   type TopicView,
+  type WaitingMessage,
 } from '../../shared/model.ts';
 import { namesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
@@ -16,6 +18,7 @@ import { isAct } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { Topics } from '../../shared/record/topics.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { waitingHiders } from '../../shared/view/changes.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../bytes.ts';
 import { branchesOf, type Group } from '../keys/group.ts';
@@ -23,7 +26,7 @@ import { verifySignature } from '../keys/identity.ts';
 import { membersOf } from '../node/views.ts';
 import { Signatures } from '../record/proofs.ts';
 import { ViewDatabase } from '../view/view-database.ts';
-import { entriesOf, type Source } from './source.ts';
+import { entriesOf, type Source, withHidden } from './source.ts';
 
 /** The log of a group. */
 export interface Log {
@@ -32,6 +35,8 @@ export interface Log {
   readonly commit: Seq;
   /** Final entries from a number on, packed; empty if the log can't be read any more. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
+  /** Signed hidings that are not final yet, in their order. */
+  readonly hidings?: readonly WaitingMessage[];
 }
 
 /** The source, and what ends it. */
@@ -41,7 +46,12 @@ export interface LogSource {
 }
 
 /** Reads the whole log once, for the rows that people see. Throws `Interrupted`. */
-export async function sourceOfLog({ commit, group, readEntries }: Log): Promise<LogSource> {
+export async function sourceOfLog({
+  commit,
+  group,
+  hidings = [],
+  readEntries,
+}: Log): Promise<LogSource> {
   const people = new People(group);
   const view = ViewDatabase.passing(group.origin);
   const log: Source = {
@@ -65,8 +75,9 @@ export async function sourceOfLog({ commit, group, readEntries }: Log): Promise<
   }
   const { groupName, names, topics } = people;
   const title = groupName === '' ? t.words.newGroup : groupName;
+  const hiders = waitingHiders(hidings.filter(({ author }) => people.isAdmin(author)));
   return {
-    source: { ...log, title, names, topics, places: view.places },
+    source: withHidden({ ...log, title, names, topics, places: view.places }, hiders),
     close: () => view.abandon(),
   };
 }
@@ -106,6 +117,10 @@ class People {
 
   decidedFrom(seq: Seq): Decisions {
     return this.#roster.decisionsFrom(seq);
+  }
+
+  isAdmin(who: PersonKey): boolean {
+    return this.#roster.admins.has(who);
   }
 
   get topics(): readonly TopicView[] {

@@ -1,6 +1,7 @@
 /** What an export is made of, read in small pieces, so that a conversation of any length fits into memory. */
 import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import { type Hiders, rowHiddenBy } from '../../shared/view/changes.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 
@@ -29,6 +30,16 @@ export interface Source {
   readonly findRows: (ids: readonly MessageId[]) => Promise<readonly Row[]>;
   /** Hears which part of it has been read, from 0 to 1. */
   readonly onRead: (share: number) => void;
+}
+
+/** The same source, in whose rows hidings count that are not final yet. */
+export function withHidden(source: Source, hiders: Hiders): Source {
+  const hide = (rows: readonly Row[]): Row[] => rows.map((row) => rowHiddenBy(hiders, row));
+  return {
+    ...source,
+    readRows: async (from, limit) => hide(await source.readRows(from, limit)),
+    findRows: async (ids) => hide(await source.findRows(ids)),
+  };
 }
 
 /** The group was closed before everything was read. */

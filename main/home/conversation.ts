@@ -144,6 +144,7 @@ export class Conversation {
     const { commit } = this.#options;
     for (const message of waiting) this.#waiting.set(message.id, this.#arrived(message));
     this.#view.final(commit);
+    this.#erase(waiting);
     while (this.#now.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
         this.#onRead = resolve;
@@ -174,9 +175,20 @@ export class Conversation {
     const message =
       known === undefined ? this.#arrived(heard) : { ...known, ...this.#rightly(heard) };
     this.#waiting.set(message.id, message);
-    if (known === undefined) this.#hear(message);
+    if (known === undefined) {
+      this.#erase([message]);
+      this.#hear(message);
+    }
     this.#countSoon();
     return message;
+  }
+
+  /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
+  #erase(waiting: readonly WaitingMessage[]): void {
+    const deletions = waiting.flatMap(({ author, said }) =>
+      said.kind === 'deletion' ? [{ ...said, author }] : [],
+    );
+    if (deletions.length > 0) this.#view.erase(deletions);
   }
 
   /** Takes a message when it is seen first, and gives it its topic. */

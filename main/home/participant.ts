@@ -16,7 +16,8 @@ import {
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Attachment } from '../../shared/record/attachment.ts';
-import type { Source } from '../export/source.ts';
+import { waitingHiders } from '../../shared/view/changes.ts';
+import { type Source, withHidden } from '../export/source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
 import { refusalWords } from './error-words.ts';
@@ -114,7 +115,8 @@ export class Participant implements ParticipantAnswers {
   search(question: Asked<'search'>): Promise<Answer<'search'>> {
     const { conversation, node } = this.#options;
     const { members, topics = [] } = node.status();
-    return conversation.ask({ kind: 'search', ...question, names: namesOf(members), topics });
+    const [names, hiders] = [namesOf(members), waitingHiders(conversation.waiting)];
+    return conversation.ask({ kind: 'search', ...question, names, topics, hiders });
   }
 
   findPlace(asked: Asked<'findPlace'>): Promise<Answer<'findPlace'>> {
@@ -129,7 +131,7 @@ export class Participant implements ParticipantAnswers {
       return err({ code: 'NOT_READY', message: t.errors.notRead, fatal: false });
     }
     const { commit, members, topics = [] } = node.status();
-    return ok({
+    const source: Source = {
       ...{
         title,
         group,
@@ -142,7 +144,8 @@ export class Participant implements ParticipantAnswers {
       readEntries: async (from) => (await node.present()).history.packedEntries(from),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
-    });
+    };
+    return ok(withHidden(source, waitingHiders(conversation.waiting)));
   }
 
   /** Has the node do something, as soon as it is here. What it refuses is said in words for people. */

@@ -6,11 +6,13 @@
 import { AssertionError, assertNever } from '../../shared/assert.ts';
 import type { ListTurn, Unread } from '../../shared/ipc/contract.ts';
 import type { NodeError, PersonKey, Seq } from '../../shared/model.ts';
+import type { Deletion } from '../../shared/view/changes.ts';
 import { viewAfter } from '../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 import { TopicLens } from './topic-lens.ts';
 import { removeView, ViewDatabase } from './view-database.ts';
+import { WaitingDeletions } from './waiting-deletions.ts';
 import type { Answers, LogPart, Question, UnreadQuestion, ViewChange } from './view-messages.ts';
 
 /** Rows told at once: a few screens. */
@@ -70,6 +72,7 @@ export class Follower {
   #counted: Place = 0;
   /** Null while no topic is shown. */
   #lens: TopicLens | null = null;
+  readonly #deletions = new WaitingDeletions();
   #hasBegun = false;
   #hasRebuilt = false;
   #turn: NodeJS.Immediate | null = null;
@@ -90,6 +93,18 @@ export class Follower {
     this.#attempt(() => this.#goOn());
   }
 
+  /** Carries out signed deletions that are not final yet. */
+  erase(deletions: readonly Deletion[]): void {
+    this.#deletions.add(deletions);
+    this.#attempt(() => {
+      for (const view of [this.#whole, this.#newest]) {
+        const changed = view?.erase(deletions) ?? [];
+        if (view !== null && view === this.#shown && changed.length > 0) this.#tell(view, changed);
+      }
+      this.#goOn();
+    });
+  }
+
   /** Takes the part of the log that the follower has asked for. */
   take({ clocks, decided, packed }: LogPart): void {
     this.#attempt(() => {
@@ -98,11 +113,15 @@ export class Follower {
       if (view === null) return;
       const before = view.seq;
       const seen = { after: this.#finalBefore, at: Date.now(), clocks };
-      const changed = view.take(unpackEntries(packed), seen, decided);
-      if (changed === 'foreign') {
+      const entries = unpackEntries(packed);
+      const taken = view.take(entries, seen, decided);
+      if (taken === 'foreign') {
         this.#rebuild('it is of another history');
         return;
       }
+      const due = this.#deletions.about(entries);
+      const changed = due.length === 0 ? taken : [...new Set([...taken, ...view.erase(due)])];
+      if (view === this.#whole) this.#deletions.forgetFinal(entries);
       // Nobody needs news of what was final before this start.
       const since = Math.max(before, this.#finalBefore);
       const turns = view.seq > since ? view.turnsFor(this.#source.self, changed, since) : [];

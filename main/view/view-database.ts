@@ -18,7 +18,12 @@ import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../shared/m
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { hasAddress } from '../../shared/record/link-preview.ts';
 import { isAct, isChange } from '../../shared/record/record.ts';
-import { type MessageChange, rowAfter } from '../../shared/view/changes.ts';
+import {
+  type Deletion,
+  type MessageChange,
+  rowAfter,
+  rowHiddenBy,
+} from '../../shared/view/changes.ts';
 import {
   type Change,
   EMPTY_VIEW,
@@ -266,6 +271,16 @@ export class ViewDatabase {
     return [...changed].filter((place) => place <= view.places);
   }
 
+  /** Carries out deletions that are not final yet. Returns the places of the rows that have changed. */
+  erase(deletions: readonly Deletion[]): readonly Place[] {
+    this.#begin();
+    const places = deletions.flatMap(
+      ({ author, message }) => this.#erase(idBytes(message), keyBytes(author)) ?? [],
+    );
+    this.#indexReworded();
+    return [...new Set(places)];
+  }
+
   /** Puts the words of the next rows into the index, of `limit` at most. False if there are none. */
   index(limit: number): boolean {
     const { indexed } = this.#state;
@@ -394,12 +409,16 @@ export class ViewDatabase {
   }
 
   /** The newest messages with what was typed, newest first; of a number or a day the one row that it leads to. */
-  search({ before, limit, names = new Map(), topics = [], typed }: SearchQuestion): Found {
+  search(question: SearchQuestion): Found {
+    const { before, hiders = new Map(), limit, names = new Map(), topics = [], typed } = question;
     const point = pointIn(typed);
     if (point !== null) {
       const place = point.kind === 'number' ? this.placeOf(point.seq) : this.#placeFrom(point.time);
       const rows = before === null ? this.rows(place, 1) : [];
-      return { hits: rows.map((row) => ({ row, marks: [] })), isComplete: true };
+      return {
+        hits: rows.map((row) => ({ row: rowHiddenBy(hiders, row), marks: [] })),
+        isComplete: true,
+      };
     }
     const wanted = parseSearch(typed);
     const known = Object.entries(this.#state.view.people);
@@ -410,7 +429,8 @@ export class ViewDatabase {
     const { match, since, until } = query;
     const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [Place, Place];
     const meant = topicsMeant(wanted, topics);
-    const within = { topics: meant && JSON.stringify(meant) };
+    const hidden = [...hiders.keys()].flatMap((id) => this.#placeOfMessage(idBytes(id)) ?? []);
+    const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
     const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
     const { withWords, written } = this.#run;
     const found =
@@ -506,6 +526,8 @@ export class ViewDatabase {
       case 'edit':
       case 'link-preview':
       case 'reaction':
+        // A deletion takes effect before it is final, so changes with lower numbers can still follow it.
+        if (this.#isErased(message)) return null;
         if (change.kind !== 'reaction') this.#noteReworded(message);
         this.#changes.add(change, entry);
     }
@@ -547,6 +569,10 @@ export class ViewDatabase {
     this.#hidden.remove(id);
     this.#run.erase.run(ERASED, more, place);
     return place;
+  }
+
+  #isErased(id: Uint8Array): boolean {
+    return (this.#run.find.get(id) as RowRecord | undefined)?.[3] === ERASED;
   }
 
   #placeOfMessage(id: Uint8Array): Place | null {
@@ -681,8 +707,9 @@ function dayOf(time: number): number {
 /** Texts as they read now. */
 const TEXTS = `SELECT place, author, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
 
-/** Rows of the topics that a search names, or all rows if it names none. */
-const IN_TOPICS = '(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))';
+/** Rows of the topics that a search names, or of all if it names none; without those whose hiding is not final yet. */
+const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
+  AND place NOT IN (SELECT value FROM json_each(@hidden))`;
 
 function prepare(db: Database) {
   const rowsWhere = (rest: string) => db.prepare(`SELECT ${COLUMNS} FROM rows WHERE ${rest}`).raw();
@@ -712,7 +739,7 @@ function prepare(db: Database) {
       )
       .raw(),
     written: rowsWhere(
-      `kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IN_TOPICS}
+      `kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
        ORDER BY place DESC LIMIT ?`,
     ),
     noteSigned: db.prepare('UPDATE rows SET is_signed = ? WHERE place = ?'),
@@ -742,7 +769,7 @@ function prepareIndex(db: Database) {
     withWords: db
       .prepare(
         `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid
-         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IN_TOPICS}
+         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
          ORDER BY words.rowid DESC LIMIT ?`,
       )
       .raw(),

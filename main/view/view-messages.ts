@@ -15,6 +15,7 @@ import type {
   TopicView,
 } from '../../shared/model.ts';
 import type { Decisions } from '../../shared/record/roster.ts';
+import type { Deletion, Hiders } from '../../shared/view/changes.ts';
 import type { Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 
@@ -42,6 +43,8 @@ export type ViewRequest =
     }
   /** Entries up to this number are final. */
   | { readonly kind: 'final'; readonly view: ViewNumber; readonly upTo: Seq }
+  /** Signed deletions that are not final yet. */
+  | { readonly kind: 'erase'; readonly view: ViewNumber; readonly deletions: readonly Deletion[] }
   /** The part of the log that the view thread has asked for. */
   | ({ readonly kind: 'part'; readonly view: ViewNumber } & LogPart)
   | {
@@ -137,6 +140,8 @@ export interface SearchQuestion {
   readonly names?: ReadonlyMap<PersonKey, string>;
   /** The topics of the group. */
   readonly topics?: readonly TopicView[];
+  /** These are not found. The view does not store them: a hiding that is not final may never count. */
+  readonly hiders?: Hiders;
 }
 
 /** Which messages nobody has read. */

@@ -21,6 +21,9 @@ function serve(request: ViewRequest): void {
     case 'final':
       follower?.final(request.upTo);
       return;
+    case 'erase':
+      follower?.erase(request.deletions);
+      return;
     case 'part':
       follower?.take(request);
       return;

@@ -5,6 +5,7 @@
 import { Worker } from 'node:worker_threads';
 import { assertNever } from '../../shared/assert.ts';
 import type { NodeError, PersonKey, Seq } from '../../shared/model.ts';
+import type { Deletion } from '../../shared/view/changes.ts';
 import type { Logger } from '../log.ts';
 import type {
   Answers,
@@ -69,6 +70,7 @@ export class Views {
     this.#post({ kind: 'open', view, folder, group, self, isCut });
     return {
       final: (upTo) => this.#post({ kind: 'final', view, upTo }),
+      erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
       ask: (question) => this.#ask((token) => ({ kind: 'ask', view, token, question })),
       close: () => {
         this.#open.delete(view);
@@ -133,6 +135,8 @@ export class Views {
 export interface View {
   /** Entries up to this number are final: the view reads what it lacks. */
   readonly final: (upTo: Seq) => void;
+  /** Carries out signed deletions before they are final, as the log does. */
+  readonly erase: (deletions: readonly Deletion[]) => void;
   readonly ask: <Kind extends Question['kind']>(
     question: Extract<Question, { readonly kind: Kind }>,
   ) => Promise<Answers[Kind]>;

@@ -7,7 +7,7 @@ import type { Found, Hit } from '../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { findNew } from '../store/new-hits.ts';
+import { findNew, isGoneSince } from '../store/new-hits.ts';
 import type { AnyHit } from '../store/new-hits.ts';
 
 /** Messages that one search finds at most. */
@@ -121,7 +121,8 @@ function useWithNew(result: Result | null): readonly AnyHit[] {
     if (result === null) return [];
     const known = new Set(result.hits.map(({ row }) => row.id));
     const found = findNew({ conversation, status }, result.typed, result.searched);
-    return [...found.filter(({ row }) => !known.has(row.id)), ...result.hits];
+    const hits = [...found.filter(({ row }) => !known.has(row.id)), ...result.hits];
+    return hits.filter((hit) => !isGoneSince(conversation, hit));
   }, [conversation, result, status]);
 }
 

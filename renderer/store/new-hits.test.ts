@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, status, textRow, waitingMessage } from '../testing/samples.ts';
 import { conversationIn } from './conversation.ts';
-import { findNew } from './new-hits.ts';
+import { findNew, isGoneSince } from './new-hits.ts';
 
 const written = new Date(2026, 10, 23, 12).getTime();
 const waiting = [
@@ -32,4 +32,17 @@ test('what has become final since the last search is found, the newest first', (
   const conversation = conversationIn(conversationOf(rows), waiting.slice(0, 1));
   const found = findNew({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
   expect(found).toEqual([waiting[0]?.id, 'm4', 'm2']);
+});
+
+test('a hit goes as soon as its message is deleted or hidden, final or not', () => {
+  const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: 'a pot', author: keyOf(1) }));
+  const changes = [
+    waitingMessage('', { said: { kind: 'deletion', message: 'm1' } }),
+    waitingMessage('', { said: { kind: 'hiding', message: 'm2', isHidden: true } }),
+    waitingMessage('', { said: { kind: 'deletion', message: 'm3' }, author: keyOf(2) }),
+  ];
+  const now = rows.map((row) => (row.seq === 4 ? { ...row, kind: 'erased' as const } : row));
+  const conversation = conversationIn(conversationOf(now), changes);
+  const gone = rows.map((row) => isGoneSince(conversation, { row, marks: [] }));
+  expect(gone).toEqual([true, true, false, true]);
 });

@@ -5,7 +5,7 @@
  */
 import type { Hit } from '../../shared/ipc/contract.ts';
 import type { Seq } from '../../shared/model.ts';
-import type { Row } from '../../shared/view/row.ts';
+import { isGone, type Row } from '../../shared/view/row.ts';
 import {
   findableIn,
   findIn,
@@ -16,7 +16,7 @@ import {
   topicsMeant,
 } from '../../shared/view/search-text.ts';
 import type { Mark, SearchText } from '../../shared/view/search-text.ts';
-import type { WaitingRow } from '../../shared/view/changes.ts';
+import { rowAfter, type WaitingRow } from '../../shared/view/changes.ts';
 import type { ChatState } from './chat-state.ts';
 import { finalRowAt } from './conversation.ts';
 import type { Conversation } from './conversation.ts';
@@ -58,6 +58,15 @@ export function findNew(
     const { hasAll, marks } = findIn(findableIn(row), wanted);
     return hasAll ? [{ row, marks }] : [];
   });
+}
+
+/** Whether the message of a hit was deleted or hidden after the search, also by an act that is not final. */
+export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolean {
+  if (row.kind !== 'text' || !('seq' in row)) return false;
+  // While a topic is shown, another row has this place.
+  const loaded = finalRowAt(conversation, row.place);
+  const now = loaded?.id === row.id ? loaded : row;
+  return isGone(rowAfter(now, conversation.onTop.changes.get(row.id) ?? []));
 }
 
 /** The final rows with higher numbers than this, the newest first. */

@@ -29,6 +29,8 @@ export type MessageChange =
 /** An author gives a message another text, or deletes it, or an admin hides it. */
 export type Correction = Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'hiding' }>;
 
+export type Deletion = Extract<MessageChange, { readonly kind: 'deletion' }>;
+
 export function isCorrection(change: MessageChange): change is Correction {
   return change.kind === 'deletion' || change.kind === 'edit' || change.kind === 'hiding';
 }
@@ -132,6 +134,27 @@ function react(
     if (by !== undefined) by.add(author);
     else if (reactions.size < REACTIONS_MAX) reactions.set(emoji, new Set([author]));
   } else if (by?.delete(author) === true && by.size === 0) reactions.delete(emoji);
+}
+
+/** Messages that are hidden by acts without a final number, and the admin who has hidden each. */
+export type Hiders = ReadonlyMap<MessageId, PersonKey>;
+
+/** `messages` are in their present order, and their hidings are by admins. */
+export function waitingHiders(messages: readonly WaitingMessage[]): Hiders {
+  const hiders = new Map<MessageId, PersonKey>();
+  for (const { author, said } of messages) {
+    if (said.kind !== 'hiding') continue;
+    if (said.isHidden) hiders.set(said.message, hiders.get(said.message) ?? author);
+    else hiders.delete(said.message);
+  }
+  return hiders;
+}
+
+/** A final row, hidden if it is among these. */
+export function rowHiddenBy(hiders: Hiders, row: Row): Row {
+  const author = hiders.get(row.id);
+  if (author === undefined) return row;
+  return rowAfter(row, [{ kind: 'hiding', author, message: row.id, isHidden: true }]);
 }
 
 /** The row of a message that waits for its number. */

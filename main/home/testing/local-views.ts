@@ -21,6 +21,7 @@ export const localViews: Pick<Views, 'open'> = {
     });
     return {
       final: (upTo) => later(() => follower.final(upTo)),
+      erase: (deletions) => follower.erase(deletions),
       ask: (question) => Promise.resolve(follower.answer(question) as never),
       close: () => {
         if (isOpen) follower.close();

@@ -1,0 +1,88 @@
+/** Deletions and hidings take effect everywhere before they are final. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../../shared/assert.ts';
+import { exportAs } from '../cli/exporting.ts';
+import { plainTextOf } from '../export/plain-text.ts';
+import { openPeer, type Peer } from '../node/peer.ts';
+import {
+  finalAt,
+  joinPeer,
+  NO_INVITES,
+  SILENT,
+  temporaryFolder,
+  until,
+  valueOf,
+} from '../node/testing/peers.ts';
+import { openGroups } from './groups.ts';
+import { atHome } from './testing/at-home.ts';
+
+/** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
+async function leftAlone() {
+  const groups = openGroups(temporaryFolder(), SILENT);
+  const { home, viewer } = atHome(
+    (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
+    groups,
+  );
+  const close = async (): Promise<void> => {
+    await home.leave();
+    groups.flush();
+  };
+  onTestFinished(close);
+  await viewer.startGroup({ id: 1, name: 'Ada', host: '127.0.0.1', port: 0, groupName: 'Lab' });
+  const ref = viewer.selected ?? '';
+  const ada = await until(() => must(home.get(ref)?.participant, 'the group is open'));
+  const node = valueOf(await ada.ask((value) => ({ ok: true, value }))) as Peer;
+  const ben = (await joinPeer(2, node)).peer;
+  const message = await finalAt(node, node.speech.sendMessage('under the quincetree'));
+  await finalAt(node, node.speech.editMessage({ message, text: 'under the quincebush' }));
+  await finalAt(node, node.speech.sendMessage('Which quince?', { re: message }));
+  const found = async (typed: string): Promise<readonly string[]> => {
+    const { hits } = await ada.search({ typed, before: null, limit: 10 });
+    return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
+  };
+  await until(async () => expect(await found('quince')).toHaveLength(2));
+  const [row] = await ada.findMessages({ messages: [message] });
+  await ben.close();
+  await until(() => expect(node.status().established).toBe(false));
+  const exported = async (): Promise<string> =>
+    text(plainTextOf(valueOf(await ada.source('Lab', () => undefined))));
+  const folder = groups.folderOf(ref);
+  return { close, exported, folder, found, message, node, number: `#${row?.seq}` };
+}
+
+const SECRET = /quince(tree|bush)/;
+
+test('a deletion that is not final takes the text out of search, exports and all files', async () => {
+  const { close, exported, folder, found, message, node, number } = await leftAlone();
+  const deletion = valueOf(await node.speech.deleteMessage({ message }));
+  expect(await found('quince')).toEqual(['Which quince?']);
+  expect(await found(number)).toEqual(['erased']);
+  expect(await exported()).not.toMatch(SECRET);
+  expect(node.history.waiting().map(({ id }) => id)).toContain(deletion);
+  await close();
+  const files = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isFile());
+  expect(files.map(({ name }) => name)).toContain('view.db');
+  const holding = files.filter(({ name }) =>
+    SECRET.test(readFileSync(join(folder, name), 'latin1')),
+  );
+  expect(holding).toEqual([]);
+}, 60_000);
+
+test('a hiding that is not final leaves the text out of search and exports until it is taken back', async () => {
+  const { close, exported, folder, found, message, node, number } = await leftAlone();
+  for (const isHidden of [true, false, true]) {
+    valueOf(await node.speech.hideMessage({ message, isHidden }));
+    const shown = isHidden ? [] : ['under the quincebush'];
+    expect(await found('quince')).toEqual(['Which quince?', ...shown]);
+    expect(await found(number)).toEqual(isHidden ? ['hidden'] : shown);
+    expect(SECRET.test(await exported())).toBe(!isHidden);
+  }
+  await close();
+  const file = join(temporaryFolder(), 'Lab.html');
+  expect(await exportAs([file, '--data', folder])).toMatchObject({ code: 0 });
+  expect(readFileSync(file, 'utf8')).toContain('Which quince?');
+  expect(readFileSync(file, 'utf8')).not.toMatch(SECRET);
+}, 60_000);
