@@ -79,7 +79,9 @@ export class Life {
     return err(failure);
   }
 
+  /** The error that ends a peer is its last one: programs read it as the cause. */
   tell(event: NodeEvent): void {
+    if (event.kind === 'error' && this.#closing !== null) return;
     if (!this.#isClosed) this.#onEvent(event);
   }
 
