@@ -82,8 +82,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --heartbeat-ms MS    interval of signs of life (250)
   --evict-after-ms MS  silence after which a voter may lose its vote (30000);
                        it stays a member
-  --lead-after-ms MS   how long somebody has to have a vote before he takes the lead
-                       from others (3600000)
+  --lead-after-ms MS   how long a new voter waits before it takes the lead from others
+                       (3600000 if the founder's id is 1000000, otherwise not at all)
   --log-level LEVEL    ${LOG_LEVELS.join(', ')}; logs go to stderr
                        (warn; at a terminal, where errors are told in words, silent)
   --help               this text

@@ -145,17 +145,17 @@ function start(line: CommandLine): void {
   });
 }
 
-/** Opens peers, in tests with another network than the public one, and with leaders that have just come. */
+/** Opens peers with what the command line sets for all of them. */
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
   around: { readonly nearby: Neighbours; readonly room: Room },
 ): typeof openPeer {
-  const forTests = {
+  const asked = {
     ...(bootstrap.length > 0 && { bootstrap }),
     ...(leadAfterMs !== null && { leadAfterMs }),
   };
   const opensLate = asksPeople();
-  return (options, onEvent) => openPeer({ opensLate, ...options, ...forTests, ...around }, onEvent);
+  return (options, onEvent) => openPeer({ opensLate, ...options, ...asked, ...around }, onEvent);
 }
 
 /** Builds everything and shows the window. */

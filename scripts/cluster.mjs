@@ -123,8 +123,6 @@ function peerArguments(plan) {
     name: `Peer ${plan.id}`,
     host,
     port: plan.port,
-    // The highest leads, though all of them are new.
-    'lead-after-ms': 1,
   };
   return [
     ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]),

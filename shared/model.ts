@@ -214,6 +214,15 @@ export interface ReplicaStatus {
   readonly diverged: boolean;
   /** Catch-up under way: last own seq and the seq it goes to; null when there is none. */
   readonly progress: { readonly at: Seq; readonly target: Seq } | null;
+  /** Missing unless a voter above the leader is here and has to wait before it leads. */
+  readonly takeover?: Takeover;
+}
+
+/** The next change of leader that is only a matter of time. */
+export interface Takeover {
+  readonly id: PeerId;
+  /** When its wait ends, milliseconds since 1970; null if this process has not seen it get its vote. */
+  readonly at: number | null;
 }
 
 /** Most people that one invite can be limited to. */

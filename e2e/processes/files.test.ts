@@ -257,9 +257,17 @@ test('a deleted file goes from every disk: while it comes, where somebody was aw
   });
 });
 
+/** A newcomer's copy of a file does not count for an hour. A restarted peer takes no voter that it knows for a newcomer. */
+async function endNewcomersHour(cluster: Cluster): Promise<void> {
+  await cluster.stop();
+  await Promise.all([...cluster.peers.keys()].map((id) => cluster.startPeer(id)));
+  await cluster.settled();
+}
+
 test('disks that are full keep two copies of every file, and cupboards have them all', async () => {
   const cluster = await Cluster.start(3, ['--keep-files', '40M']);
   try {
+    await endNewcomersHour(cluster);
     const send = (name: string): Promise<string> =>
       sendFile(cluster.peer(1), makeFile(name, 12_000_000).path);
     const digests: string[] = [];
@@ -288,6 +296,7 @@ test('disks that are full keep two copies of every file, and cupboards have them
 
 test('a file that was taken off a computer comes back when somebody wants it', async () => {
   await onThree(async ({ cluster }) => {
+    await endNewcomersHour(cluster);
     const [ada, ben, cleo] = [cluster.peer(1), cluster.peer(2), cluster.peer(3)];
     const message = await sendFile(ada, makeFile('notes', 2_000_000).path);
     await saved(ben, message);

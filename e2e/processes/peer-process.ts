@@ -3,7 +3,7 @@
  * interface and nothing else: no import from main/. Every wait has a deadline and names what it waited
  * for; a process is only ever signalled by the id it was started with.
  */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -19,24 +19,6 @@ export const patienceMs = 20_000;
 
 /** A condition may be about files or the log, and no peer says when these change: look again after this, milliseconds. */
 const LOOK_MS = 100;
-
-const LEAD_AT_ONCE = ['--lead-after-ms', '1'];
-
-/** Options by which the highest leads at once, by the program that takes them. */
-const elections = new Map<string, readonly string[]>([[cliPath, LEAD_AT_ONCE]]);
-
-/**
- * The stories of the tests take minutes, and the highest leads in them. So their peers don't wait for an hour. An older
- * build that does not know this option does not wait either.
- */
-function leadsAtOnce(program: string): readonly string[] {
-  const known = elections.get(program);
-  if (known !== undefined) return known;
-  const { stdout } = spawnSync(nodePath, [program, '--help'], { encoding: 'utf8' });
-  const options = stdout.includes('--lead-after-ms') ? LEAD_AT_ONCE : [];
-  elections.set(program, options);
-  return options;
-}
 
 /** A final entry as the `final` event has it. */
 export interface FinalEvent {
@@ -76,6 +58,7 @@ export interface StatusEvent {
   readonly hash: string;
   readonly pending: number;
   readonly diverged: boolean;
+  readonly takeover?: { readonly id: number; readonly at: number | null };
   readonly topics?: readonly {
     readonly id: string;
     readonly name: string;
@@ -203,7 +186,7 @@ export class PeerProcess {
 
   constructor(options: SpawnOptions) {
     const program = options.program ?? cliPath;
-    const words = [program, ...leadsAtOnce(program), ...options.args];
+    const words = [program, ...options.args];
     const [command, ...args] = [...(options.wrap ?? []), nodePath, ...words];
     this.child = spawn(command ?? nodePath, args, {
       cwd: options.home,

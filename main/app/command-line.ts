@@ -19,7 +19,7 @@ export interface CommandLine {
   readonly seeds: readonly string[];
   /** `host:port` of nodes in place of those of the public network, for tests. */
   readonly bootstrap: readonly string[];
-  /** How long somebody has to have a vote before he takes the lead from others, for tests and `npm run cluster`. */
+  /** How long a new voter waits before it takes the lead from others; null: as the founder's id implies. */
   readonly leadAfterMs: number | null;
   /** Join through this invite without the form. */
   readonly invite: string | null;

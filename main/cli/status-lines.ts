@@ -1,5 +1,5 @@
 /** How a peer stands, in lines for a person at a terminal. What others are called is untrusted. */
-import type { MemberEntry, NodeStatus, PeerId, PeerKey } from '../../shared/model.ts';
+import type { MemberEntry, NodeStatus, PeerId, PeerKey, Takeover } from '../../shared/model.ts';
 import { namesOf, plainName } from '../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../shared/quorum-view.ts';
 
@@ -11,8 +11,17 @@ export function statusLines(status: NodeStatus): readonly string[] {
   return [
     `peer ${id}, ${role}; ${lead}; epoch ${epoch[0]}; ${quorumOf(status)}`,
     `final up to ${commit}, ${pending} waiting; voters: ${voters.map(named).join(', ') || 'none yet'}`,
+    ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, named)]),
     ...(status.diverged ? ['this peer has stopped: its history differs'] : []),
   ];
+}
+
+function takeoverLine({ at, id }: Takeover, named: (id: PeerId) => string): string {
+  const when =
+    at === null
+      ? 'once it has been a voter for long enough'
+      : `at ${new Date(at).toLocaleTimeString('en-GB', { timeStyle: 'short' })}`;
+  return `peer ${named(id)} has a higher id but is new: it takes over ${when}`;
 }
 
 /** The other peers and how well they are heard. */

@@ -7,7 +7,6 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type LabAct, LAB_PEERS_MAX } from '../../shared/ipc/sight.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
-import { LEAD_AT_ONCE_MS } from '../../shared/protocol/config.ts';
 import type { Fact, Judgement, Telling } from '../../shared/seeing/facts.ts';
 import { LineCutter } from '../cli/lines.ts';
 import { commonNow } from '../node/clock.ts';
@@ -227,9 +226,7 @@ export class Lab {
     const home = join(this.#folder, 'home');
     mkdirSync(home, { recursive: true });
     const own = ['--json', '--facts', '--id', String(id), '--name', nameOf(id), '--data', data];
-    // People come here to see the highest lead, however new it is.
-    const election = ['--lead-after-ms', String(LEAD_AT_ONCE_MS)];
-    const args = [...own, ...election, ...options, ...(this.#network?.optionsFor(id) ?? [])];
+    const args = [...own, ...options, ...(this.#network?.optionsFor(id) ?? [])];
     const heard: Heard = { pid: id, exit: null, events: [], final: [], garbage: [] };
     this.#judge.follow(id, heard);
     return new Promise((resolve) => {

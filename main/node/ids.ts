@@ -4,9 +4,10 @@
  */
 import { randomInt } from 'node:crypto';
 import type { PeerId } from '../../shared/model.ts';
+import { defaultConfig } from '../../shared/protocol/config.ts';
 
 /** The id of a founder. Peers that are always on may have higher ones. */
-export const FOUNDER_ID: PeerId = 1_000_000;
+export const FOUNDER_ID: PeerId = defaultConfig.appFounderId;
 
 /** An id for a newcomer. If it is taken, the group says so, and the newcomer takes another one. */
 export function newcomerId(): PeerId {

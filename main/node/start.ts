@@ -8,7 +8,7 @@ import { groupHash } from '../../shared/protocol/codec.ts';
 import { foundGroup } from '../../shared/protocol/membership.ts';
 import type { DurableState } from '../../shared/protocol/ready.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
-import { EPOCH_ZERO, POSITION_ZERO } from '../../shared/protocol/types.ts';
+import { type Entry, EPOCH_ZERO, POSITION_ZERO } from '../../shared/protocol/types.ts';
 import { MEMBER_NAME, recordId } from '../../shared/record/record.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { isForItself, isOwn, parseAddress } from '../addresses.ts';
@@ -42,7 +42,7 @@ export async function begin(peer: Parts): Promise<Result<null, NodeError>> {
   const isFounder = founds(peer);
   if (isFounder) await ownGroup.create();
   // Before anybody can come: it says who belongs to the group.
-  if (durable !== null) await readPast(peer, durable);
+  const first = durable === null ? undefined : await readPast(peer, durable);
   await files.open();
   if (life.isOver) return ok(null);
   if (people.hasLeft && options.readsOn !== true) return err(hasLeftForGood);
@@ -58,7 +58,7 @@ export async function begin(peer: Parts): Promise<Result<null, NodeError>> {
   } else if (durable !== null) {
     // The maker of the kept invite may have left since, and the group may have another id.
     void ownGroup.keepInvite(group);
-    run(peer, group, durable);
+    run(peer, group, first === undefined ? durable : { ...durable, founderId: first.epoch.leader });
   }
   return ok(null);
 }
@@ -74,8 +74,14 @@ function founds({ checked, facts, group }: Parts): boolean {
   });
 }
 
-/** Notes the acts, lists of voters, own edits, previews and added options that are stored. Later ones are noted when they come. */
-async function readPast(peer: Parts, { mark, pending, tail }: DurableState): Promise<void> {
+/**
+ * Notes the acts, lists of voters, own edits, previews and added options that are stored. Later ones are noted when they come.
+ * Returns entry 1, if it is final.
+ */
+async function readPast(
+  peer: Parts,
+  { mark, pending, tail }: DurableState,
+): Promise<Entry | undefined> {
   const { files, history, identity, ownGroup, people, speech, store } = peer;
   const [first] = mark === 0 ? [] : await store.readEntries({ from: 1, to: 1, bytesMax: 1 });
   if (first !== undefined) ownGroup.noteFinal(first);
@@ -101,6 +107,7 @@ async function readPast(peer: Parts, { mark, pending, tail }: DurableState): Pro
     for (const edit of edits) speech.note(edit);
   }
   for (const message of waiting) if (message.author === publicKey) speech.note(message);
+  return first;
 }
 
 /** Makes a new group of one: entry 1 lists its founder. */

@@ -3,6 +3,7 @@
  * the relations at start, so that a bad combination is an error with a name and not a slow group.
  */
 import { err, ok, type Result } from '../result.ts';
+import type { PeerId } from './types.ts';
 
 /** Timing and sizes of one replica. Peers of one group may differ in timing. */
 export interface ProtocolConfig {
@@ -37,11 +38,15 @@ export interface ProtocolConfig {
   readonly yieldMaxMs: number;
   /** Quiet time after which `yieldMs` counts from the start again. */
   readonly yieldResetMs: number;
+  /** A voter is a newcomer for this long after its first vote, milliseconds: time for the members to notice and remove it. */
+  readonly newcomerMs: number;
+  /** The id that the app gives a founder who chooses none. In such a group nobody has planned who leads (E17). */
+  readonly appFounderId: PeerId;
   /**
-   * Whoever has had a vote for less than this does not take the lead from others: they need time to notice who has come
-   * to their group, and to remove him (E17).
+   * A voter takes the lead from nobody for this long after its first vote, milliseconds (E17). Null: `newcomerMs` in a
+   * group that `appFounderId` has founded, and no time in any other.
    */
-  readonly leadAfterMs: number;
+  readonly leadAfterMs: number | null;
   /** How often messages that are not final are offered to the leader again. */
   readonly resubmitMs: number;
   /** A member unheard by every connected member for this long is taken off the list. */
@@ -98,7 +103,9 @@ export const defaultConfig: ProtocolConfig = {
   yieldMs: 2_000,
   yieldMaxMs: 60_000,
   yieldResetMs: 300_000,
-  leadAfterMs: 3_600_000,
+  newcomerMs: 3_600_000,
+  appFounderId: 1_000_000,
+  leadAfterMs: null,
   resubmitMs: 2_000,
   evictAfterMs: 30_000,
   evictMaxMs: 600_000,
@@ -118,8 +125,10 @@ export const defaultConfig: ProtocolConfig = {
 /** Nobody is asked for signs of life more often than this, milliseconds. */
 export const HEARTBEAT_MS_MIN = 20;
 
-/** A `leadAfterMs` with which newcomers lead at once: for groups that show how elections work, and for their tests. */
-export const LEAD_AT_ONCE_MS = 1;
+/** How long a new voter waits before it takes the lead from others, in a group that this id has founded (E17). */
+export function leadWaitMs(config: ProtocolConfig, founderId: PeerId | null): number {
+  return config.leadAfterMs ?? (founderId === config.appFounderId ? config.newcomerMs : 0);
+}
 
 /** Other peers may announce a longest time between heartbeats of this much. Their interval may be the default one. */
 export function slowestMs({ heartbeatMs, quietFactor }: ProtocolConfig): number {
@@ -150,7 +159,9 @@ export function configFor(
 export function validateConfig(config: ProtocolConfig): Result<ProtocolConfig, string> {
   const rules: readonly (readonly [boolean, string])[] = [
     [
-      Object.values(config).every((value) => Number.isFinite(value) && value > 0),
+      Object.values(config).every(
+        (value) => value === null || (Number.isFinite(value) && value > 0),
+      ),
       'every number must be finite and above 0',
     ],
     [config.floorIntervals >= 2, 'floorIntervals must be at least 2: one late heartbeat is normal'],

@@ -12,6 +12,7 @@ import {
   type Epoch,
   type VoterList,
   type MessageId,
+  type PeerId,
   type PeerKey,
   type Position,
   type Seq,
@@ -33,11 +34,13 @@ export class Log {
   readonly #heads = new Map<PeerKey, MessageId>();
   #lists: VoterList[];
   readonly #listsFrom: Seq;
+  #founderId: PeerId | null;
 
   constructor(durable: DurableState) {
     this.#before = durable.tailPrev;
     this.#entries = [];
     this.#listsFrom = durable.listsFrom ?? 1;
+    this.#founderId = durable.founderId ?? null;
     const { seq: before } = durable.tailPrev.position;
     this.#lists = durable.lists.filter(({ seq }) => seq <= before && seq >= this.#listsFrom);
     for (const entry of durable.tail) this.append(entry);
@@ -67,6 +70,11 @@ export class Log {
   /** Lists of voters in the order of the log, the newest last; empty only before the first one that counts. */
   get lists(): readonly VoterList[] {
     return this.#lists;
+  }
+
+  /** The id under which the founder wrote entry 1; null before that entry is known. */
+  get founderId(): PeerId | null {
+    return this.#founderId;
   }
 
   /** The entry at `seq` if it is in memory. */
@@ -124,6 +132,7 @@ export class Log {
     assert(entry.seq === last.seq + 1, 'entries are appended without a gap');
     assert(compareEpochs(entry.epoch, last.epoch) >= 0, 'epochs never decrease along a log');
     this.#entries.push(entry);
+    if (entry.seq === 1) this.#founderId = entry.epoch.leader;
     this.#bytes += entry.body.length;
     if (entry.kind === 'message') {
       assert(!this.#seqs.has(entry.id), 'a message stands in the log once');

@@ -200,6 +200,8 @@ export interface DurableState {
    * group that has lost nobody.
    */
   readonly listsFrom?: Seq;
+  /** The id of the group's founder, from entry 1. May be missing while that entry is in `tail`, or not stored. */
+  readonly founderId?: PeerId;
 }
 
 /** Everything a replica needs to exist. */

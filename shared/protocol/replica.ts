@@ -44,7 +44,7 @@ import {
 } from './links.ts';
 import {
   canDecideWithout,
-  isNewcomer,
+  isNewerThan,
   listOfLostGuest,
   maybeAskToJoin,
   maybeChangeMembers,
@@ -183,9 +183,9 @@ export class Replica {
     return canDecideWithout(this.#state, who);
   }
 
-  /** True for somebody who has not had a vote for long enough to take the lead from others (E17). */
+  /** True for a peer that has had a vote for less than `newcomerMs`, whether or not it may lead meanwhile. */
   isNewcomer(who: PeerKey): boolean {
-    return isNewcomer(this.#state, who);
+    return isNewerThan(this.#state, who, this.#state.config.newcomerMs);
   }
 
   /** False if that peer says that it does not hear the other one. */

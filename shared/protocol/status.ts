@@ -2,10 +2,11 @@
  * What a replica tells people about itself: plain data, made from the state on demand. It decides
  * nothing.
  */
-import type { ReplicaStatus, PeerView, Role, MemberEntry } from '../model.ts';
+import type { ReplicaStatus, PeerView, Role, MemberEntry, Takeover } from '../model.ts';
+import { leadWaitMs } from './config.ts';
 import { leaderOf } from './heartbeat.ts';
 import type { PeerState } from './peers.ts';
-import { type State, electoratesInEffect, newestList } from './state.ts';
+import { type State, electoratesInEffect, isConnected, newestList, wallNow } from './state.ts';
 import type { Member, PeerKey } from './types.ts';
 
 /** The status of now. */
@@ -15,6 +16,7 @@ export function statusOf(s: State): ReplicaStatus {
   const followed = role.kind === 'following' ? s.peers.get(role.leader) : undefined;
   const { winner } = s.standing;
   const waitsForWinner = winner !== null && s.now < winner.until;
+  const takeover = nextTakeover(s);
   return {
     id: s.self.id,
     key: s.self.key,
@@ -35,7 +37,25 @@ export function statusOf(s: State): ReplicaStatus {
     members: membersOf(s),
     diverged: s.stopped,
     progress: fetching === null ? null : { at: s.mark, target: fetching.target },
+    ...(takeover !== null && { takeover }),
   };
+}
+
+/** Of the connected voters above the established leader, the first one whose wait ends (E17); null where nobody waits. */
+function nextTakeover(s: State): Takeover | null {
+  const leader = leaderOf(s);
+  const waitMs = leadWaitMs(s.config, s.log.founderId);
+  const isEstablished = s.role.kind === 'leading' || s.role.kind === 'following';
+  if (waitMs === 0 || leader === null || !isEstablished) return null;
+  const [next] = (newestList(s)?.voters ?? [])
+    .filter(({ id }) => id > leader && isConnected(s, id))
+    .map(({ id, key }) => ({ id, until: (s.membership.newcomers.get(key) ?? Infinity) + waitMs }))
+    .filter(({ until }) => until > s.now)
+    .sort((a, b) => a.until - b.until || b.id - a.id);
+  if (next === undefined) return null;
+  // Whole seconds, so that two statuses do not differ by the drift between the two clocks.
+  const at = Math.ceil((wallNow(s) + next.until - s.now) / 1_000) * 1_000;
+  return { id: next.id, at: Number.isFinite(at) ? at : null };
 }
 
 function roleOf(s: State): Role {

@@ -3,7 +3,7 @@
  * peer would cost the others two elections a time (E11). A newcomer lets the others lead, too, until they have had time
  * to notice it (E17). standing.ts and membership.ts know for how long; here is what the peer does meanwhile.
  */
-import { isNewcomer } from './membership.ts';
+import { waitsToLead } from './membership.ts';
 import type { PeerState } from './peers.ts';
 import { type State, isListed, leaderThrough } from './state.ts';
 import { becomeFollowing } from './transitions.ts';
@@ -24,7 +24,7 @@ function ledElsewhere(s: State): readonly { readonly id: PeerId; readonly leader
 
 /** This peer takes the lead from nobody now: it lost it a moment ago (E11), or is new in the group (E17). */
 export function letsOthersLead(s: State): boolean {
-  return s.now < s.standing.yieldUntil || (isListed(s) && isNewcomer(s, s.self.key));
+  return s.now < s.standing.yieldUntil || (isListed(s) && waitsToLead(s, s.self.key));
 }
 
 /**

@@ -170,6 +170,7 @@ export class Disk {
   load(behind: number): DurableState {
     const before = Math.max(0, this.mark - behind);
     const prev = this.log[before - 1];
+    const [founding] = this.log;
     return {
       promised: this.promised,
       mark: this.mark,
@@ -183,6 +184,7 @@ export class Disk {
       lastOwn: this.lastOwn,
       known: [...this.known.values()],
       listsFrom: this.listsFrom,
+      ...(founding !== undefined && { founderId: founding.epoch.leader }),
     };
   }
 

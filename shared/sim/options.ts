@@ -4,7 +4,8 @@
  * that all have a little of everything. Everything here is data and can be printed; nothing is decided
  * elsewhere.
  */
-import { type ProtocolConfig, LEAD_AT_ONCE_MS, defaultConfig } from '../protocol/config.ts';
+import { must } from '../assert.ts';
+import { type ProtocolConfig, defaultConfig } from '../protocol/config.ts';
 import type { PeerId } from '../protocol/types.ts';
 import { Random } from '../random.ts';
 
@@ -66,7 +67,7 @@ export interface SimOptions {
   /** Events until everything is healed. */
   readonly steps: number;
   readonly config: ProtocolConfig;
-  /** Half of the machines have a program of before E17: newcomers lead at once, as far as it knows. */
+  /** Half of the machines let newcomers lead at once, whatever the others do: released apps differ in that (E17). */
   readonly mixed: boolean;
   /** Hosts that may join besides the first ones. */
   readonly joinersMax: number;
@@ -119,6 +120,9 @@ const EVICT_MS = 2_600;
 /** Longer than any run. */
 export const NEVER_MS = 1e9;
 
+/** The shortest `leadAfterMs` that a user can set. */
+export const LEAD_AT_ONCE_MS = 1;
+
 /** Draws the options of a run. */
 export function drawOptions(seed: number, steps: number): SimOptions {
   const random = new Random(seed);
@@ -128,15 +132,17 @@ export function drawOptions(seed: number, steps: number): SimOptions {
   const count = random.pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 7]);
   const lossy = random.chance(0.12);
   const slow = random.chance(0.25);
+  const ids = drawIds(random, count);
+  const start = random.chance(0.7) ? 'together' : 'joining';
+  const config = drawConfig(random);
+  const waitMs = newcomers.pick([LEAD_AT_ONCE_MS, LEAD_AT_ONCE_MS, 500, 3_000, NEVER_MS]);
+  const isDefault = new Random(seed ^ 0x9b05_688c).chance(0.7);
   return {
     seed,
-    ids: drawIds(random, count),
-    start: random.chance(0.7) ? 'together' : 'joining',
+    ids,
+    start,
     steps,
-    config: {
-      ...drawConfig(random),
-      leadAfterMs: newcomers.pick([LEAD_AT_ONCE_MS, LEAD_AT_ONCE_MS, 500, 3_000, NEVER_MS]),
-    },
+    config: { ...config, ...(isDefault ? groupThatWaits(waitMs, ids) : { leadAfterMs: waitMs }) },
     mixed: newcomers.chance(0.2),
     joinersMax: random.pick([0, 0, 1, 2]),
     delayMs: slow ? [5, 40] : [1, random.pick([1, 5, 15])],
@@ -192,6 +198,12 @@ export function withLiar(options: SimOptions): SimOptions {
     liar: { ...liar, isOutside: !isVoter && random.chance(0.5) },
     weights: { ...options.weights, leave: 0, restore: 0, wipe: 0, copy: 0, depart: 0, remove: 0 },
   };
+}
+
+/** Without `leadAfterMs` the founder's id decides (E17): one that it chose if newcomers are not to wait, else the app's. */
+function groupThatWaits(waitMs: number, [founderId]: readonly PeerId[]): Partial<ProtocolConfig> {
+  if (waitMs === LEAD_AT_ONCE_MS) return { newcomerMs: NEVER_MS };
+  return { newcomerMs: waitMs, appFounderId: must(founderId, 'a group has a founder') };
 }
 
 function drawIds(random: Random, count: number): readonly PeerId[] {

@@ -3,7 +3,7 @@
  * take. The same seed, names and acts give the same run to the last frame. So going back is playing again from the
  * start, and a run can be handed on as a short list.
  */
-import { defaultConfig, LEAD_AT_ONCE_MS } from '../protocol/config.ts';
+import { defaultConfig } from '../protocol/config.ts';
 import { foundGroup } from '../protocol/membership.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { Witness } from '../seeing/facts.ts';
@@ -17,12 +17,9 @@ import { Violation } from './violation.ts';
 
 const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
 
-/**
- * Links as between towns, so that a picture of them has slanted arrows. Newcomers need not wait until they lead.
- * Everything else is as in the app.
- */
+/** Links as between towns, so that a picture of them has slanted arrows. Everything else is as in the app. */
 const CALM: Partial<SimOptions> = {
-  config: { ...defaultConfig, leadAfterMs: LEAD_AT_ONCE_MS },
+  config: defaultConfig,
   mixed: false,
   delayMs: [22, 14],
   spike: 0,

@@ -4,7 +4,7 @@
  * (faults.ts) decide whom to disturb and when.
  */
 import { encodeVoters } from '../protocol/codec.ts';
-import { LEAD_AT_ONCE_MS, type ProtocolConfig } from '../protocol/config.ts';
+import type { ProtocolConfig } from '../protocol/config.ts';
 import type { CoreEvent, Input, Ready } from '../protocol/ready.ts';
 import {
   EPOCH_ZERO,
@@ -18,6 +18,7 @@ import { encodeUtf8 } from '../protocol/utf8.ts';
 import type { Known } from './core-under-test.ts';
 import type { Disk } from './disk.ts';
 import type { Folder, Host, Pair, RefusalReason } from './host.ts';
+import { LEAD_AT_ONCE_MS } from './options.ts';
 import { Machines } from './machines.ts';
 import { isRemoved, type Parting } from './partings.ts';
 import { violated } from './violation.ts';

@@ -4,7 +4,7 @@
  * run look at each step; a broken guarantee is thrown.
  */
 import { assert, must } from '../assert.ts';
-import { defaultConfig, LEAD_AT_ONCE_MS } from '../protocol/config.ts';
+import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
 import { foundGroup } from '../protocol/membership.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
@@ -35,10 +35,10 @@ interface Rule {
 
 const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
 
-/** No peer dials by itself: the script says who is linked. The highest leads, however new it is. */
+/** No peer dials by itself: the script says who is linked. */
 const STILL: SimOptions = {
   ...drawOptions(0, 0),
-  config: { ...defaultConfig, leadAfterMs: LEAD_AT_ONCE_MS },
+  config: defaultConfig,
   mixed: false,
   delayMs: [1, 0],
   redialMs: Infinity,

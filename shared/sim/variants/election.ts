@@ -214,7 +214,7 @@ export const electionVariants: readonly Variant[] = [
     edits: [
       {
         file: 'membership.ts',
-        find: 'return since !== undefined && now - since < config.leadAfterMs;',
+        find: 'return since !== undefined && now - since < ms;',
         replace: 'return since !== undefined && now - since < 0;',
       },
     ],
@@ -227,10 +227,30 @@ export const electionVariants: readonly Variant[] = [
     edits: [
       {
         file: 'election.ts',
-        find: 'const isTooEarly = isNewcomer(s, candidate.key);',
+        find: 'const isTooEarly = waitsToLead(s, candidate.key);',
         replace: 'const isTooEarly = false;',
       },
     ],
+    within: null,
+  },
+  {
+    name: 'every-group-waits',
+    breaks: 'Where the founder chose its id, the highest leads at once (E17).',
+    script: 'election/highest-leads-at-once.txt',
+    edits: [
+      {
+        file: 'config.ts',
+        find: 'founderId === config.appFounderId ?',
+        replace: 'founderId !== null ?',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'founder-forgotten-at-restart',
+    breaks: 'A peer knows the founder’s id also when entry 1 is not in memory (E17).',
+    script: 'election/app-founded-group-waits.txt',
+    edits: [{ file: 'log.ts', find: 'durable.founderId ?? null', replace: 'null' }],
     within: null,
   },
   {
