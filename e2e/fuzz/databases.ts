@@ -125,8 +125,9 @@ function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): voi
   demand(other.length === 0, `opened with another content: ${other.join(', ')}`);
 }
 
-function fieldsOf({ durable, ...rest }: Content): Readonly<Record<string, unknown>> {
-  return { ...rest, ...durable };
+/** A folder whose write-ahead log was cut to nothing is marked as stale, which is no other content. */
+function fieldsOf({ durable, facts, ...rest }: Content): Readonly<Record<string, unknown>> {
+  return { ...rest, ...durable, facts: facts && { ...facts, stale: null } };
 }
 
 /** The content before the entries behind `length` were written. */

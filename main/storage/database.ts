@@ -18,11 +18,12 @@ import { DELETION } from '../../shared/record/record.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { makePrivateFolder } from '../folders.ts';
 import { addonError } from './addon.ts';
+import { Checkpointer } from './checkpointer.ts';
 import { checkPages, checkRecent, checkRows, checkState } from './damage.ts';
 import { Eraser } from './eraser.ts';
-import { emptyJournal, writesIn } from './journal.ts';
+import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './journal.ts';
 import { type LogRow, MESSAGE, storedId, wholeRow } from './log-row.ts';
-import type { EntryRange, FolderFacts, StoredGroup, TailLimits } from './log-store.ts';
+import type { EntryRange, FolderFacts, Staleness, StoredGroup, TailLimits } from './log-store.ts';
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
 import { knowsLocks, withoutLocks } from './locks.ts';
@@ -30,7 +31,7 @@ import { DATABASE_FILE, diskError, OpenFiles, vanished } from './place.ts';
 import { sealOf, type StateRow } from './state-row.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './statements.ts';
 import { loadStored, type PackedStored } from './stored-state.ts';
-import { walDamage } from './wal.ts';
+import { walBeside, walDamage } from './wal.ts';
 import {
   bodyAt,
   crcOfKnown,
@@ -43,12 +44,6 @@ import {
   unpackOps,
 } from './write-codec.ts';
 import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
-
-/**
- * Pages of the WAL after which it is copied into the database, 16 MiB. Fewer copies cost less in
- * total; a longer WAL costs start-up after a crash.
- */
-const CHECKPOINT_PAGES = 4_096;
 
 /** Page cache, KiB: writes touch the ends of three trees only. */
 const CACHE_KIB = 2_048;
@@ -100,6 +95,7 @@ export class LogDatabase {
   readonly #folder: string;
   readonly #files: OpenFiles;
   readonly #run: Statements;
+  readonly #checkpointer: Checkpointer;
   readonly #pending: PendingTable;
   /** Keys of the peers that are known, hex. */
   readonly #known: Set<string>;
@@ -116,6 +112,7 @@ export class LogDatabase {
     this.#folder = folder;
     this.#files = new OpenFiles(folder);
     this.#run = prepare(db);
+    this.#checkpointer = new Checkpointer(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
     this.#lastSeq = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
     this.#pending = new PendingTable(db);
@@ -157,6 +154,7 @@ export class LogDatabase {
       const file = join(folder, DATABASE_FILE);
       const torn = lastingWalDamage(file);
       if (torn !== null) return err(corrupt(folder, torn));
+      const wal = walBeside(file);
       keepPrivate(file);
       db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS });
       configure(db);
@@ -171,7 +169,7 @@ export class LogDatabase {
       migrate(db);
       const damage = checkState(db) ?? checkRows(db) ?? checkRecent(db) ?? checkPages(db);
       const opened =
-        damage === null ? LogDatabase.#withJournal(db, folder) : err(corrupt(folder, damage));
+        damage === null ? new LogDatabase(db, folder).#recover(wal) : err(corrupt(folder, damage));
       if (!opened.ok) db.close();
       return opened;
     } catch (error) {
@@ -180,20 +178,30 @@ export class LogDatabase {
     }
   }
 
-  /** Takes in the writes that a crash has left in the journal. */
-  static #withJournal(db: Database, folder: string): Result<LogDatabase, NodeError> {
-    const opened = new LogDatabase(db, folder);
-    const key = opened.#state.journal_key;
-    const failure = emptyJournal(folder, (journal) => {
-      const writes = key === null ? ok([]) : writesIn(journal, key);
-      if (!writes.ok) return corrupt(folder, writes.error);
-      if (writes.value.length === 0) return null;
-      return opened.transaction(() => {
-        for (const packed of writes.value) opened.apply(packed);
-        opened.nameJournalKey(null);
+  /**
+   * Replays the journal of an older layout, and marks the folder as stale if a file with acknowledged writes is missing.
+   * One transaction does both and clears the journal's key, so after a crash the journal is replayed whole or not again.
+   */
+  #recover(wal: ReturnType<typeof walBeside>): Result<LogDatabase, NodeError> {
+    const { journal_key: key, needs_wal } = this.#state;
+    const journal = key === null ? null : readJournal(this.#folder);
+    const writes = key === null || journal === null ? ok([]) : writesIn(journal, key);
+    if (!writes.ok) return err(corrupt(this.#folder, writes.error));
+    let stale: Staleness | null = null;
+    if (needs_wal !== 0 && wal !== 'written') stale = 'no-wal';
+    // A peer that closed its database has left no write-ahead log, and nothing in the journal alone.
+    if (journal !== null && journal.length < JOURNAL_BYTES && wal !== 'none') stale = 'no-journal';
+    if (key !== null || needs_wal !== 0) {
+      const failure = this.#commit(() => {
+        for (const packed of writes.value) this.apply(packed);
+        this.#db.exec('UPDATE state SET journal_key = NULL, needs_wal = 0');
+        this.#state.journal_key = null;
+        if (stale !== null) this.markStale(stale);
       });
-    });
-    return failure === null ? ok(opened) : err(failure);
+      if (failure !== null) return err(failure);
+    }
+    removeJournal(this.#folder);
+    return ok(this);
   }
 
   /** What the folder holds, with the end of the log. */
@@ -222,12 +230,21 @@ export class LogDatabase {
 
   /** Does everything in `work` in one transaction that is durable afterwards, or nothing of it. */
   transaction(work: () => void): NodeError | null {
+    try {
+      this.#checkpointer.beforeWrite();
+    } catch (error) {
+      return storageError(error, this.#folder);
+    }
+    return this.#commit(work);
+  }
+
+  #commit(work: () => void): NodeError | null {
     const { begin, commit, rollback, saveState } = this.#run;
     try {
       begin.run();
       work();
-      const { journal_key, last_own, mark, promised_leader, promised_number } = this.#state;
-      saveState.run(mark, promised_number, promised_leader, last_own, journal_key, this.#seal());
+      const { last_own, mark, promised_leader, promised_number } = this.#state;
+      saveState.run(mark, promised_number, promised_leader, last_own, this.#seal());
       commit.run();
       return this.#files.areThere() ? null : vanished(this.#folder);
     } catch (error) {
@@ -242,9 +259,10 @@ export class LogDatabase {
     unpackOps(packed, this.#sink);
   }
 
-  /** Only records with this key count from now on; inside {@link transaction} only. */
-  nameJournalKey(key: number | null): void {
-    this.#state.journal_key = key;
+  /** Notes why this folder may lack acknowledged writes, or with null that it lacks none; inside {@link transaction} only. */
+  markStale(stale: Staleness | null): void {
+    this.#state.stale = stale;
+    this.#db.prepare('UPDATE state SET stale = ?').run(stale);
   }
 
   /** Replaces the facts; inside {@link transaction} only. */
@@ -258,6 +276,7 @@ export class LogDatabase {
     state.port = facts.port;
     state.anywhere = Number(facts.anywhere);
     state.created_at = facts.createdAt;
+    this.markStale(facts.stale ?? null);
     this.#db
       .prepare(
         `UPDATE state SET self_id = ?, identity_seed = ?, name = ?, host = ?, port = ?,
@@ -335,7 +354,7 @@ export class LogDatabase {
    */
   checkpoint(): NodeError | null {
     try {
-      this.#db.pragma('wal_checkpoint(TRUNCATE)');
+      this.#checkpointer.truncate();
       this.#hasTraces = false;
       return null;
     } catch (error) {
@@ -421,7 +440,8 @@ function configure(db: Database): void {
   // A plain fsync on macOS stops at the drive's cache.
   db.pragma('fullfsync = ON');
   db.pragma('checkpoint_fullfsync = ON');
-  db.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`);
+  // checkpointer.ts makes the checkpoints.
+  db.pragma('wal_autocheckpoint = 0');
   db.pragma(`cache_size = -${CACHE_KIB}`);
   db.pragma('trusted_schema = OFF');
   // What is deleted is gone from the file, too.
@@ -441,8 +461,7 @@ function prepare(db: Database): Statements {
     insertEntries: new PackedInsert(db, { table: 'log', width: 8, columns }),
     cut: db.prepare('DELETE FROM log WHERE seq > ?'),
     saveState: db.prepare(
-      `UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?,
-       journal_key = ?, seal = ?`,
+      'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',
     ),
     know: db.prepare(
       `INSERT INTO known (key, id, name, address, bound, promised_number, promised_leader, nonce, crc)

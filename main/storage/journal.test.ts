@@ -1,38 +1,34 @@
-/** A write that only the journal has survives a crash, and the journal keeps every promise of the database. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+/** The journal that a killed peer of 5cbec3fa has left is replayed once, wherever the replay is interrupted. */
+import SqliteDatabase from 'better-sqlite3';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { NodeError } from '../../shared/model.ts';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import type { WriteOp } from '../../shared/protocol/ready.ts';
-import type { Entry } from '../../shared/protocol/types.ts';
-import { DELETION } from '../../shared/record/record.ts';
 import { ok } from '../../shared/result.ts';
-import { JOURNAL_BYTES, JOURNAL_FILE, recordOf, writesIn } from './journal.ts';
-import type { LogStore } from './log-store.ts';
+import { LogDatabase } from './database.ts';
+import { JOURNAL_FILE, writesIn } from './journal.ts';
 import { DATABASE_FILE } from './place.ts';
-import { openSqliteLogStore } from './sqlite-log-store.ts';
-import { facts, group, makeLog, messageOf, wideTail } from './store.acceptance.ts';
+import { wideTail } from './store.acceptance.ts';
+import { unpackStored } from './stored-state.ts';
 import { packOps } from './write-codec.ts';
 
 describe('records', () => {
   const key = 2 ** 47 + 5;
-  const writes = ['first', 'second write', 'the third'].map((text) => Buffer.from(text));
-  const records = writes.map((packed) => recordOf(key, packed));
-  const whole = Buffer.concat(records);
-  const lastFrom = whole.length - (records.at(-1)?.length ?? 0);
+  const record = readFileSync(new URL('testdata/record.journal', import.meta.url));
+  const packed = record.subarray(16);
+  const two = Buffer.concat([record, record]);
 
-  test('a crash at any byte of the last one leaves those before it', () => {
-    const earlier = Buffer.concat(writes.toReversed().map((packed) => recordOf(key - 1, packed)));
-    for (let end = lastFrom; end < whole.length; end++) {
-      const torn = Buffer.concat([whole.subarray(0, end), earlier.subarray(end)]);
-      expect(writesIn(torn, key)).toEqual(ok(writes.slice(0, 2)));
-    }
-    expect(writesIn(whole, key)).toEqual(ok(writes));
-    expect(writesIn(whole, key + 1)).toEqual(ok([]));
-  });
-
-  test('a record keeps its bytes: after a crash a newer version may read it', () => {
+  test('every operation is still packed as a journal has it', () => {
     const member = { id: 2, key: 'ab'.repeat(32), name: 'Bén', address: 'b:2' };
     const epoch = { number: 4, leader: 2 };
     const id = '01890000-0000-7000-8000-000000000002';
@@ -48,129 +44,113 @@ describe('records', () => {
       { kind: 'last-own', id },
       { kind: 'know', peer: { member, bound: true, promised: epoch, nonce: 9 } },
     ];
-    const stored = readFileSync(new URL('testdata/record.journal', import.meta.url));
-    expect(recordOf(key, packOps(ops))).toEqual(stored);
+    expect(writesIn(record, key)).toEqual(ok([packOps(ops)]));
+  });
+
+  test('a crash at any byte of the last one leaves those before it', () => {
+    for (let end = record.length; end < two.length; end++) {
+      expect(writesIn(Buffer.from(two).fill(0xee, end), key)).toEqual(ok([packed]));
+    }
+    expect(writesIn(two, key)).toEqual(ok([packed, packed]));
+    expect(writesIn(two, key + 1)).toEqual(ok([]));
   });
 
   test('any changed bit before the last one is damage', () => {
-    for (let bit = 0; bit < 8 * lastFrom; bit++) {
-      const changed = Buffer.from(whole);
+    const unnoticed = Array.from({ length: 8 * record.length }, (_, bit) => bit).filter((bit) => {
+      const changed = Buffer.from(two);
       changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      expect([bit, writesIn(changed, key).ok]).toEqual([bit, false]);
-    }
+      return writesIn(changed, key).ok;
+    });
+    expect(unnoticed).toEqual([]);
   });
 });
 
-describe('a store', () => {
-  const log = makeLog(1_500);
-  let root = '';
-  let folder = '';
-  let stores: LogStore[] = [];
+describe('the folder of a killed peer', () => {
+  const root = mkdtempSync(join(tmpdir(), 'lockstep-journal-'));
+  const testdata = fileURLToPath(new URL('testdata', import.meta.url));
+  const killed = join(testdata, '5cbec3fa-killed');
+  const whole = { items: Array.from({ length: 20 }, (_, i) => i + 1), stale: null };
 
-  beforeEach(() => {
-    root = mkdtempSync(join(tmpdir(), 'lockstep-journal-'));
-    folder = join(root, 'peer');
-    // Then the database gets nothing only because time has passed.
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  });
+  afterEach(() => void vi.restoreAllMocks());
+  afterAll(() => rmSync(root, { recursive: true }));
 
-  afterEach(async () => {
-    vi.useRealTimers();
-    await Promise.all(stores.map((store) => store.close()));
-    stores = [];
-    rmSync(root, { recursive: true });
-  });
-
-  /** Its `write` resolves once the write is durable, or with the reason why the store has ended. */
-  async function founded() {
-    let settle: (error: NodeError | null) => void = () => {};
-    const handlers = { persisted: () => settle(null), failed: (error: NodeError) => settle(error) };
-    const opened = await openSqliteLogStore({ folder, tail: wideTail, handlers });
-    if (!opened.ok) throw new Error(opened.error.message);
-    const store = opened.value;
-    stores.push(store);
-    await store.saveFacts(facts);
-    await store.saveGroup(group, log[0] ?? null);
-    let number = 0;
-    const write = (...ops: WriteOp[]): Promise<NodeError | null> =>
-      new Promise((resolve) => {
-        settle = resolve;
-        store.write({ number: ++number, ops, urgent: true });
-      });
-    await write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
-    return { store, write };
-  }
-
-  const append = (...entries: Entry[]): WriteOp => ({ kind: 'append', entries });
-  const journalHas = (text: string): boolean =>
-    readFileSync(join(folder, JOURNAL_FILE)).includes(text);
-
-  /** Opens the folder as a crash at this moment would leave it, after `change`. */
-  async function afterCrash(change: (journal: string) => void = () => {}) {
-    const copy = mkdtempSync(join(root, 'crashed-'));
+  function copyOf(folder: string): string {
+    const copy = mkdtempSync(join(root, 'peer-'));
     cpSync(folder, copy, { recursive: true });
-    change(join(copy, JOURNAL_FILE));
-    const handlers = { persisted: () => {}, failed: () => {} };
-    const opened = await openSqliteLogStore({ folder: copy, tail: wideTail, handlers });
-    if (opened.ok) stores.push(opened.value);
-    return opened.ok ? opened.value.stored.durable?.tail : opened.error.code;
+    return copy;
   }
 
-  test('has after a crash what only the journal had', async () => {
-    const { write } = await founded();
-    for (const entry of log.slice(1, 5)) await write(append(entry));
-    expect(await afterCrash(rmSync)).toEqual(log.slice(0, 1));
-    expect(await afterCrash()).toEqual(log.slice(0, 5));
+  /** Which of the messages that only the journal had are stored; or the code of the refusal. */
+  function open(folder: string) {
+    const opened = LogDatabase.open(folder);
+    if (!opened.ok) return opened.error.code;
+    const loaded = opened.value.load(wideTail);
+    opened.value.close();
+    if (!loaded.ok) return loaded.error.code;
+    const { durable, facts } = unpackStored(loaded.value);
+    const items = [...(durable?.tail ?? []), ...(durable?.pending ?? [])]
+      .flatMap(({ body }) => /Packed item (\d+)/.exec(Buffer.from(body).toString())?.[1] ?? [])
+      .map(Number);
+    return { items, stale: facts?.stale ?? null };
+  }
+
+  test('has everything, and no journal afterwards', () => {
+    const folder = copyOf(killed);
+    expect(open(folder)).toEqual(whole);
+    expect(existsSync(join(folder, JOURNAL_FILE))).toBe(false);
+    expect(open(folder)).toEqual(whole);
   });
 
-  test('goes on when the journal is full', async () => {
-    const { write } = await founded();
-    const known = { kind: 'add-pending', messages: [messageOf(9_999)], at: 'back' } as const;
-    for (const entry of log.slice(1)) await write(append(entry), known);
-    expect(journalHas('text 2 0')).toBe(false);
-    expect(readFileSync(join(folder, JOURNAL_FILE))).toHaveLength(JOURNAL_BYTES);
-    expect(await afterCrash()).toEqual(log);
+  test('has everything after a crash in the middle of the replay', () => {
+    const folder = copyOf(killed);
+    const crashes: string[] = [];
+    // oxlint-disable-next-line typescript/unbound-method -- called with the right `this` below
+    const { apply } = LogDatabase.prototype;
+    vi.spyOn(LogDatabase.prototype, 'apply').mockImplementation(function (
+      this: LogDatabase,
+      packed,
+    ) {
+      apply.call(this, packed);
+      crashes.push(copyOf(folder));
+    });
+    open(folder);
+    vi.restoreAllMocks();
+    expect(crashes.length).toBeGreaterThanOrEqual(20);
+    for (const crashed of crashes.filter((_, at) => at % 10 === 0))
+      expect(open(crashed)).toEqual(whole);
   });
 
-  test('opens after a write without operations', async () => {
-    const { write } = await founded();
-    await write();
-    await write(append(...log.slice(1, 2)));
-    expect(await afterCrash()).toEqual(log.slice(0, 2));
+  test('has nothing twice after a crash between the replay and the removal of the journal', () => {
+    const folder = copyOf(killed);
+    const opened = LogDatabase.open(folder);
+    const crashed = copyOf(folder);
+    if (opened.ok) opened.value.close();
+    cpSync(join(killed, JOURNAL_FILE), join(crashed, JOURNAL_FILE));
+    expect(open(crashed)).toEqual(whole);
+    expect(existsSync(join(crashed, JOURNAL_FILE))).toBe(false);
   });
 
-  test('refuses a damaged journal', async () => {
-    const { write } = await founded();
-    for (const entry of log.slice(1, 5)) await write(append(entry));
-    const damage = (file: string): void =>
-      writeFileSync(file, readFileSync(file, 'latin1').replace('text 3', 'test 3'), 'latin1');
-    expect(await afterCrash(damage)).toBe('CORRUPT');
+  test('is refused with a damaged journal, which is kept', () => {
+    const folder = copyOf(killed);
+    const file = join(folder, JOURNAL_FILE);
+    writeFileSync(file, readFileSync(file, 'latin1').replace('item 3', 'item 4'), 'latin1');
+    expect([open(folder), existsSync(file)]).toEqual(['CORRUPT', true]);
   });
 
-  test('does not call a message stored that the log has already', async () => {
-    const { write } = await founded();
-    const twice = makeLog(3, { idOf: (seq) => log[Math.min(seq - 1, 1)]?.id ?? '' });
-    expect(await write(append(...twice.slice(1, 2)))).toBeNull();
-    expect(await write(append(...twice.slice(2)))).toMatchObject({ code: 'DIVERGED' });
-    expect(await afterCrash()).toEqual(twice.slice(0, 2));
+  test.each(['journal_key + 1', 'NULL'])('is refused by its seal when the key is %s', (key) => {
+    const folder = copyOf(killed);
+    const db = new SqliteDatabase(join(folder, DATABASE_FILE));
+    db.exec(`UPDATE state SET journal_key = ${key}`);
+    db.close();
+    expect([open(folder), existsSync(join(folder, JOURNAL_FILE))]).toEqual(['CORRUPT', true]);
   });
 
-  test('leaves no text in the journal after a deletion', async () => {
-    const { store, write } = await founded();
-    await write(append(...log.slice(1, 2)));
-    expect(journalHas('text 2')).toBe(true);
-    const deletion = { ...messageOf(9_999), body: Uint8Array.of(DELETION) };
-    void write({ kind: 'add-pending', messages: [deletion], at: 'back' });
-    await store.close();
-    expect(journalHas('text 2')).toBe(false);
+  test.each<[string, (file: string) => void]>([
+    ['missing', rmSync],
+    ['empty', truncateSync],
+  ])('is stale when its journal is %s, unlike the folder of a peer that quit', (_how, harm) => {
+    const folders = [copyOf(killed), copyOf(join(testdata, '5cbec3fa'))];
+    for (const folder of folders) harm(join(folder, JOURNAL_FILE));
+    expect(folders.map(open)).toMatchObject([{ stale: 'no-journal' }, { stale: null }]);
   });
-
-  test.skipIf(process.platform === 'win32').each([JOURNAL_FILE, DATABASE_FILE])(
-    'calls nothing stored once %s is gone',
-    async (name) => {
-      const { write } = await founded();
-      rmSync(join(folder, name));
-      expect(await write(append(...log.slice(1, 2)))).toMatchObject({ code: 'DISK', isGone: true });
-    },
-  );
 });

@@ -19,6 +19,9 @@ export interface StoredGroup {
   readonly credentials: Uint8Array;
 }
 
+/** Why a folder may lack writes that its peer has acknowledged: it is a backup, or a file of it was missing. */
+export type Staleness = 'backup' | 'no-wal' | 'no-journal';
+
 /**
  * The identity of the peer in a data folder. The private key is stored only here: a peer that lost its log has lost its
  * vote.
@@ -36,6 +39,8 @@ export interface FolderFacts {
   readonly anywhere: boolean;
   /** Milliseconds since 1970. */
   readonly createdAt: number;
+  /** Missing or null unless the folder is known to be stale. */
+  readonly stale?: Staleness | null;
 }
 
 /** Everything that a data folder held when it was opened. */

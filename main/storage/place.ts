@@ -1,6 +1,5 @@
 /** The files in a data folder, and whether somebody has taken them away while they are open. */
-import { type BigIntStats, statSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeError } from '../../shared/model.ts';
 
@@ -24,33 +23,21 @@ export class OpenFiles {
   }
 }
 
-/** A text that changes when one of these files, or the further one, is deleted or replaced. It does not hold up this thread. */
-export async function identityOfFiles(folder: string, further: string): Promise<string> {
-  const identities: (string | null)[] = [];
-  for (const file of removableIn(folder, further)) {
-    identities.push(await stat(file, { bigint: true }).then(identityIn, () => null));
-  }
-  return identities.join();
-}
-
 /** Windows keeps files that are open. */
-function removableIn(folder: string, ...further: readonly string[]): readonly string[] {
-  const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`, ...further];
+function removableIn(folder: string): readonly string[] {
+  const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`];
   return process.platform === 'win32' ? [] : names.map((name) => join(folder, name));
 }
 
 /** Which file has this name; null if there is none. */
 function identityOf(file: string): string | null {
   try {
-    return identityIn(statSync(file, { bigint: true }));
+    const { dev, ino } = statSync(file, { bigint: true });
+    return `${dev}:${ino}`;
   } catch {
     // Deleted, or the drive is gone.
     return null;
   }
-}
-
-function identityIn({ dev, ino }: BigIntStats): string {
-  return `${dev}:${ino}`;
 }
 
 /** The error for files that are not there any more. */

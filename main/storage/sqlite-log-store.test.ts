@@ -188,7 +188,7 @@ describe('the SQLite store', () => {
       fullfsync: 1,
       checkpoint_fullfsync: 1,
       locking_mode: 'exclusive',
-      wal_autocheckpoint: 4_096,
+      wal_autocheckpoint: 0,
       trusted_schema: 0,
     };
     const names = Object.keys(promises);

@@ -1,12 +1,15 @@
-/** The main thread's side of the SQLite store. Writes (write-queue.ts) and questions go to the storage thread in one FIFO queue. */
+/**
+ * The main thread's side of the SQLite store. It packs writes, and sends them and all questions to the storage thread in
+ * one FIFO queue. A write that nothing waits for stays in memory until an urgent one comes.
+ */
 import { once } from 'node:events';
 import { assert } from '../../shared/assert.ts';
 import type { NodeError, Seq } from '../../shared/model.ts';
+import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import type { Write, WriteOp } from '../../shared/protocol/ready.ts';
 import type { Entry, MessageId } from '../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../shared/protocol/uuid.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import { JournalWriter } from './journal-writer.ts';
 import type {
   EntryRange,
   FolderFacts,
@@ -16,12 +19,13 @@ import type {
   StoreHandlers,
   StoreOptions,
 } from './log-store.ts';
-import { diskError } from './place.ts';
 import { type PackedStored, unpackStored } from './stored-state.ts';
 import type { Reply, Request } from './storage-server.ts';
 import { diskOf, type Line, openLine } from './storage-threads.ts';
-import { packIds, packOps, unpackEntries } from './write-codec.ts';
-import { WriteQueue } from './write-queue.ts';
+import { packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
+
+/** How long a write that nothing waits for may stay in memory, milliseconds. */
+const LAZY_MS = 50;
 
 const NOTHING = new Uint8Array(0);
 
@@ -34,45 +38,26 @@ export async function openSqliteLogStore(
   const [reply] = (await once(line.port, 'message')) as [Reply];
   if (reply.kind === 'refused') return line.closed.then(() => err(reply.error));
   assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
-  try {
-    const journal = await JournalWriter.open(folder);
-    return ok(new SqliteLogStore({ handlers, line, journal }, reply.stored));
-  } catch (error) {
-    line.port.postMessage({ kind: 'close' } satisfies Request, []);
-    return line.closed.then(() => err(diskError(folder, (error as Error).message)));
-  }
-}
-
-interface Opened {
-  readonly handlers: StoreHandlers;
-  readonly line: Line;
-  readonly journal: JournalWriter;
+  return ok(new SqliteLogStore(line, reply.stored, handlers));
 }
 
 class SqliteLogStore implements LogStore {
   readonly stored: Stored;
   readonly #line: Line;
-  readonly #journal: JournalWriter;
   readonly #handlers: StoreHandlers;
-  readonly #writes: WriteQueue;
+  readonly #packer = new ByteWriter();
   readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
   #tokens = 0;
+  /** Highest number among the packed writes; null without any. */
+  #packedUpTo: number | null = null;
+  #lazyTimer: NodeJS.Timeout | null = null;
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor({ handlers, journal, line }: Opened, stored: PackedStored) {
+  constructor(line: Line, stored: PackedStored, handlers: StoreHandlers) {
     this.stored = unpackStored(stored);
     this.#line = line;
-    this.#journal = journal;
     this.#handlers = handlers;
-    this.#writes = new WriteQueue({
-      journal,
-      highestId: stored.highestId,
-      isAsked: () => this.#answers.size > 0,
-      toDatabase: (request) => this.#post(request, request.packed),
-      persisted: handlers.persisted,
-      failed: (error) => this.#fail(error),
-    });
     line.port.on('message', (reply: Reply) => this.#onReply(reply));
   }
 
@@ -104,8 +89,12 @@ class SqliteLogStore implements LogStore {
     await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }
 
-  write(write: Write): void {
-    if (this.#closing === null) this.#writes.write(write);
+  write({ number, ops, urgent }: Write): void {
+    if (this.#ended || this.#closing !== null) return;
+    for (const op of ops) packOp(this.#packer, op);
+    this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
+    if (urgent) this.#handOver();
+    else this.#lazyTimer ??= setTimeout(() => this.#handOver(), LAZY_MS);
   }
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
@@ -134,15 +123,12 @@ class SqliteLogStore implements LogStore {
 
   async abandon(): Promise<void> {
     this.#end();
-    await this.#journal.close();
     this.#line.cut();
     await this.close();
   }
 
   async #close(): Promise<void> {
-    await this.#writes.finish();
-    // The next process may use the journal as soon as the database is closed.
-    await this.#journal.close();
+    this.#handOver();
     this.#post({ kind: 'close' });
     await this.#line.closed;
     this.#end();
@@ -150,13 +136,23 @@ class SqliteLogStore implements LogStore {
 
   #ask(request: (token: number) => Request): Promise<Uint8Array> {
     if (this.#ended || this.#closing !== null) return Promise.resolve(NOTHING);
-    this.#writes.handOver();
+    this.#handOver();
     this.#tokens += 1;
     const token = this.#tokens;
     return new Promise((resolve) => {
       this.#answers.set(token, resolve);
       this.#post(request(token));
     });
+  }
+
+  #handOver(): void {
+    if (this.#lazyTimer !== null) clearTimeout(this.#lazyTimer);
+    this.#lazyTimer = null;
+    if (this.#ended || this.#packedUpTo === null) return;
+    const packed = this.#packer.take();
+    this.#packer.reset();
+    this.#post({ kind: 'write', upTo: this.#packedUpTo, packed }, packed);
+    this.#packedUpTo = null;
   }
 
   #post(request: Request, owned?: Uint8Array): void {
@@ -167,7 +163,7 @@ class SqliteLogStore implements LogStore {
   #onReply(reply: Reply): void {
     switch (reply.kind) {
       case 'persisted':
-        this.#writes.stored(reply.upTo);
+        if (!this.#ended) this.#handlers.persisted(reply.upTo);
         return;
       case 'answered': {
         const resolve = this.#answers.get(reply.token);
@@ -193,7 +189,6 @@ class SqliteLogStore implements LogStore {
   /** Nothing is stored from now on. Every caller that waits for an answer gets an empty one. */
   #end(): void {
     this.#ended = true;
-    this.#writes.end();
     for (const resolve of this.#answers.values()) resolve(NOTHING);
     this.#answers.clear();
   }

@@ -4,6 +4,7 @@
  * seal also covers how many messages wait and how many peers are known: a row that is gone has no checksum.
  */
 import { sha256 } from '../keys/identity.ts';
+import type { Staleness } from './log-store.ts';
 
 /** As SQLite gives it. */
 export interface StateRow {
@@ -21,7 +22,11 @@ export interface StateRow {
   port: number | null;
   anywhere: number | null;
   created_at: number | null;
+  /** Null once the journal of an older layout is replayed (journal.ts). */
   journal_key: number | null;
+  stale: Staleness | null;
+  /** Outside the seal: it differs between the database file and its write-ahead log (checkpointer.ts). */
+  readonly needs_wal: number;
   /** Null until the first write. */
   readonly seal: Buffer | null;
 }
@@ -32,7 +37,7 @@ export interface RowCounts {
   readonly known: number;
 }
 
-/** The hash over everything but the seal itself. */
+/** The hash over everything but the seal itself and `needs_wal`. */
 export function sealOf(state: StateRow, { pending, known }: RowCounts): Buffer {
   const hex = (bytes: Buffer | null): string | null => bytes?.toString('hex') ?? null;
   // Texts and numbers in a fixed order: JSON keeps them apart, and null from everything else.
@@ -53,8 +58,9 @@ export function sealOf(state: StateRow, { pending, known }: RowCounts): Buffer {
     state.created_at,
     pending,
     known,
-    // Without a key the seal is the same as in the layouts before the journal.
+    // While these are null, the seal is the same as in the layouts without them.
     ...(state.journal_key === null ? [] : [state.journal_key]),
+    ...(state.stale === null ? [] : [state.stale]),
   ];
   return Buffer.from(sha256(Buffer.from(JSON.stringify(content))));
 }

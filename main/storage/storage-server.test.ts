@@ -22,7 +22,6 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
       return null;
     },
     apply: () => done.push('write'),
-    nameJournalKey: () => {},
     saveFacts: () => done.push('facts'),
     saveGroup: () => done.push('group'),
     findIds: () => new Uint8Array(0),
@@ -36,7 +35,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
 }
 
 function write(upTo: number): Request {
-  return { kind: 'write', upTo, packed, journalKey: upTo };
+  return { kind: 'write', upTo, packed };
 }
 
 test('a batch is one transaction and one answer', () => {
@@ -44,6 +43,13 @@ test('a batch is one transaction and one answer', () => {
   expect(server.run([write(1), write(2), { kind: 'close' }])).toBe('closed');
   expect(done).toEqual(['write', 'write', 'close']);
   expect(said).toEqual([{ kind: 'persisted', upTo: 2 }]);
+});
+
+test('a write with the number 0 is stored, and hides no earlier number', () => {
+  const { server, done, said } = serve(() => false);
+  server.run([write(4), write(0)]);
+  expect(done).toEqual(['write', 'write']);
+  expect(said).toEqual([{ kind: 'persisted', upTo: 4 }]);
 });
 
 test('after a refused write nothing is written or called stored, though the disk has room again', () => {

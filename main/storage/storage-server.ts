@@ -13,13 +13,7 @@ import type { PackedStored } from './stored-state.ts';
 
 /** Requests, in the one FIFO queue. `token` comes back with the answer. */
 export type Request =
-  | {
-      readonly kind: 'write';
-      readonly upTo: number;
-      readonly packed: Uint8Array;
-      /** These writes include all that the journal holds. Its next records have this key. */
-      readonly journalKey: number;
-    }
+  | { readonly kind: 'write'; readonly upTo: number; readonly packed: Uint8Array }
   | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderFacts }
   | {
       readonly kind: 'save-group';
@@ -63,7 +57,6 @@ export type ServedDatabase = Pick<
   LogDatabase,
   | 'transaction'
   | 'apply'
-  | 'nameJournalKey'
   | 'checkpoint'
   | 'hasTraces'
   | 'saveFacts'
@@ -98,8 +91,8 @@ export class StorageServer {
       for (const request of batch) {
         if (request.kind === 'write') {
           this.#db.apply(asBuffer(request.packed));
-          this.#db.nameJournalKey(request.journalKey);
-          upTo = request.upTo;
+          // A peer that ends makes a write of its own, with the number 0.
+          upTo = Math.max(upTo, request.upTo);
         } else if (request.kind !== 'close') {
           const bytes = this.#answer(request);
           answers.push({ kind: 'answered', token: request.token, bytes });

@@ -7,13 +7,7 @@ import { must } from '../../shared/assert.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../shared/protocol/codec.ts';
 import type { KnownPeer } from '../../shared/protocol/ready.ts';
-import type {
-  Message,
-  MessageId,
-  PeerKey,
-  Position,
-  VoterList,
-} from '../../shared/protocol/types.ts';
+import type { Message, PeerKey, Position, VoterList } from '../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../shared/protocol/key.ts';
 import { readUuid } from '../../shared/protocol/uuid.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -29,8 +23,6 @@ export type PackedStored = Omit<Stored, 'durable'> & {
         readonly tail: Uint8Array;
       })
     | null;
-  /** No message in the log has a higher id; empty without messages. */
-  readonly highestId: MessageId;
 };
 
 /** The other half of {@link loadStored}, on the main thread. */
@@ -43,7 +35,7 @@ export function unpackStored({ facts, group, durable }: PackedStored): Stored {
 export function loadStored(db: Database, limits: TailLimits): PackedStored {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const facts = state.self_id === null ? null : factsOf(state, state.self_id);
-  if (state.group_id === null) return { facts, group: null, durable: null, highestId: '' };
+  if (state.group_id === null) return { facts, group: null, durable: null };
   const group: StoredGroup = {
     id: plain(state.group_id),
     roots: plain(must(state.group_roots, 'a group has roots')),
@@ -63,14 +55,7 @@ export function loadStored(db: Database, limits: TailLimits): PackedStored {
       lastOwn: state.last_own === null ? null : uuid(state.last_own),
       known: loadKnown(db),
     },
-    highestId: highestId(db),
   };
-}
-
-function highestId(db: Database): MessageId {
-  const highest = db.prepare('SELECT id FROM log WHERE kind = 0 ORDER BY id DESC LIMIT 1').pluck();
-  const id = highest.get() as Buffer | undefined;
-  return id === undefined ? '' : uuid(id);
 }
 
 function factsOf(state: StateRow, selfId: number): FolderFacts {
@@ -82,6 +67,7 @@ function factsOf(state: StateRow, selfId: number): FolderFacts {
     port: must(state.port, 'a peer has a port'),
     anywhere: state.anywhere === 1,
     createdAt: must(state.created_at, 'a peer was created some time'),
+    ...(state.stale !== null && { stale: state.stale }),
   };
 }
 

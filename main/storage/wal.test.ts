@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LogDatabase } from './database.ts';
-import { JOURNAL_FILE } from './journal.ts';
 import { DATABASE_FILE } from './place.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import { drive, facts, group, makeLog, wideTail } from './store.acceptance.ts';
@@ -37,8 +36,6 @@ beforeAll(async () => {
     await driver.store.findIds([]);
   }
   cpSync(folder, crashed, { recursive: true });
-  // It would make up for the last transaction.
-  rmSync(join(crashed, JOURNAL_FILE));
   await driver.store.close();
 });
 
@@ -120,6 +117,9 @@ test('who this is and which group it belongs to survives a lost write-ahead log'
   rmSync(join(folder, `${DATABASE_FILE}-wal`));
   const handlers = { persisted: () => {}, failed: () => {} };
   const opened = await openSqliteLogStore({ folder, tail: wideTail, handlers });
-  expect(opened.ok && opened.value.stored).toMatchObject({ facts, group });
+  expect(opened.ok && opened.value.stored).toMatchObject({
+    facts: { ...facts, stale: 'no-wal' },
+    group,
+  });
   if (opened.ok) await opened.value.close();
 });

@@ -6,7 +6,7 @@
  * stands behind a whole transaction cannot be torn, only damaged. In the last transaction the two look the
  * same.
  */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 
 const HEADER_BYTES = 32;
 const FRAME_HEADER_BYTES = 24;
@@ -31,6 +31,13 @@ export function walDamage(databaseFile: string): string | null {
   } finally {
     closeSync(fd);
   }
+}
+
+/** What lies beside a database file. A log without a whole header is `empty`. */
+export function walBeside(databaseFile: string): 'none' | 'empty' | 'written' {
+  const size = statSync(`${databaseFile}-wal`, { throwIfNoEntry: false })?.size;
+  if (size === undefined) return 'none';
+  return size < HEADER_BYTES ? 'empty' : 'written';
 }
 
 function openIfThere(file: string): number | null {

@@ -3,7 +3,7 @@
  * because cloning a hundred small objects costs more than storing them. Both ends are this program in
  * one process, so nothing here is checked as if it came from a stranger.
  *
- * The journal (journal.ts) keeps packed writes on disk. After a crash a newer version may read them, so their layout must stay.
+ * The journal of an older data folder (journal.ts) holds packed writes, so the layout of these operations must stay.
  */
 import { crc32 } from 'node:zlib';
 import { assertNever } from '../../shared/assert.ts';

@@ -1,13 +1,12 @@
 /**
  * Builds the headless peer with a slow disk into the folder named on the command line, from the
- * sources and with the settings of the real build: only the imports of the database and of the journal's file are led elsewhere.
+ * sources and with the settings of the real build: only the import of the database is led elsewhere.
  */
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { buildConfigs } from '../../../vite.config.ts';
 
 const slowDisk = fileURLToPath(new URL('slow-disk.ts', import.meta.url));
-const slowJournal = fileURLToPath(new URL('slow-journal.ts', import.meta.url));
 const folder = process.argv[2];
 if (folder === undefined) throw new Error('usage: build.mjs FOLDER');
 
@@ -21,8 +20,8 @@ await build({
       name: 'slow-disk',
       enforce: 'pre',
       resolveId(source, importer = '') {
-        if (source === './database.ts' && importer.endsWith('/storage-worker.ts')) return slowDisk;
-        return source === 'node:fs' && importer.endsWith('/journal-writer.ts') ? slowJournal : null;
+        const isDatabase = source === './database.ts' && importer.endsWith('/storage-worker.ts');
+        return isDatabase ? slowDisk : null;
       },
     },
   ],

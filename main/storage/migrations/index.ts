@@ -10,6 +10,7 @@ import { previewsMigration } from './0003-previews.ts';
 import { listsMigration } from './0004-lists.ts';
 import { journalMigration } from './0005-journal.ts';
 import { indexesMigration } from './0006-indexes.ts';
+import { copiesMigration } from './0007-copies.ts';
 
 /** In order; each leads to the next layout number. */
 const migrations: readonly string[] = [
@@ -19,6 +20,7 @@ const migrations: readonly string[] = [
   listsMigration,
   journalMigration,
   indexesMigration,
+  copiesMigration,
 ];
 
 /** Layouts up to this number were never released, and are not brought forward. */
