@@ -126,6 +126,8 @@ export interface WaitingMessage {
   readonly n: number | null;
   /** The topic that it was written in; the app adds it for its window. */
   readonly topic?: TopicId;
+  /** When it came to this computer, if that was long after it was written; the app adds that, too. */
+  readonly arrivedAt?: number;
 }
 
 export type Role = 'leader' | 'follower' | 'candidate' | 'joining';

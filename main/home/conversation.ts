@@ -6,6 +6,7 @@
 import type { ConversationView, ListTurn, RowsChange, Unread } from '../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey, Seq, TopicId, WaitingMessage } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import { type Arrivals, lateArrival } from '../../shared/view/arrival.ts';
 import {
   type Correction,
   foldWaiting,
@@ -128,11 +129,15 @@ export class Conversation {
   #closing: Promise<void> | null = null;
 
   constructor(options: ConversationOptions) {
-    const { commit, folder, group, isCut, onFailed, read, readTo, self, views } = options;
+    const { commit, folder, group, isCut, onFailed, readTo, self, views } = options;
     this.#options = options;
     this.#readTo = readTo ?? commit;
     this.#hasLooked = readTo !== null;
     const onChange = (change: ViewChange): void => this.#onChange(change);
+    const read: ViewOptions['read'] = async (from) => ({
+      ...(await options.read(from)),
+      arrivals: this.#arrivals,
+    });
     this.#view = views.open({ folder, group, isCut, self, read, onChange, onFailed });
   }
 
@@ -173,7 +178,7 @@ export class Conversation {
     const known = this.#waiting.get(heard.id);
     if (known !== undefined && known.n === heard.n) return null;
     const message =
-      known === undefined ? this.#arrived(heard) : { ...known, ...this.#rightly(heard) };
+      known === undefined ? this.#arrivedNow(heard) : { ...known, ...this.#rightly(heard) };
     this.#waiting.set(message.id, message);
     if (known === undefined) {
       this.#erase([message]);
@@ -196,6 +201,20 @@ export class Conversation {
     const { said } = message;
     const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
     return { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
+  }
+
+  /** The same for a message that was not waiting when the group was opened: only then it is known when it has come. */
+  #arrivedNow(message: WaitingMessage): WaitingMessage {
+    const { clocks, self } = this.#options;
+    const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
+    return { ...this.#arrived(message), ...(arrivedAt !== undefined && { arrivedAt }) };
+  }
+
+  get #arrivals(): Arrivals {
+    const waited = [...this.#settling.keys()].map(
+      (id) => [id, this.#waiting.get(id)?.arrivedAt] as const,
+    );
+    return { joined: this.#findJoined(), self: this.#options.self, waited: new Map(waited) };
   }
 
   /** With the time at which it was written by a right clock. */

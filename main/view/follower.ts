@@ -106,13 +106,13 @@ export class Follower {
   }
 
   /** Takes the part of the log that the follower has asked for. */
-  take({ clocks, decided, packed }: LogPart): void {
+  take({ arrivals, clocks, decided, packed }: LogPart): void {
     this.#attempt(() => {
       const view = this.#reading;
       this.#reading = null;
       if (view === null) return;
       const before = view.seq;
-      const seen = { after: this.#finalBefore, at: Date.now(), clocks };
+      const seen = { after: this.#finalBefore, at: Date.now(), clocks, arrivals };
       const entries = unpackEntries(packed);
       const taken = view.take(entries, seen, decided);
       if (taken === 'foreign') {

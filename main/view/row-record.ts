@@ -57,7 +57,7 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
 ]);
 
 /** The record of a row that an entry has just made. `writtenAt`: when its author wrote it, by the clock of this computer. */
-export function recordOf(row: Row, entry: Entry, writtenAt: number): RowRecord {
+export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number): RowRecord {
   const id = idBytes(entry.id);
   const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
   const signed = [KINDS.indexOf(row.kind), keyBytes(row.author), entry.sentAt] as const;
@@ -65,6 +65,7 @@ export function recordOf(row: Row, entry: Entry, writtenAt: number): RowRecord {
   const more = {
     ...(row.protocol !== null && { protocol: row.protocol }),
     ...(writtenAt !== entry.sentAt && { sentAt: writtenAt }),
+    ...(arrivedAt !== undefined && { arrivedAt }),
   };
   if (row.kind === 'text') {
     const after = entry.after === null ? null : idBytes(entry.after);

@@ -18,6 +18,7 @@ import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../shared/m
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { hasAddress } from '../../shared/record/link-preview.ts';
 import { isAct, isChange } from '../../shared/record/record.ts';
+import { type Arrivals, finalArrival } from '../../shared/view/arrival.ts';
 import {
   type Deletion,
   type MessageChange,
@@ -151,6 +152,8 @@ export interface Seen {
   readonly at: number;
   /** The clocks of their authors. */
   readonly clocks: Clocks;
+  /** Left out, no message counts as late. */
+  readonly arrivals?: Arrivals | undefined;
 }
 
 /** An open view. */
@@ -498,7 +501,9 @@ export class ViewDatabase {
   #add(row: Row, entry: Entry, seen: Seen): readonly Place[] {
     const isNew = row.seq > seen.after;
     const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
-    this.#run.add.run([...recordOf(row, entry, sentAt), isNew ? seen.at : null]);
+    const mayBeLate = isNew && row.kind === 'text';
+    const arrivedAt = mayBeLate ? finalArrival(entry, seen.clocks, seen.arrivals) : undefined;
+    this.#run.add.run([...recordOf(row, entry, sentAt, arrivedAt), isNew ? seen.at : null]);
     if (row.topic !== undefined && entry.after !== null)
       this.#topics.add(row, row.topic, entry.after);
     const leaver = leaverIn(row);

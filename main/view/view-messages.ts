@@ -15,6 +15,7 @@ import type {
   TopicView,
 } from '../../shared/model.ts';
 import type { Decisions } from '../../shared/record/roster.ts';
+import type { Arrivals } from '../../shared/view/arrival.ts';
 import type { Deletion, Hiders } from '../../shared/view/changes.ts';
 import type { Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
@@ -26,6 +27,8 @@ export interface LogPart {
   readonly decided: Decisions;
   /** The clocks of their authors. */
   readonly clocks: Clocks;
+  /** Left out, no message counts as late. */
+  readonly arrivals?: Arrivals;
 }
 
 /** Which view it is about: a number that is used once. */

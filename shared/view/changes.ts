@@ -87,9 +87,10 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | Gone)[]): 
     case 'text':
     case 'hidden':
     case 'unknown': {
-      const { author, id, place, protocol, sentAt, seq, topic: _, ...what } = row;
+      const { arrivedAt, author, id, place, protocol, sentAt, seq, topic: _, ...what } = row;
       const base = { place, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
-      return { ...base, ...whatAfter(what, author, changes) };
+      const late = arrivedAt !== undefined && { arrivedAt };
+      return { ...base, ...late, ...whatAfter(what, author, changes) };
     }
     default:
       return row;

@@ -25,6 +25,8 @@ interface RowBase {
   readonly author: PersonKey;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
+  /** When a message came to this computer, if that was long after it was written. */
+  readonly arrivedAt?: number;
   /** What happened in the protocol since the row above; null if nothing did. */
   readonly protocol: ProtocolRun | null;
   /** Missing for a row that belongs to none. */

@@ -1,0 +1,37 @@
+/** Which messages have come to this computer long after they were written. Pure. */
+import type { MessageId, PeerKey, Seq } from '../model.ts';
+import { type Clocks, writtenAt } from './written-at.ts';
+
+/** A message that takes longer is late, milliseconds. */
+const LATE_MS = 15 * 60_000;
+
+/** What a peer knows about the arrival of the messages that have just become final. */
+export interface Arrivals {
+  readonly self: PeerKey;
+  /** Messages up to this number were written before this user joined: they are history, not late. */
+  readonly joined: Seq;
+  /** Messages that were on screen before they were final, with the time of their arrival if that was late. */
+  readonly waited: ReadonlyMap<MessageId, number | undefined>;
+}
+
+interface Written {
+  readonly author: PeerKey;
+  readonly sentAt: number;
+}
+
+/** The present time, if a message that comes now is late. */
+export function lateArrival(message: Written, clocks: Clocks): number | undefined {
+  const { now } = clocks;
+  return Number.isFinite(now) && now - writtenAt(message, clocks) > LATE_MS ? now : undefined;
+}
+
+/** When a message that has just become final has come, if that was late. */
+export function finalArrival(
+  entry: Written & { readonly id: MessageId; readonly seq: Seq },
+  clocks: Clocks,
+  arrivals: Arrivals | undefined,
+): number | undefined {
+  if (arrivals === undefined || entry.seq <= arrivals.joined) return undefined;
+  if (arrivals.waited.has(entry.id)) return arrivals.waited.get(entry.id);
+  return entry.author === arrivals.self ? undefined : lateArrival(entry, clocks);
+}
