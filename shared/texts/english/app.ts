@@ -229,6 +229,16 @@ export const app = {
         one: 'Close anyway: it is sent next time',
         other: 'Close anyway: they are sent next time',
       }),
+    /** When others have the message, and nobody has its file. */
+    files: {
+      question: (files: number, groups: readonly string[]) =>
+        plural(files, {
+          one: `Nobody else has 1 file that you have sent in ${and(groups)}.`,
+          other: `Nobody else has ${count(files)} files that you have sent in ${and(groups)}.`,
+        }),
+      words: 'The others can get your files only while Lockstep runs on this computer.',
+      close: 'Close anyway',
+    },
     /** When people are invited whom nobody else could let in. */
     door: {
       message: 'Nobody can join while Lockstep is closed.',

@@ -228,6 +228,15 @@ export const app = {
         one: 'Trotzdem schließen: Sie wird beim nächsten Mal gesendet',
         other: 'Trotzdem schließen: Sie werden beim nächsten Mal gesendet',
       }),
+    files: {
+      question: (files: number, groups: readonly string[]) =>
+        plural(files, {
+          one: `1 Datei, die du in ${and(groups)} gesendet hast, hat noch niemand sonst.`,
+          other: `${count(files)} Dateien, die du in ${and(groups)} gesendet hast, hat noch niemand sonst.`,
+        }),
+      words: 'Die anderen bekommen deine Dateien nur, solange Lockstep auf diesem Computer läuft.',
+      close: 'Trotzdem schließen',
+    },
     door: {
       message: 'Solange Lockstep geschlossen ist, kann niemand beitreten.',
       detail: (groups: readonly string[]) =>
