@@ -23,7 +23,7 @@ export function warningWords(error: NodeError): string {
     case 'DIVERGED':
       return t.errors.leftOut;
     case 'CLOCK':
-      return t.errors.clock;
+      return error.about === undefined ? t.errors.clock : t.errors.clockEndsInvite(error.about);
     default:
       // Errors of the app itself, like the one after a sleep, have their words already.
       return error.message;

@@ -29,6 +29,8 @@ test.each([
   [fatal('INVITE_USED'), byCode, 'code', 'joined with this code'],
   [fatal('INVITE_USED'), byInvite, 'invite', 'as it is for'],
   [fatal('INVITE_EXPIRED'), byInvite, 'invite', 'is over'],
+  [fatal('INVITE_EXPIRED'), byInvite, 'invite', 'a clock is wrong'],
+  [{ ...fatal('INVITE_EXPIRED'), about: '2019-03-15T12:00:00Z' }, byInvite, 'invite', 'March 2019'],
   [fatal('INVITE_REVOKED'), byInvite, 'invite', 'taken back'],
   [fatal('NOT_INVITED'), byInvite, 'invite', 'Ask for a new one'],
   [{ ...fatal('VERSION'), about: 'Ben', outdated: 'this' }, byInvite, 'invite', 'Your Lockstep'],

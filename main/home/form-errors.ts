@@ -62,7 +62,7 @@ function placeAndWords(
     case 'INVITE_USED':
       return byInvite ? ['invite', t.form.inviteUsed] : ['code', t.form.codeUsed];
     case 'INVITE_EXPIRED':
-      return byInvite ? ['invite', t.form.inviteExpired] : ['code', t.form.codeWrong];
+      return byInvite ? ['invite', expiredWords(error)] : ['code', t.form.codeWrong];
     case 'INVITE_REVOKED':
       return byInvite ? ['invite', t.form.inviteRevoked] : ['code', t.form.codeWrong];
     case 'NOT_INVITED':
@@ -75,6 +75,12 @@ function placeAndWords(
     default:
       return [null, endingWords(error)];
   }
+}
+
+/** The node says when the invite ended, if this computer's clock confirms it. */
+function expiredWords({ about }: NodeError): string {
+  const over = about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
+  return `${over} ${t.form.inviteByWrongClock}`;
 }
 
 /** The node names what it could not use; only listening depends on the machine and passes the form. */

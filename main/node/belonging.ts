@@ -50,6 +50,7 @@ export class Belonging {
     await this.#peer.ownLinks.openUp();
     const made = createInvite(this.#peer.identity, terms);
     if (!(await this.#peer.own.sayUnasked(INVITE, encodeInvite(made)))) return err(NOT_READY);
+    this.#peer.ownLinks.compareClocks();
     const view = this.invites().find(({ key }) => key === made.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
   }

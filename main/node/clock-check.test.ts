@@ -67,3 +67,15 @@ test('a clock that somebody sets is noticed once, and nothing is made of other c
   expect(looks).toEqual([false, false, true, false]);
   expect(check.all('me', 0).ahead).toEqual({ me: 0 });
 });
+
+test('the fastest clock is a member’s, also one who has left, and never a newcomer’s', () => {
+  const check = new ClockCheck();
+  check.note('ada', 60_000, 0);
+  check.note('ben', -DAY, 0);
+  check.note('cleo', 9 * DAY, 0, false);
+  expect(check.fastest()).toBeNull();
+  check.note('dan', 2 * DAY, 0);
+  check.note('eve', DAY, 0);
+  for (const who of ['cleo', 'dan']) check.forget(who);
+  expect(check.fastest()).toEqual({ who: 'dan', aheadMs: 2 * DAY });
+});

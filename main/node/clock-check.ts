@@ -10,6 +10,12 @@ const ODD_MS = 5 * 60_000;
 /** Two clocks that differ by less than this agree, milliseconds. */
 const AGREE_MS = 60_000;
 
+/** A member's clock that is ahead of this computer's. */
+interface FastClock {
+  readonly who: PeerKey;
+  readonly aheadMs: number;
+}
+
 export class ClockCheck {
   /** How far the clocks of others are ahead of this one, milliseconds. */
   readonly #ahead = new Map<PeerKey, number>();
@@ -80,6 +86,16 @@ export class ClockCheck {
     return { now: own + right, ahead: Object.fromEntries(ahead) };
   }
 
+  /** The member whose clock is furthest ahead, also if they have left since; null if none is noticeably ahead. */
+  fastest(): FastClock | null {
+    let fastest: FastClock | null = null;
+    for (const [who, aheadMs] of this.#ahead) {
+      if (this.#newcomers.has(who) || aheadMs < (fastest?.aheadMs ?? ODD_MS)) continue;
+      fastest = { who, aheadMs };
+    }
+    return fastest;
+  }
+
   /** Whether most clocks that count are ahead by so much, and two at least. */
   #isCommon(ahead: number): boolean {
     const agreeing = [...this.#counted].filter(
@@ -91,8 +107,19 @@ export class ClockCheck {
 
 /** This computer's clock is behind by so much; ahead if that is negative. */
 export function wrongClock(behindMs: number): NodeError {
-  const minutes = Math.round(Math.abs(behindMs) / 60_000);
-  const far = minutes < 180 ? `${minutes} minutes` : `${Math.round(minutes / 60)} hours`;
-  const message = `The clock of this computer is ${far} ${behindMs > 0 ? 'behind' : 'ahead of'} those of the others. Set its date and time.`;
+  const message = `The clock of this computer is ${durationOf(behindMs)} ${behindMs > 0 ? 'behind' : 'ahead of'} those of the others. Set its date and time.`;
   return { code: 'CLOCK', message, fatal: false };
+}
+
+/** One member is enough for this warning: which of the two clocks is wrong, nobody can tell here. */
+export function inviteIsOverFor(name: string, aheadMs: number): NodeError {
+  const message =
+    `The clock of this computer is ${durationOf(aheadMs)} behind that of ${name}, by which your invite has expired already. ` +
+    'Check date and time on both computers, then make a new invite.';
+  return { code: 'CLOCK', message, fatal: false, about: name };
+}
+
+function durationOf(ms: number): string {
+  const minutes = Math.round(Math.abs(ms) / 60_000);
+  return minutes < 180 ? `${minutes} minutes` : `${Math.round(minutes / 60)} hours`;
 }

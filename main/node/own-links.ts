@@ -1,6 +1,6 @@
 /** The links of one peer: where it listens, how it answers their questions, and what it does with their news. */
 import { FEATURE, OWN_FEATURES } from '../../shared/features.ts';
-import type { NodeError, PeerKey, Reachability } from '../../shared/model.ts';
+import { letsIn, type NodeError, type PeerKey, type Reachability } from '../../shared/model.ts';
 import type { Presence } from '../../shared/protocol/presence.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 import { type Epoch, EPOCH_ZERO, type Member } from '../../shared/protocol/types.ts';
@@ -14,7 +14,7 @@ import { createLinks } from '../links/linker.ts';
 import type { LinkHandlers, Links } from '../links/links.ts';
 import { createTlsCarrier } from '../links/tls-carrier.ts';
 import { incomplete } from '../storage/addon.ts';
-import { ClockCheck, wrongClock } from './clock-check.ts';
+import { ClockCheck, inviteIsOverFor, wrongClock } from './clock-check.ts';
 import { commonNow, wallNow } from './clock.ts';
 import { takeMessage } from './incoming.ts';
 import type { Parts } from './parts.ts';
@@ -29,6 +29,8 @@ export class OwnLinks {
   readonly #peer: Parts;
   readonly #clocks = new ClockCheck();
   #countedAt = 0;
+  /** This user's invites that were reported as expired by another member's clock. */
+  readonly #reportedInvites = new Set<PeerKey>();
   #links: Links | null = null;
   #listening: Listening | null = null;
   #anywhere: Reachability;
@@ -73,13 +75,34 @@ export class OwnLinks {
     if (this.#clocks.hasJumped(wallNow(), commonNow())) {
       this.#links?.show({ kind: 'clock', at: wallNow() });
     }
-    if (commonNow() - this.#countedAt < COUNT_MS) return;
+    if (commonNow() - this.#countedAt >= COUNT_MS) this.compareClocks();
+  }
+
+  /** Warns if this computer's clock looks wrong, or spoils an invite of this user. */
+  compareClocks(): void {
     this.#countedAt = commonNow();
     this.#tellWrongClock(this.#clocks.count(this.#peer.isNewcomer));
   }
 
   #tellWrongClock(behindMs: number | null): void {
     if (behindMs !== null) this.#peer.tell({ kind: 'error', error: wrongClock(behindMs) });
+    this.#tellExpiredInvites();
+  }
+
+  /** Members judge an invite by their own clocks. Each invite is reported once. */
+  #tellExpiredInvites(): void {
+    const fastest = this.#clocks.fastest();
+    if (fastest === null) return;
+    const { door, isSelf, status, tell } = this.#peer;
+    const [now, { aheadMs, who }] = [wallNow(), fastest];
+    const expired = [...(door()?.roster.invites.values() ?? [])].filter(
+      (one) => isSelf(one.maker) && letsIn(one, now) && !letsIn(one, now + aheadMs),
+    );
+    if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
+    const member = status().members.find(({ key }) => key === who);
+    if (member === undefined || member.removed === true) return;
+    for (const { key } of expired) this.#reportedInvites.add(key);
+    tell({ kind: 'error', error: inviteIsOverFor(member.name, aheadMs) });
   }
 
   /** Listens; on a free port if one was asked for and the folder's is taken. */

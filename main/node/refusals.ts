@@ -21,7 +21,9 @@ const WORDS: Readonly<Partial<Record<RefusalCode, string>>> = {
     'afresh in an empty folder with a new id.',
   NOT_INVITED:
     'This peer has no invite to that group, or another group answers there. Join with an invite link of a member.',
-  INVITE_EXPIRED: 'The time of this invite is over. Ask a member for a new one.',
+  INVITE_EXPIRED:
+    'The time of this invite is over. Ask a member for a new one. If it is new already, a clock is wrong: ' +
+    'check date and time on the computer that made it, and on this one.',
   INVITE_REVOKED: 'This invite was taken back. Ask a member for a new one.',
   INVITE_USED: 'Somebody else has used this invite. Ask a member for a new one.',
 };
@@ -192,7 +194,12 @@ export class Refusals {
     const isOver = tickets.isOver(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const allSayNo = commonNow() - since >= ALL_SAY_NO_MS;
-    return endingOf(refused, this.#standing(), { counts, isOver, allSayNo });
+    const ending = endingOf(refused, this.#standing(), { counts, isOver, allSayNo });
+    const until = this.#peer.checked.invite?.ticket.invite.until;
+    if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
+    // An end that lies before the day on which the invite was sent shows that a clock is wrong.
+    const about = new Date(until).toISOString();
+    return { ...fatal(ending.code, `it ended at ${about}`), about };
   }
 
   /**

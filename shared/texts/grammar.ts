@@ -35,6 +35,11 @@ export function grammarOf(locale: string) {
       });
       return format.format(bytes / factor);
     },
+    /** 4 December 2026 at 18:30 */
+    moment: (time: number): string =>
+      new Intl.DateTimeFormat(inRegion(locale), { dateStyle: 'long', timeStyle: 'short' }).format(
+        time,
+      ),
     plural: (value: number, forms: Forms): string => forms[rules().select(value)] ?? forms.other,
     /** Ann, Ben and Chiara */
     and: (items: readonly string[]): string => ands().format(items),

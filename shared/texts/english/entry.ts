@@ -1,7 +1,7 @@
 /** Texts of how people come into a group: the cards of a window without one. */
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { count } = grammarOf('en-GB');
+const { count, moment } = grammarOf('en-GB');
 
 const notInvited = {
   title: 'The group has not let you in',
@@ -99,6 +99,9 @@ export const entry = {
     addressPort: 'The number after the last colon can’t be right. Have it read out once more.',
     inviteUsed: 'As many people have joined with this link as it is for. Ask for a new one.',
     inviteExpired: 'The time of this link is over. Ask for a new one.',
+    inviteEndedAt: (time: number) => `This link ended on ${moment(time)}. Ask for a new one.`,
+    inviteByWrongClock:
+      'If it was only just made, a clock is wrong: check date and time on the sender’s computer, and on this one.',
     inviteRevoked: 'This link was taken back. Ask for a new one.',
     codeBroken: 'A code has 13 letters and digits, like K7QF-M2XA-9RTBC.',
     codeWrong: 'This code is wrong, or older than ten minutes. Ask for a new one.',
@@ -145,6 +148,8 @@ export const entry = {
     notBackYet: 'Not connected since the computer slept. Lockstep keeps trying.',
     clock:
       'The clock of this computer is far from those of the others. Set its date and time, or you see wrong times and invitations end too early.',
+    clockEndsInvite: (name: string) =>
+      `By the clock on ${name}’s computer, your invitation is over already. Check date and time on both computers, then make a new one.`,
   },
 
   joining: {

@@ -2,7 +2,7 @@
 import type { entry as texts } from '../english/entry.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { count } = grammarOf('de');
+const { count, moment } = grammarOf('de');
 
 const notInvited = {
   title: 'Die Gruppe hat dich nicht aufgenommen',
@@ -103,6 +103,9 @@ export const entry = {
     inviteUsed:
       'Mit diesem Link sind schon so viele beigetreten, wie er erlaubt. Bitte um einen neuen.',
     inviteExpired: 'Dieser Link ist abgelaufen. Bitte um einen neuen.',
+    inviteEndedAt: (time) => `Dieser Link ist am ${moment(time)} abgelaufen. Bitte um einen neuen.`,
+    inviteByWrongClock:
+      'Falls er ganz neu ist, geht eine Uhr falsch: Prüft Datum und Uhrzeit auf dem Computer, von dem er kommt, und auf diesem.',
     inviteRevoked: 'Dieser Link wurde zurückgenommen. Bitte um einen neuen.',
     codeBroken: 'Ein Code hat 13 Buchstaben und Ziffern, zum Beispiel K7QF-M2XA-9RTBC.',
     codeWrong: 'Dieser Code ist falsch oder älter als zehn Minuten. Bitte um einen neuen.',
@@ -152,6 +155,8 @@ export const entry = {
       'Seit der Computer geschlafen hat, besteht keine Verbindung. Lockstep versucht es weiter.',
     clock:
       'Die Uhr dieses Computers geht ganz anders als die der anderen. Stell Datum und Uhrzeit richtig: Sonst siehst du falsche Zeiten, und Einladungen enden zu früh.',
+    clockEndsInvite: (name) =>
+      `Nach der Uhr auf dem Computer von ${name} ist deine Einladung schon abgelaufen. Prüft Datum und Uhrzeit auf beiden Computern, und mach dann eine neue.`,
   },
 
   joining: {
