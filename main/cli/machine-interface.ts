@@ -27,6 +27,7 @@ import { saveFileTo, sendFileAt } from './files.ts';
 import { type JsonBytes, withoutControls } from './json-bytes.ts';
 import { decideTogether, TOGETHER_COMMANDS, wantedTopic } from './machine-together.ts';
 import type { Output } from './output.ts';
+import { StatusThrottle } from './status-throttle.ts';
 import { Turns } from './turns.ts';
 import type { SessionActions, ShownEvent, UserInterface } from './user-interface.ts';
 
@@ -67,6 +68,10 @@ export class MachineInterface implements UserInterface {
   readonly #turns = new Turns();
   /** The topics of messages that are not final yet. */
   readonly #filings: Filings = {};
+  readonly #statuses = new StatusThrottle(
+    (status) => this.#output.line(lineOf({ kind: 'status', status })),
+    () => this.#session.peer()?.status(),
+  );
 
   /** `verifies`: final messages say whether their authors have signed them, which costs time. */
   constructor(output: Output, session: SessionActions, verifies = false) {
@@ -77,7 +82,12 @@ export class MachineInterface implements UserInterface {
 
   show(event: ShownEvent): void {
     if (event.kind === 'accepted') this.#showAccepted(event);
+    else if (event.kind === 'status') this.#statuses.offer(event.status);
     else this.#output.line(lineOf(event));
+  }
+
+  flush(): void {
+    this.#statuses.flush();
   }
 
   #showAccepted({ message, ref }: Extract<ShownEvent, { kind: 'accepted' }>): void {
@@ -211,7 +221,7 @@ export class MachineInterface implements UserInterface {
         }
         return;
       case 'status':
-        this.show({ kind: 'status', status: peer.status() });
+        this.#statuses.print(peer.status());
         return;
       case 'check':
         void peer.testWays().then((findings) => this.#tell('findings', { findings }, ref));

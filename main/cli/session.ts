@@ -190,6 +190,7 @@ export class Session {
   #onEvent(event: NodeEvent): void {
     switch (event.kind) {
       case 'closed':
+        this.#interface?.flush?.();
         if (this.#ending) this.#finish(this.#exitCode);
         else if (this.#goingOn !== null || this.#hasNewId) void this.#reopen();
         else this.#finish(this.#exitCode);

@@ -21,6 +21,8 @@ export interface UserInterface {
   readonly showError: (error: NodeError, ref?: unknown) => void;
   /** Shows what the protocol was given and what it decided; for programs only. */
   readonly showFacts?: (told: readonly Telling[]) => void;
+  /** Shows what was held back: the peer has closed. */
+  readonly flush?: () => void;
   /** Takes one line of input. */
   readonly takeLine: (line: string) => void;
   /** Resolves once all lines are carried out that were taken; null if they are. */
