@@ -127,7 +127,7 @@ function knownTopic(peer: Peer, named: string): TopicId | undefined {
 }
 
 async function resultOf({ lists }: Peer, message: string): Promise<Answer> {
-  const result = await lists.resultOf(message, 'final');
+  const result = await lists.resultOf(message);
   if (result === null) return refused(NO_LIST);
   const { list, seq, text } = result;
   const options = list.options.map((one) => {

@@ -344,8 +344,7 @@ export class TerminalInterface implements UserInterface {
   /** Lists stand there with their results. */
   async #printPast(entries: readonly Entry[], peer: Peer): Promise<void> {
     const results = new Map<MessageId, ListResult | null>();
-    for (const { id } of entries.filter(isList))
-      results.set(id, await peer.lists.resultOf(id, 'final'));
+    for (const { id } of entries.filter(isList)) results.set(id, await peer.lists.resultOf(id));
     const filings: Filings = {};
     for (const entry of entries) {
       this.#printEntry(entry, peer, filings);

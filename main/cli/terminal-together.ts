@@ -98,7 +98,7 @@ export class TerminalTogether {
       const pick = { message, option: words === '' ? 1 : Number(words), isOn: name === '/pick' };
       return quietly(lists.checkedPick(pick));
     }
-    const result = await lists.resultOf(message, 'final');
+    const result = await lists.resultOf(message);
     if (result === null) return refused(NO_LIST);
     if (name === '/result')
       return ok([`-- ${printable(result.text)}`, ...this.linesOf(result.list)]);

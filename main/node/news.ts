@@ -18,11 +18,13 @@ type Needs = Pick<
   | 'isBound'
   | 'hasEffect'
   | 'life'
+  | 'lists'
   | 'options'
   | 'own'
   | 'ownGroup'
   | 'ownLinks'
   | 'people'
+  | 'speech'
   | 'tell'
 >;
 
@@ -64,14 +66,18 @@ export class News {
 
   /** Tells what has come of one turn of the core. */
   tellTurn({ delivered, events, status: told }: Ready): void {
-    const { core, files, life, options, ownGroup, ownLinks, people, tell } = this.#peer;
+    const { core, files, life, lists, options, ownGroup, ownLinks, people, speech, tell } =
+      this.#peer;
     ownLinks.lookAtClock();
     // An author hears that a message is accepted before it hears that it is final.
     for (const event of events) this.#take(event);
     for (const entry of delivered) {
       ownGroup.noteFinal(entry);
       if (people.noteFinal(entry)) this.#isStatusOld = true;
-      if (entry.kind === 'message') files.note(entry);
+      if (entry.kind !== 'message') continue;
+      files.note(entry);
+      lists.noteFinal(entry);
+      speech.hear(entry);
     }
     if (this.#isStatusOld) people.closeDoor();
     people.endPretenders();
@@ -86,16 +92,19 @@ export class News {
   }
 
   #take(event: CoreEvent): void {
-    const { fail, files, hasEffect, isBound, life, own, people, tell } = this.#peer;
+    const { fail, files, hasEffect, isBound, life, lists, own, people, speech, tell } = this.#peer;
     switch (event.kind) {
       case 'accepted':
         own.accepted(event.message);
         people.hear(event.message);
         files.note(event.message);
+        lists.noteWaiting(event.message);
         return;
       case 'provisional': {
         people.hear(event.message);
         files.note(event.message);
+        lists.noteWaiting(event.message);
+        speech.hear(event.message);
         const message = waitingOf(event.message, event.n, hasEffect);
         tell({ kind: 'provisional', message });
         return;

@@ -48,7 +48,17 @@ import { wrongName } from './peer-options.ts';
 
 type Needs = Pick<
   Parts,
-  'facts' | 'files' | 'isAdmin' | 'isErased' | 'lists' | 'own' | 'status' | 'tell' | 'topics'
+  | 'facts'
+  | 'files'
+  | 'isAdmin'
+  | 'isErased'
+  | 'isSelf'
+  | 'isSigned'
+  | 'lists'
+  | 'own'
+  | 'status'
+  | 'tell'
+  | 'topics'
 >;
 
 /** Where a new message stands. */
@@ -70,17 +80,13 @@ interface Named {
   readonly name: string;
 }
 
-interface OwnPreview {
-  readonly id: MessageId;
-  readonly address: string;
-}
-
 export class Speech {
   readonly #peer: Needs;
-  /** The user's edits and added options by the message that they are about: they are deleted with it. */
-  readonly #edits = new Map<MessageId, MessageId[]>();
-  /** The previews that the user has added, in the same way. They also go when their addresses leave the text. */
-  readonly #previews = new Map<MessageId, OwnPreview[]>();
+  /**
+   * The user's edits, added options and previews by the message that they are about: they are deleted with it. A preview
+   * has its address here, because it also goes when that leaves the text.
+   */
+  readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
   /** Messages that this user has deleted since the start, or before it with a deletion that is not final. */
   readonly #deleted = new Set<MessageId>();
 
@@ -164,12 +170,12 @@ export class Speech {
   ): Promise<SendOutcome> {
     const said = this.#textAlone(text);
     if (!said.ok) return said;
-    const [isErased, result] = await Promise.all([
+    const [isErased, outline] = await Promise.all([
       this.#peer.isErased(message),
-      this.#peer.lists.resultOf(message, 'so-far'),
+      this.#peer.lists.outlineOf(message),
     ]);
     if (isErased || this.#deleted.has(message)) return badCommand('that message is deleted');
-    if (result?.list.isClosed === true) return badCommand(IS_CLOSED);
+    if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A preview that was asked for a moment ago has an id only when it is written.
     this.#peer.own.flush();
     const edited = this.#peer.own.act(EDIT, encodeEdit({ message, ...said.value }), ref);
@@ -215,8 +221,7 @@ export class Speech {
     own.flush();
     this.#deleted.add(id);
     const deleted = own.act(DELETION, deletionOf(id), ref);
-    for (const edit of this.#edits.get(id) ?? []) void own.act(DELETION, deletionOf(edit));
-    this.#deletePreviews(id, '');
+    for (const addition of this.#takeAdditions(id)) void own.act(DELETION, deletionOf(addition));
     return deleted;
   }
 
@@ -237,10 +242,19 @@ export class Speech {
 
   /** Deletes the previews of a message whose addresses are not in its new text. */
   #deletePreviews(message: MessageId, text: string): void {
-    for (const { address, id } of this.#previews.get(message) ?? []) {
-      if (this.#deleted.has(id) || hasAddress(text, address)) continue;
+    for (const [id, address] of this.#additions.get(message) ?? []) {
+      if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
       void this.#peer.own.act(DELETION, deletionOf(id));
     }
+  }
+
+  /** The additions to a message that are not deleted yet. The caller deletes them. */
+  #takeAdditions(message: MessageId): readonly MessageId[] {
+    const ids = [...(this.#additions.get(message)?.keys() ?? [])];
+    const left = ids.filter((id) => !this.#deleted.has(id));
+    for (const id of left) this.#deleted.add(id);
+    this.#additions.delete(message);
+    return left;
   }
 
   /** Gives the group a name, for everybody. Resolves like {@link deleteMessage}. */
@@ -259,18 +273,35 @@ export class Speech {
     return this.#peer.own.act(MEMBER_NAME, Buffer.from(name), ref);
   }
 
-  /** Takes every message of this user, and notes which of them change which, and what they delete. */
-  note({ body, id }: Pick<Message, 'id' | 'body'>): void {
+  /** Takes a message of this user, and notes what it deletes or adds to. Returns the id of that; null for other messages. */
+  note({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
     const deleted = deletedBy(body);
     if (deleted !== null) this.#deleted.add(deleted);
     const said = isAddition(body) ? saidIn(body) : null;
-    if (said?.kind === 'edit' || said?.kind === 'option') {
-      this.#edits.set(said.message, [...(this.#edits.get(said.message) ?? []), id]);
-    } else if (said?.kind === 'link-preview') {
-      const { address } = said.preview;
-      const others = this.#previews.get(said.message) ?? [];
-      this.#previews.set(said.message, [...others, { id, address }]);
-    }
+    if (said === null || !('message' in said)) return deleted;
+    const additions = this.#additions.get(said.message) ?? new Map<MessageId, string | null>();
+    additions.set(id, said.kind === 'link-preview' ? said.preview.address : null);
+    this.#additions.set(said.message, additions);
+    return said.message;
+  }
+
+  /**
+   * Takes any message from the log or the group. A restored data folder learns this way of edits that its user made with
+   * the newer one, perhaps only after deleting their message. Then they are deleted now.
+   */
+  hear(message: Message): void {
+    const { author, body } = message;
+    if (!this.#peer.isSelf(author)) return;
+    const isOwnAddition = isAddition(body) && this.#peer.isSigned(message);
+    const target = isOwnAddition ? this.note(message) : deletedBy(body);
+    if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
+  }
+
+  /** Asks the log, which erases a message only for a deletion that its author has signed. */
+  async #deleteLeftovers(message: MessageId): Promise<void> {
+    const { isErased, own } = this.#peer;
+    if (!(await isErased(message))) return;
+    for (const id of this.#takeAdditions(message)) void own.sayUnasked(DELETION, deletionOf(id));
   }
 
   /** Type and content of a message. One that refers to nothing is a plain text, which takes less. */

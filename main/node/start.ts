@@ -82,15 +82,25 @@ async function readPast(
   peer: Parts,
   { mark, pending, tail }: DurableState,
 ): Promise<Entry | undefined> {
-  const { files, history, identity, ownGroup, people, speech, store } = peer;
+  const { files, history, identity, lists, ownGroup, people, speech, store } = peer;
   const [first] = mark === 0 ? [] : await store.readEntries({ from: 1, to: 1, bytesMax: 1 });
   if (first !== undefined) ownGroup.noteFinal(first);
-  for await (const lists of ownGroup.branches.length > 0 ? history.all('voters', mark) : []) {
-    for (const list of lists) people.noteComing(list);
+  for await (const voters of ownGroup.branches.length > 0 ? history.all('voters', mark) : []) {
+    for (const list of voters) people.noteComing(list);
+  }
+  // Before the acts: a deletion among them may have left an edit behind.
+  const { publicKey } = identity;
+  for await (const edits of history.all({ editsBy: publicKey }, mark)) {
+    for (const edit of edits) speech.note(edit);
   }
   for (const kind of ['acts', 'voters'] as const) {
     for await (const entries of history.all(kind, mark)) {
-      for (const entry of entries) people.noteFinal(entry);
+      for (const entry of entries) {
+        people.noteFinal(entry);
+        if (entry.kind !== 'message') continue;
+        lists.noteFinal(entry);
+        speech.hear(entry);
+      }
     }
   }
   for await (const entries of history.all('files', mark)) {
@@ -100,13 +110,11 @@ async function readPast(
   const waiting = [...open, ...pending];
   for (const message of waiting) {
     people.noteWaiting(message);
+    lists.noteWaiting(message);
     files.note(message);
   }
-  const { publicKey } = identity;
-  for await (const edits of history.all({ editsBy: publicKey }, mark)) {
-    for (const edit of edits) speech.note(edit);
-  }
   for (const message of waiting) if (message.author === publicKey) speech.note(message);
+  for (const message of waiting) speech.hear(message);
   return first;
 }
 

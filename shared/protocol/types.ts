@@ -77,7 +77,7 @@ export interface Entry extends Message {
 }
 
 /** The message inside a message entry, as it goes back to pending when the entry is cut. */
-export function messageOf(entry: Entry): Message {
+export function messageOf(entry: Message): Message {
   const { id, author, after, sentAt, body } = entry;
   return { id, author, after, sentAt, body };
 }
