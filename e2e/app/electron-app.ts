@@ -1,6 +1,6 @@
 /**
  * A person at a window: starts the built app with Electron, finds things by what a screen reader would
- * call them, and leaves nothing running. It knows the page's words and nothing of its structure, and it
+ * call them, and leaves nothing running. It takes the page's words from the app's catalogue, and it
  * waits for conditions only, never for a time.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -20,6 +20,7 @@ import { expect } from 'vitest';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
 import { must } from '../../shared/assert.ts';
+import { t } from '../../shared/texts/texts.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
@@ -31,8 +32,6 @@ export const PATIENCE_MS = 45_000;
 
 /** The tests read English, whatever this machine speaks. A later word of the same command line counts. */
 const ENGLISH = '--lang=en-US';
-/** The stories take minutes, and the highest leads in them, though everybody has just come. */
-const LEADS_AT_ONCE = '--lead-after-ms=1';
 
 /** The name and address that a person types into the form. */
 export interface Person {
@@ -78,7 +77,7 @@ export class Desk {
     const root = data ?? join(this.folder, `app-${this.#opened}`);
     const electron = await _electron.launch({
       executablePath: executable(),
-      args: [ENGLISH, repository, LEADS_AT_ONCE, '--data', root, ...args],
+      args: [ENGLISH, repository, '--data', root, ...args],
       cwd: repository,
       env: { ...(await this.#environment()), ...env },
       timeout: 30_000,
@@ -107,7 +106,7 @@ export class Desk {
   async startAgain(app: App, args: readonly string[]): Promise<number | null> {
     const second = spawn(
       executable(),
-      ['--no-sandbox', ENGLISH, repository, LEADS_AT_ONCE, '--data', app.data, ...args],
+      ['--no-sandbox', ENGLISH, repository, '--data', app.data, ...args],
       {
         env: await this.#environment(),
         stdio: 'ignore',
@@ -124,7 +123,7 @@ export class Desk {
     data = join(this.folder, `app-${++this.#opened}`),
   ): Promise<DetachedApp> {
     const debugging = `--remote-debugging-port=${debuggingPort}`;
-    const common = [ENGLISH, debugging, repository, LEADS_AT_ONCE];
+    const common = [ENGLISH, debugging, repository];
     const words = ['--no-sandbox', ...common, '--data', data, ...args];
     const started = spawn(executable(), words, {
       env: { ...(await this.#environment()), ...env },
@@ -200,10 +199,10 @@ export class App {
 
   /** Fills “Start a group” and presses the button; does not wait for the group. */
   async startGroup(person: Person, groupName = ''): Promise<void> {
-    await this.chooseWay('Start a group', 'Name of the group');
-    await this.page.getByLabel('Name of the group').fill(groupName);
+    await this.chooseWay(t.start.start.door, t.start.groupName);
+    await this.page.getByLabel(t.start.groupName).fill(groupName);
     await this.#fillIdentity(person);
-    await this.page.getByRole('button', { name: 'Start', exact: true }).click();
+    await this.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   }
 
   /** Starts a group by the page's bridge, as the form does, and waits for its empty conversation. */
@@ -221,11 +220,11 @@ export class App {
 
   /** Fills “Join by address” and presses the button; does not wait for an answer. */
   async joinGroup(person: Person, seed: string, key = ''): Promise<void> {
-    await this.page.getByRole('button', { name: 'Join by address' }).click();
-    await this.page.getByLabel('Address', { exact: true }).fill(seed);
-    await this.page.getByLabel('Code', { exact: true }).fill(key);
+    await this.page.getByRole('button', { name: t.start.address.door }).click();
+    await this.page.getByLabel(t.start.memberAddress, { exact: true }).fill(seed);
+    await this.page.getByLabel(t.start.code, { exact: true }).fill(key);
     await this.#fillIdentity(person);
-    await this.page.getByRole('button', { name: 'Join', exact: true }).click();
+    await this.page.getByRole('button', { name: t.start.address.button, exact: true }).click();
   }
 
   /** Chooses a way into a group, unless the card with this field is there already. */
@@ -237,29 +236,34 @@ export class App {
 
   /** Pastes an invitation into the first card and presses the button. */
   async joinByLink(invite: string): Promise<void> {
-    await this.chooseWay('I have an invitation', 'Your invitation');
-    await this.page.getByLabel('Your invitation').fill(invite);
+    await this.chooseWay(t.start.invite.door, t.invitation.label);
+    await this.page.getByLabel(t.invitation.label).fill(invite);
     // A group with a name has it on the button.
-    await this.page.locator('form').getByRole('button', { name: /^Join/ }).click();
+    await this.page.locator('form').getByRole('button', { name: t.start.invite.button }).click();
   }
 
   async #fillIdentity({ id, name, port }: Person): Promise<void> {
-    await this.page.getByLabel('Your name').fill(name);
-    const advanced = this.page.getByRole('button', { name: 'Advanced' });
+    await this.page.getByLabel(t.start.name).fill(name);
+    const advanced = this.page.getByRole('button', { name: t.start.advanced });
     if ((await advanced.getAttribute('aria-expanded')) !== 'true') await advanced.click();
-    await this.page.getByLabel('Id', { exact: true }).fill(String(id));
-    await this.page.getByLabel('Listen host').fill('127.0.0.1');
-    await this.page.getByLabel('Listen port').fill(String(port));
+    await this.page.getByLabel(t.start.id, { exact: true }).fill(String(id));
+    await this.page.getByLabel(t.start.host).fill('127.0.0.1');
+    await this.page.getByLabel(t.start.port).fill(String(port));
   }
 
   /** The conversation on screen; the list of groups beside it repeats its newest words. */
   get conversation(): Locator {
-    return this.page.getByRole('log', { name: 'Conversation' });
+    return this.page.getByRole('log', { name: t.conversation.title });
+  }
+
+  /** The field in which messages are typed. */
+  get composer(): Locator {
+    return this.page.getByRole('textbox', { name: t.composer.field });
   }
 
   /** A line of the list of groups, by the beginning of what it says. */
   group(name: string): Locator {
-    const list = this.page.getByRole('navigation', { name: 'Groups' });
+    const list = this.page.getByRole('navigation', { name: t.groups.title });
     return list.getByRole('button', { name: new RegExp(`^${name}`) });
   }
 
@@ -274,9 +278,8 @@ export class App {
 
   /** Types a message and presses Enter. */
   async say(text: string): Promise<void> {
-    const composer = this.page.getByRole('textbox', { name: 'Message' });
-    await composer.fill(text);
-    await composer.press('Enter');
+    await this.composer.fill(text);
+    await this.composer.press('Enter');
   }
 
   /** What stands in the conversation, from top to bottom. */
@@ -302,27 +305,29 @@ export class App {
 
   /** Id of the peer that has the leader's badge; null while nobody has. */
   async leader(): Promise<number | null> {
-    const people = this.page.getByRole('tabpanel', { name: 'People' });
-    const leading = people.getByRole('listitem').filter({ has: this.page.getByText('leads') });
+    const people = this.page.getByRole('tabpanel', { name: t.people.title });
+    const leading = people
+      .getByRole('listitem')
+      .filter({ has: this.page.getByText(t.people.leads) });
     if ((await leading.count()) !== 1) return null;
     return Number(await leading.getAttribute('data-peer'));
   }
 
   /** The line above the people: it says who leads, and whether everything is final. */
   async situation(): Promise<string> {
-    const people = this.page.getByRole('tabpanel', { name: 'People' });
+    const people = this.page.getByRole('tabpanel', { name: t.people.title });
     const words = await people.getByRole('status').first().innerText();
     return words.replaceAll(/\s+/g, ' ').trim();
   }
 
   /** The line about the quorum in “Under the hood”: “3 of 3 connected, 2 needed”. */
   async voters(): Promise<string> {
-    return this.#underTheHood('Quorum');
+    return this.#underTheHood(t.hood.quorum);
   }
 
   /** The history fingerprint as shown: hash and number. */
   async fingerprint(): Promise<string> {
-    return this.#underTheHood('History fingerprint');
+    return this.#underTheHood(t.hood.fingerprint);
   }
 
   /** A part of that tab, which has its figures whether it is open or not. */
@@ -338,25 +343,25 @@ export class App {
   }
 
   /** Chooses how the app looks, in its settings. */
-  async chooseTheme(theme: 'Light' | 'Dark'): Promise<void> {
-    await this.page.getByRole('button', { name: 'Settings' }).click();
-    await this.page.getByRole('radio', { name: theme }).check();
+  async chooseTheme(theme: 'light' | 'dark'): Promise<void> {
+    await this.page.getByRole('button', { name: t.settings.title }).click();
+    await this.page.getByRole('radio', { name: t.settings.themes[theme] }).check();
     await this.page.keyboard.press('Escape');
   }
 
-  /** Chooses an item of the application menu; both labels as they are shown. */
+  /** Chooses a command in the application menu; both labels as the catalogue has them. */
   async chooseInMenu(menu: string, item: string): Promise<void> {
     await this.electron.evaluate(
       ({ Menu }, [inMenu, wanted]) => {
         const shown = (label: string): string => label.replace('&', '');
         const menus = Menu.getApplicationMenu()?.items ?? [];
         const found = menus
-          .find(({ label }) => shown(label) === inMenu)
+          .find(({ label }) => label === inMenu)
           ?.submenu?.items.find(({ label }) => shown(label) === wanted);
         if (found === undefined) throw new Error(`no “${String(wanted)}” in “${String(inMenu)}”`);
         found.click();
       },
-      [menu, item],
+      [menu, t.menu.command(item)],
     );
   }
 

@@ -126,7 +126,7 @@ test('one person chooses another language, and finds the group, the settings and
   const copied = () => app.electron.evaluate(({ clipboard }) => clipboard.readText());
   await expect.poll(copied, patient).toBe('https://a.example/x');
 
-  await app.chooseTheme('Dark');
+  await app.chooseTheme('dark');
   await composer.fill('not sent yet');
   const width = (page: Page) => page.evaluate(() => window.innerWidth);
   const before = await width(app.page);
@@ -144,7 +144,7 @@ test('one person chooses another language, and finds the group, the settings and
   await again.page.keyboard.type(', but soon');
   expect(await field.inputValue()).toBe('not sent yet, but soon');
   const dark = await again.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  await again.chooseTheme('Light');
+  await again.chooseTheme('light');
   const light = await again.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   expect(dark).not.toBe(light);
 });

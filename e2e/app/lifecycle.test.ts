@@ -28,7 +28,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
 
   // New Group shows the first card and leaves nobody, and the list leads back.
   await second.page.getByRole('textbox', { name: 'Message' }).fill('not sent yet');
-  await second.chooseInMenu('File', 'New Group…');
+  await second.chooseInMenu('&File', 'New group…');
   await second.page.getByRole('heading', { name: 'Start a group' }).waitFor();
   await first.say('Are you still there?');
   const group = second.group('Peer 1');

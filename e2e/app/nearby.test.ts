@@ -69,7 +69,7 @@ test('friends come in from here and from elsewhere, and nobody is sent an invita
   if (process.platform !== 'linux') return;
   // Nobody nearby hears of an app that is told to be quiet.
   const { sockets } = farThingsOf(cleo.pid);
-  await cleo.chooseInMenu('File', 'Settings…');
+  await cleo.chooseInMenu('&File', 'Settings…');
   await cleo.page.getByRole('checkbox', { name: /^Find people in the same network/ }).uncheck();
   // Chromium has some of its own.
   await expect

@@ -155,7 +155,7 @@ async function openPacked(): Promise<Page> {
   program = spawn(
     executable(),
     [
-      ...[...asRoot, '--lang=en-US', '--remote-debugging-port=0', '--lead-after-ms=1'],
+      ...[...asRoot, '--lang=en-US', '--remote-debugging-port=0'],
       ...['--data', join(folder, 'data')],
       ...network.bootstrap.flatMap((node) => ['--bootstrap', node]),
     ],

@@ -101,7 +101,7 @@ test('all of it is saved in a file that can be checked', async () => {
   await app.electron.evaluate(({ dialog }, filePath) => {
     dialog.showSaveDialog = async () => ({ canceled: false, filePath });
   }, path);
-  await app.chooseInMenu('File', 'Export the Conversation…');
+  await app.chooseInMenu('&File', 'Export the conversation…');
   const exporting = app.page.getByRole('dialog', { name: /^Export/ });
   await exporting.getByRole('radio', { name: 'JSON' }).check();
   await app.photograph('export');
