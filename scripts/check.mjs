@@ -1,6 +1,7 @@
 /**
  * `npm run check`: types (for the pinned and for the oldest Electron), lint, format, dead code, at
- * the same time and in seconds. Prints what failed, and one line for each.
+ * the same time and in seconds. Only the source is type-checked; the other checks cover tests, too.
+ * Prints what failed, and one line for each.
  */
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,9 +10,12 @@ import { capture } from './lib/processes.mjs';
 import { runScript, say, secondsSince } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
+/** The TypeScript projects of the source. tsconfig.json lists the tests as well, for editors and the linter. */
+const source = 'shared main preload renderer playground inspector site scripts'.split(' ');
+
 /** What each check is called, and the program in node_modules that does it. */
 const checks = /** @type {const} */ ([
-  ['types', 'typescript/bin/tsc', ['-b']],
+  ['types', 'typescript/bin/tsc', ['-b', ...source]],
   ['types, oldest Electron', 'typescript/bin/tsc', ['-p', 'main/tsconfig.electron-33.json']],
   ['lint', 'oxlint/bin/oxlint', []],
   ['format', 'oxfmt/bin/oxfmt', ['--check']],
