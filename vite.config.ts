@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
+import { POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
 import { EVENTS, REQUEST_NAMES } from './shared/ipc/requests.ts';
@@ -20,7 +21,9 @@ const license = { fileName: 'licences.json' };
 /** Unless told, Vitest leaves one core free, which is half of a small machine. */
 const allCores = '100%';
 /** Tests of functions and components wait for no clock, but may meet a busy machine. Milliseconds. */
-const BUSY_MS = 30_000;
+const BUSY_MS = 60_000;
+/** What every Vitest project has. */
+const common = { root, setupFiles: [`${root}e2e/setup/defaults.ts`], expect: { poll: POLL } };
 
 const rendererConfig = {
   root: `${root}renderer`,
@@ -219,10 +222,13 @@ export default defineConfig({
       {
         extends: false,
         test: {
+          ...common,
           name: 'unit',
-          root,
+          isolate: false,
+          setupFiles: [...common.setupFiles, `${root}e2e/setup/reused-process.ts`],
           maxWorkers: allCores,
           testTimeout: BUSY_MS,
+          hookTimeout: BUSY_MS,
           ...testsIn(
             '{shared,main,preload,playground,scripts,site}/**/*.test.ts',
             'e2e/*.test.ts',
@@ -234,33 +240,36 @@ export default defineConfig({
         extends: false,
         plugins: [react()],
         test: {
+          ...common,
           name: 'renderer',
-          root,
           maxWorkers: allCores,
           environment: 'happy-dom',
           // Makes a page in half the time that a process of its own takes.
           pool: 'vmForks',
           testTimeout: BUSY_MS,
+          hookTimeout: BUSY_MS,
           ...testsIn('renderer/**/*.test.{ts,tsx}', 'playground/**/*.test.tsx'),
         },
       },
       {
         extends: false,
         test: {
+          ...common,
           name: 'processes',
-          root,
           ...testsIn('e2e/processes/**/*.test.ts'),
           pool: 'forks',
           maxWorkers: 2,
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
+          testTimeout: 180_000,
+          hookTimeout: 180_000,
         },
       },
       {
         extends: false,
         test: {
+          ...common,
           name: 'app',
-          root,
+          // Each look asks a window, which shares the cores with the test.
+          expect: { poll: { ...POLL, interval: 50 } },
           ...testsIn('e2e/app/**/*.test.ts'),
           pool: 'forks',
           // Windows on one display share its clipboard: then one file at a time. Without one, each test opens its own.

@@ -483,15 +483,21 @@ test('links that one process ends again and again are not redialled each time', 
 });
 
 test('what somebody without a vote sends is read slowly', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   const peer = await listening({ id: 1, isNewcomer: true });
   const flooder = await raw(peer, { id: 9 });
   expect(await flooder.join()).toBe('up');
   // Two seconds' worth. The last read of it is not followed by a rest.
   const frames = (2 * NEWCOMERS_BYTES_A_SECOND) / FRAME_COSTS_BYTES;
-  const began = performance.now();
   for (let i = 0; i < frames; i++) flooder.send(numbered(i));
-  await peer.until(() => peer.count('message') === frames, 'all of it', 20_000);
-  expect(performance.now() - began).toBeGreaterThan(1_000);
+  // One second of fake time, with far more turns of the event loop than the sockets need for all frames.
+  for (let ms = 0; ms < 1_000; ms++) {
+    vi.advanceTimersByTime(1);
+    for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
+  }
+  expect(peer.count('message')).toBeLessThan(frames);
+  // Each look advances the fake time.
+  await vi.waitFor(() => expect(peer.count('message')).toBe(frames));
 });
 
 test('many small frames of somebody without a vote are taken a few at a time', async () => {

@@ -150,7 +150,7 @@ export class TestPeer {
   }
 
   /** Resolves as soon as the condition holds; rejects with the notes when it has not in time. */
-  until(condition: () => boolean, what: string, limitMs = 4_000): Promise<void> {
+  until(condition: () => boolean, what: string, limitMs = 20_000): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (): void => {
         clearTimeout(timer);

@@ -45,6 +45,7 @@ import { packEntries } from '../storage/write-codec.ts';
 import { Follower } from './follower.ts';
 import { VIEW_FILE } from './view-database.ts';
 import type { ViewChange } from './view-messages.ts';
+import { cpuMsOf } from '../../shared/testing/cpu-time.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 /** Entries of one read. */
@@ -401,9 +402,7 @@ test('a thousand short changes of a long text hold nobody up', async () => {
   const reader = new Reader(newFolder(), () => told.slice(0, final));
   await reader.read(final);
   final = told.length;
-  const began = performance.now();
-  await reader.read(final);
-  expect(performance.now() - began).toBeLessThan(5_000);
+  expect(await cpuMsOf(() => reader.read(final))).toBeLessThan(5_000);
   expect(reader.texts('w8999')).toHaveLength(1);
   expect(reader.texts('slip')).toEqual([]);
   reader.follower.close();

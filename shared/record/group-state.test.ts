@@ -7,6 +7,7 @@ import { encodeFeatures } from './contents.ts';
 import { GroupState } from './group-state.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
+import { cpuMsOf } from '../testing/cpu-time.ts';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];
 
@@ -68,13 +69,12 @@ test('somebody has left for good until they say their name again', () => {
   expect([...state.departed]).toEqual([]);
 });
 
-test('a crowd that leaves for good holds nobody up', () => {
+test('a crowd that leaves for good holds nobody up', async () => {
   const state = new GroupState(() => true);
   const crowd = Array.from({ length: 10_000 }, (_, n) => saying(n + 1, n + 1, DEPARTURE, ''));
-  const began = performance.now();
-  for (const each of crowd) state.noteFinal(each);
+  const cpuMs = await cpuMsOf(() => crowd.map((each) => state.noteFinal(each)));
   expect(state.departed.size).toBe(10_000);
-  expect(performance.now() - began).toBeLessThan(1_000);
+  expect(cpuMs).toBeLessThan(1_000);
 });
 
 test('what an app can read is what its own user has said last, also before it is final', () => {

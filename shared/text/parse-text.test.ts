@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { isOpenable } from './markdown.ts';
 import { parseText } from './parse-text.ts';
 import type { TextNode } from './text-node.ts';
+import { cpuMsOf } from '../testing/cpu-time.ts';
 
 /** The tree as short text: tag(children). */
 function show(nodes: readonly TextNode[]): string {
@@ -307,10 +308,9 @@ describe('nothing that was written is lost', () => {
     ['quotation marks in addresses', "https://a.example/'x".repeat(long / 20)],
     ['empty lines', '\n'.repeat(long)],
     ['empty quotes', '>\n'.repeat(long / 2)],
-  ])('of %s, and in time', (_, text) => {
-    const begun = performance.now();
-    expect(essence(typed(parseText(text)))).toBe(essence(text));
-    expect(performance.now() - begun).toBeLessThan(2_000);
+  ])('of %s, and with bounded work', async (_, text) => {
+    const parse = () => expect(essence(typed(parseText(text)))).toBe(essence(text));
+    expect(await cpuMsOf(parse)).toBeLessThan(2_000);
   });
 });
 

@@ -4,6 +4,7 @@ import type { WaitingMessage } from '../model.ts';
 import type { Said } from '../record/said.ts';
 import { foldWaiting, type MessageChange, rowAfter, whatAfter } from './changes.ts';
 import type { MessageWhat, Row } from './row.ts';
+import { cpuMsOf } from '../testing/cpu-time.ts';
 
 const about = { message: 'm' };
 const deletion = (author: string): MessageChange => ({ ...about, kind: 'deletion', author });
@@ -82,12 +83,13 @@ test.each<[string, readonly MessageChange[], MessageWhat]>([
   expect(whatAfter(text, 'ada', changes)).toEqual(after);
 });
 
-test('a crowd that reacts holds nobody up', () => {
+test('a crowd that reacts holds nobody up', async () => {
   const crowd = Array.from({ length: 20_000 }, (_, n) => reaction(`person ${n}`, '👍'));
-  const began = performance.now();
-  const after = whatAfter(text, 'ada', crowd);
-  expect(performance.now() - began).toBeLessThan(1_000);
-  expect(after.kind === 'text' && after.reactions?.[0]?.by.length).toBe(20_000);
+  const cpuMs = await cpuMsOf(() => {
+    const after = whatAfter(text, 'ada', crowd);
+    expect(after.kind === 'text' && after.reactions?.[0]?.by.length).toBe(20_000);
+  });
+  expect(cpuMs).toBeLessThan(1_000);
 });
 
 function waiting(id: string, said: Said, part: Partial<WaitingMessage> = {}): WaitingMessage {

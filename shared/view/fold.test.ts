@@ -21,6 +21,7 @@ import {
   says,
   story,
 } from './testing/story.ts';
+import { cpuMsOf } from '../testing/cpu-time.ts';
 
 const [ada, ben, clara] = [keyOf(1), keyOf(2), keyOf(3)] as const;
 
@@ -202,12 +203,13 @@ test('the rows are the same in whatever pieces the log is read', () => {
   );
 });
 
-test('a crowd of people who say their names holds nobody up', () => {
+test('a crowd of people who say their names holds nobody up', async () => {
   const crowd = Array.from({ length: 10_000 }, (_, n) => namesSelf(n + 1, n + 1, `Ada ${n}`));
   const entries = story([1], ...crowd);
-  const began = performance.now();
-  const { state } = foldEntries(EMPTY_VIEW, entries, () => true);
-  expect(Object.keys(state.people)).toHaveLength(10_000);
-  expect(performance.now() - began).toBeLessThan(2_000);
+  const cpuMs = await cpuMsOf(() => {
+    const { state } = foldEntries(EMPTY_VIEW, entries, () => true);
+    expect(Object.keys(state.people)).toHaveLength(10_000);
+  });
+  expect(cpuMs).toBeLessThan(2_000);
   expect(EMPTY_VIEW.people).toEqual({});
 });

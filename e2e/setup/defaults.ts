@@ -1,0 +1,36 @@
+/**
+ * Runs before every test file. Replaces the one-second deadlines of `vi.waitFor` and Testing Library, which a busy
+ * machine misses, and fast-check's random seed.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, vi } from 'vitest';
+import { POLL } from './poll.ts';
+
+// Vitest has no option for these defaults. A reused process has them already.
+if (vi.waitFor.name !== 'patient') {
+  vi.waitFor = withDefaults(vi.waitFor);
+  vi.waitUntil = withDefaults(vi.waitUntil);
+}
+
+// Each library takes a while to load, so only the files that use one pay for it.
+const path = expect.getState().testPath ?? '';
+const source = readFileSync(path, 'utf8');
+
+if (source.includes('fast-check')) {
+  const { configureGlobal } = await import('fast-check');
+  configureGlobal({ seed: Number(process.env['LOCKSTEP_SEED'] ?? 1) });
+}
+
+if (path.endsWith('.tsx') || source.includes('@testing-library')) {
+  const { configure } = await import('@testing-library/react');
+  configure({ asyncUtilTimeout: POLL.timeout });
+}
+
+function withDefaults<Wait extends typeof vi.waitFor | typeof vi.waitUntil>(wait: Wait): Wait {
+  const patient: typeof vi.waitFor = (check, options = {}) =>
+    (wait as typeof vi.waitFor)(check, {
+      ...POLL,
+      ...(typeof options === 'number' ? { timeout: options } : options),
+    });
+  return patient as Wait;
+}

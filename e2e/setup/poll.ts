@@ -1,0 +1,5 @@
+/**
+ * How every wait for a condition polls, in milliseconds. The deadline only turns a hang into a readable failure, so it
+ * lies far above what a busy machine needs.
+ */
+export const POLL = { timeout: 20_000, interval: 10 } as const;

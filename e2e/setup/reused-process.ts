@@ -1,0 +1,14 @@
+/**
+ * Most unit test files take less time than the start of a process, so they share one. Each file still gets fresh
+ * modules, and hands back real timers and globals.
+ */
+import { afterAll, vi } from 'vitest';
+
+vi.resetModules();
+
+afterAll(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+  vi.unstubAllGlobals();
+});
