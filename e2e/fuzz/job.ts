@@ -13,6 +13,8 @@ export interface Job {
   /** Random inputs of each kind, with seeds from `seed` on; null: as many as the short run has. */
   readonly runs: number | null;
   readonly seed: number;
+  /** The fraction of the short run's inputs that is run if `runs` is null. */
+  readonly share: number;
   /** Failing inputs are added to the kept ones. */
   readonly keep: boolean;
   /** File in which the worker notes what it is about to run. */

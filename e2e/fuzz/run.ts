@@ -20,6 +20,7 @@ import { shrink } from './shrink.ts';
 const USAGE = `npm run fuzz -- [options]
   --kind=KIND   one of ${kindNames.join(', ')}; all without it
   --runs=N      random inputs of each kind; without it a short run of a second or so
+  --quick       a fifth of that short run
   --seed=S      the first of them; random without it
   --keep        adds a failing input to e2e/fuzz/kept, with which every run begins
 `;
@@ -42,6 +43,7 @@ const { values: flags } = readOptions({
   options: {
     kind: { type: 'string' },
     runs: { type: 'string' },
+    quick: { type: 'boolean', default: false },
     seed: { type: 'string' },
     keep: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
@@ -53,6 +55,7 @@ const job: Job = {
   kinds: flags.kind === undefined ? kindNames : [oneOf('kind', flags.kind, kindNames)],
   runs: flags.runs === undefined ? null : wholeNumber('runs', flags.runs, { min: 0 }),
   seed: flags.seed === undefined ? randomSeed() : wholeNumber('seed', flags.seed, { min: 0 }),
+  share: flags.quick ? 0.2 : 1,
   keep: flags.keep,
   note: join(folder, 'note'),
   only: null,

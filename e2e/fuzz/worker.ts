@@ -36,7 +36,7 @@ async function runAll(): Promise<number> {
   for (const [index, name] of job.kinds.entries()) {
     noted[0] = index;
     const kind = await kinds[name]();
-    const runs = job.runs ?? kind.shortRuns;
+    const runs = job.runs ?? Math.ceil(job.share * kind.shortRuns);
     if (job.runs === null && runs === 0) continue;
     const failure = await runKind(name, kind, runs);
     if (failure === null) continue;

@@ -31,7 +31,10 @@ export const tiers = {
     const quick = [[], ['--liars']].map((each) => runTool('sim', ['--quick', SEED, ...each]));
     return (await Promise.all(quick)).reduce(sumOf);
   },
-  fuzz: (_, args) => runTool('fuzz', args.length > 0 ? args : [SEED]),
+  fuzz: (suite, args) => {
+    if (args.length > 0) return runTool('fuzz', args);
+    return runTool('fuzz', suite === 'short' ? ['--quick', SEED] : [SEED]);
+  },
   processes: (suite, args) => runVitest(suite, ['--project=processes', ...args]),
   app: (suite, args) => runVitest(suite, ['--project=app', ...args]),
 };
@@ -39,7 +42,7 @@ export const tiers = {
 /** @type {Readonly<Record<'short' | 'long', readonly TierName[]>>} */
 export const tiersOf = {
   short: ['check', 'unit', 'sim', 'fuzz', 'processes', 'app'],
-  long: ['unit', 'processes', 'app'],
+  long: ['unit', 'fuzz', 'processes', 'app'],
 };
 
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
@@ -57,7 +60,7 @@ function sumOf(a, b) {
 async function runTool(name, args) {
   const code = await runGroup(projectNode, [join(root, 'e2e', name, 'run.ts'), ...args], {
     env: toolsFirst(),
-    limitMs: 3 * minuteMs,
+    limitMs: 10 * minuteMs,
   });
   if (code === 0) return { passed: 1, failed: 0, skipped: 0, failures: [], code };
   return { passed: 0, failed: 1, skipped: 0, failures: [[name, ...args].join(' ')], code };
