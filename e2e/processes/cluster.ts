@@ -6,7 +6,7 @@
 import { mkdtempSync, mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type FinalEvent, PeerProcess, patienceMs } from './peer-process.ts';
+import { type FinalEvent, PeerProcess, patienceMs, type StatusEvent } from './peer-process.ts';
 import { type Wiring, loopback } from './wiring.ts';
 
 /** More of them would only wait for the processors, and could come too late. */
@@ -28,6 +28,8 @@ export class Cluster {
   readonly home = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   readonly peers = new Map<number, PeerProcess>();
   readonly #ports = new Map<number, number>();
+  /** Processes of this build on a new data folder. Each adds a features record to the log by itself. */
+  readonly #newcomers = new Set<PeerProcess>();
   readonly #args: readonly string[];
   readonly #wiring: Wiring;
   #seed: number | null = null;
@@ -49,7 +51,6 @@ export class Cluster {
       const ids = Array.from({ length: size }, (_, i) => i + 1);
       await startTogether(ids, (id) => cluster.startPeer(id));
       await cluster.settled();
-      await cluster.#introduced();
       return cluster;
     } catch (error) {
       await cluster.close();
@@ -93,6 +94,7 @@ export class Cluster {
       if (peer.exit !== null) throw new Error(`peer ${id} ended\n${peer.describe()}`);
       return peer.events.find((event) => event.event === 'ready');
     });
+    if (ready.commit === 0 && options.program === undefined) this.#newcomers.add(peer);
     this.#ports.set(id, ready.port);
     this.#wiring.listening(id, ready.port);
     this.#seed ??= id;
@@ -131,27 +133,22 @@ export class Cluster {
     return ['--seed', `${seed}:${this.#wiring.hostOf(seed)}:${this.portOf(seed)}`];
   }
 
-  /** Waits until every running peer follows the highest running one, all of them listed. */
+  /**
+   * Waits until the group is at rest (`isSettled`) under its highest running peer. Call it before asserting anything
+   * about the group as a whole.
+   */
   async settled(limitMs = patienceMs): Promise<void> {
-    const ids = [...this.peers].filter(([, peer]) => peer.exit === null).map(([id]) => id);
-    const leader = Math.max(...ids);
-    await this.allStatus(
-      `all follow ${leader}`,
-      (status) =>
-        status.leader === leader &&
-        status.established &&
-        ids.every((id) => status.voters.includes(id)),
-      limitMs,
-    );
-  }
-
-  /** Each peer tells the group by itself what it can read. A test that begins before that is final meets those records. */
-  async #introduced(): Promise<void> {
-    const isDone = ({ final }: PeerProcess): boolean =>
-      final.filter(({ features }) => features !== undefined).length >= this.peers.size;
-    await Promise.all(
-      this.running().map((peer) => peer.until('all features final', () => isDone(peer))),
-    );
+    const deadline = Date.now() + limitMs;
+    for (;;) {
+      const peers = this.running();
+      const isAnnounced = peers.every((peer) => !this.#newcomers.has(peer) || hasAnnounced(peer));
+      const statuses = await Promise.all(peers.map((peer) => peer.status()));
+      if (isAnnounced && isSettled(statuses, 'highest')) return;
+      if (Date.now() > deadline) {
+        throw new Error(`not settled within ${limitMs} ms\n${this.describe()}`);
+      }
+      await peers[0]?.change(50);
+    }
   }
 
   /** Waits until the status of every running peer satisfies `accepts`. */
@@ -194,6 +191,29 @@ export class Cluster {
   describe(): string {
     return [...this.peers.values()].map((peer) => peer.describe()).join('\n\n');
   }
+}
+
+/** True if all have one established leader, one list of voters that includes them, one history, and nothing pending. */
+export function isSettled(statuses: readonly StatusEvent[], leader: 'highest' | 'any'): boolean {
+  const ids = statuses.map(({ id }) => id);
+  const views = new Set(statuses.map((s) => [s.leader, s.epoch, s.commit, s.hash].join(' ')));
+  return (
+    views.size === 1 &&
+    (leader === 'any' || statuses[0]?.leader === Math.max(...ids)) &&
+    statuses.every(
+      ({ established, lists, pending, voters }) =>
+        established &&
+        pending === 0 &&
+        lists.length === 1 &&
+        ids.every((id) => voters.includes(id)),
+    )
+  );
+}
+
+/** True once the peer's own features record is final. */
+function hasAnnounced({ events, final }: PeerProcess): boolean {
+  const key = events.find((event) => event.event === 'ready')?.key;
+  return final.some(({ author, features }) => author === key && features !== undefined);
 }
 
 /** Starts the first of these peers and then the others, who join through it. */

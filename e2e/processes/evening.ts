@@ -35,9 +35,6 @@ type Group = Trial<Wiring>;
 /** A line has to be on every screen within this time, milliseconds. */
 export const heardMsMax = 2_000;
 
-/** How long we wait for it, so that a late line and a lost one can be told apart. */
-const patienceMs = 10_000;
-
 /** How long the group may take to come to rest when everybody is back, milliseconds. */
 const restMsMax = 30_000;
 
@@ -51,15 +48,10 @@ export async function talk(group: Group, ids: readonly number[]): Promise<readon
       const begun = performance.now();
       const [text = ''] = group.send(id, 1);
       const others = ids.filter((other) => other !== id);
-      await Promise.all(others.map((other) => group.shown(other, text, patienceMs)));
+      await Promise.all(others.map((other) => group.shown(other, text)));
       return { text, heardMs: performance.now() - begun };
     }),
   );
-}
-
-/** How long the slowest of these lines took, milliseconds. */
-export function slowest(lines: readonly Line[]): number {
-  return Math.max(0, ...lines.map(({ heardMs }) => heardMs));
 }
 
 /** Peers start again. They find each other by what is in their own folders. */

@@ -6,7 +6,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../shared/random.ts';
-import { Cluster, type StartOptions, startTogether } from './cluster.ts';
+import { Cluster, isSettled, type StartOptions, startTogether } from './cluster.ts';
 import { Histories } from './histories.ts';
 import { type PeerProcess, type StatusEvent, patienceMs } from './peer-process.ts';
 import { type Wiring, loopback } from './wiring.ts';
@@ -137,9 +137,8 @@ export class Trial<W extends Wiring> {
   }
 
   /**
-   * Waits until the running peers agree on everything and nothing is open: one established leader, the
-   * highest unless anyone will do, all of them members, all with the same mark. Then asks the
-   * checkers about all that was told. Empty when all is well.
+   * Waits until the group `isSettled` and every accepted message is final. The checkers judge all that is told
+   * meanwhile. Empty when all is well.
    */
   async comesToRest(limitMs: number, leader: 'highest' | 'any'): Promise<Faults> {
     const deadline = Date.now() + limitMs;
@@ -148,12 +147,11 @@ export class Trial<W extends Wiring> {
       const statuses = await Promise.all(peers.map((peer) => peer.status()));
       const faults = [...this.histories.check()];
       const [first] = peers;
-      if (this.histories.gap !== null && first !== undefined && isAgreed(statuses)) {
+      if (this.histories.gap !== null && first !== undefined && isSettled(statuses, 'any')) {
         faults.push(...(await this.histories.fillGap(first)));
       }
       if (faults.length > 0) return faults;
-      const settled = leader === 'any' || isLedByHighest(statuses);
-      if (settled && isAgreed(statuses) && this.histories.counts().open === 0) return [];
+      if (isSettled(statuses, leader) && this.histories.counts().open === 0) return [];
       if (Date.now() > deadline) return [this.#unrest(statuses, limitMs)];
       await peers[0]?.change(50);
     }
@@ -209,24 +207,6 @@ export class Trial<W extends Wiring> {
 }
 
 type Faults = readonly string[];
-
-function isLedByHighest(statuses: readonly StatusEvent[]): boolean {
-  const highest = Math.max(...statuses.map(({ id }) => id));
-  return statuses.every(({ leader }) => leader === highest);
-}
-
-/** True if they say the same, and that all is well. */
-function isAgreed(statuses: readonly StatusEvent[]): boolean {
-  const ids = statuses.map(({ id }) => id);
-  const views = new Set(statuses.map((s) => [s.leader, s.epoch, s.commit, s.hash].join(' ')));
-  return (
-    views.size === 1 &&
-    statuses.every(
-      ({ established, pending, voters }) =>
-        established && pending === 0 && ids.every((id) => voters.includes(id)),
-    )
-  );
-}
 
 /** Opens a group on trial: all started and settled. The caller closes it. */
 export async function openTrial<W extends Wiring>(options: TrialOptions<W>): Promise<Trial<W>> {

@@ -1,7 +1,7 @@
 /** The checkers find what they are for: a sound history passes, and each broken guarantee is named. */
 import { expect, test } from 'vitest';
-import { Histories } from './histories.ts';
-import type { FinalEvent, PeerEvent } from './peer-process.ts';
+import { Histories } from './processes/histories.ts';
+import type { FinalEvent, PeerEvent } from './processes/peer-process.ts';
 
 const ready = {
   event: 'ready',

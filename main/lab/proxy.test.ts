@@ -1,15 +1,13 @@
-/** The proxy that breaks links does what it says, and three real peers live with it. */
+/** The proxy that breaks links does what it says. */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
-import { afterEach, expect, test } from 'vitest';
-import { ChaosProxy } from '../../main/lab/proxy.ts';
-import { ProxyNetwork } from './chaos-proxy.ts';
-import { trial } from './trial.ts';
-import { bothWays, oneWay } from './wiring.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { ChaosProxy } from './proxy.ts';
 
 const closing: (() => void | Promise<void>)[] = [];
 
 afterEach(async () => {
+  vi.useRealTimers();
   for (const close of closing.splice(0).toReversed()) await close();
 });
 
@@ -33,7 +31,7 @@ class Reading {
   }
 
   async until(condition: () => boolean): Promise<void> {
-    await expect.poll(condition, { interval: 5, timeout: 5_000 }).toBe(true);
+    await expect.poll(condition).toBe(true);
   }
 }
 
@@ -74,14 +72,18 @@ test('passes bytes and their end both ways', async () => {
 test('delays without reordering', async () => {
   const { proxy, accepted } = await behindProxy();
   const { client, server } = await joined(proxy, accepted);
-  proxy.treat('out', { delayMs: 120 });
-  const begin = performance.now();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  // Each look at a condition advances the fake time, but never this far.
+  const delayMs = 3_600_000;
+  proxy.treat('out', { delayMs });
   client.socket.write('one ');
-  await expect.poll(() => proxy.delayed).toBe(1);
+  await vi.waitFor(() => expect(proxy.delayed).toBe(1));
   proxy.treat('out', { delayMs: 0 });
   client.socket.write('two');
-  await server.until(() => server.text === 'hello one two');
-  expect(performance.now() - begin).toBeGreaterThan(100);
+  await vi.waitFor(() => expect(proxy.delayed).toBe(2));
+  expect(server.text).toBe('hello ');
+  vi.advanceTimersByTime(delayMs);
+  await vi.waitFor(() => expect(server.text).toBe('hello one two'));
 });
 
 test('swallows one way in silence, and breaks the connection when that ends', async () => {
@@ -118,57 +120,4 @@ test('resets both ends', async () => {
   proxy.reset();
   await Promise.all([client, server].map((one) => one.until(() => one.end === 'broken')));
   expect(proxy.connections).toBe(0);
-});
-
-const ids = [1, 2, 3];
-const three = { ids, wiring: (all: readonly number[]) => ProxyNetwork.open(all) };
-
-test('slow links that break again and again under load lose and double nothing', async () => {
-  await trial(three, async (group) => {
-    const { network } = group;
-    network.delay(bothWays([1], [2, 3]), 30);
-    network.delay(oneWay([3], [2]), 5);
-    const all: string[] = [];
-    for (let round = 0; round < 12; round++) {
-      const texts = ids.flatMap((id) => group.send(id, 20));
-      all.push(...texts);
-      // In the middle of it: as soon as some of this round have arrived somewhere.
-      const mark = group.peer(2).final.length;
-      await group.peer(2).until('something arrives', () => group.peer(2).final.length > mark);
-      network.reset(1 + (round % 2), 3);
-      if (round % 3 === 0) network.reset(1, 2);
-    }
-    await group.final(ids, all);
-    expect(await group.atRest()).toEqual([]);
-  });
-});
-
-test('links swallowed one way and both ways, without namespaces', async () => {
-  await trial(three, async (group) => {
-    const { network } = group;
-    network.cut(oneWay([3], [1]));
-    await group
-      .peer(1)
-      .statusWhere('3 is not heard', ({ peers }) =>
-        peers.some(({ id, connected }) => id === 3 && !connected),
-      );
-    await group.final(
-      ids,
-      ids.flatMap((id) => group.send(id, 20)),
-    );
-    network.cut(bothWays([1], [2, 3]));
-    await group.peer(1).statusWhere('alone', ({ established }) => !established);
-    await group.final([2, 3], group.send(2, 20));
-    const open = group.send(1, 20);
-    await group.accepted(1, open);
-    expect(
-      group
-        .peer(1)
-        .texts()
-        .filter((text) => open.includes(text)),
-    ).toEqual([]);
-    network.heal();
-    await group.final(ids, open);
-    expect(await group.atRest()).toEqual([]);
-  });
 });

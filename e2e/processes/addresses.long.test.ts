@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { NamespaceNetwork } from './network.ts';
-import { patienceMs } from './peer-process.ts';
 import { trial } from './trial.ts';
 
 const canRun = process.platform === 'linux' && process.getuid?.() === 0;
@@ -27,7 +26,7 @@ test.runIf(canRun)(
       run('ip', 'addr', 'add', `${network.hostOf(1)}/24`, 'dev', 'wire');
       run('ip', 'route', 'add', 'default', 'via', '10.77.1.1');
       await expect
-        .poll(() => run('ss', '--listening', '--tcp', '--numeric'), { timeout: patienceMs })
+        .poll(() => run('ss', '--listening', '--tcp', '--numeric'))
         .toContain(`${network.hostOf(1)}:6001`);
       await group.cluster.settled();
       service.send({ cmd: 'check', ref: 1 });

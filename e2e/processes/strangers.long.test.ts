@@ -1,0 +1,65 @@
+/** Strangers at the addresses where peers look for each other: what they say means nothing. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parseInvite } from '../../main/keys/invite.ts';
+import type { Channel } from '../../main/links/carrier.ts';
+import { FrameDecoder } from '../../main/links/frame-codec.ts';
+import { FRAME, knockFrame } from '../../main/links/handshake.ts';
+import { FRAME_BYTES_MAX } from '../../main/links/limits.ts';
+import type { RefusalCode } from '../../main/links/links.ts';
+import { createTlsCarrier } from '../../main/links/tls-carrier.ts';
+import { PeerProcess } from './peer-process.ts';
+import { plain, trial } from './trial.ts';
+import { home, closing, strangerAt } from './fixtures/strangers.ts';
+
+test.each<RefusalCode>(['INVITE_REVOKED', 'NOT_INVITED', 'ID_TAKEN', 'TOO_OLD'])(
+  'who says %s at an address in a link ends no joining, and is not quoted',
+  async (code) => {
+    await trial({ ids: [1], wiring: plain }, async (group) => {
+      const stranger = await strangerAt(0, code);
+      const link = await group.peer(1).invite();
+      const both = link.replace('&seed=', `&seed=127.0.0.1:${stranger.port}&seed=`);
+      const args = ['--json', '--id', '8', '--port', '0', '--data', join(home, 'new')];
+      const newcomer = new PeerProcess({ home, args: [...args, '--invite', both] });
+      closing.push(() => newcomer.kill());
+      await newcomer.event('ready');
+      await expect.poll(stranger.calls).toBeGreaterThan(0);
+      expect(JSON.stringify(newcomer.events)).not.toContain('example.org');
+    });
+  },
+);
+
+test('who takes the address of a member who is away, and once had a link, does not learn who calls', async () => {
+  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+    const [here, away] = [group.peer(1), group.peer(2)];
+    const parsed = parseInvite(await here.invite());
+    if (!parsed.ok) throw new Error(parsed.error);
+    const { port } = await away.event('ready');
+    await away.kill();
+    const calls: number[][] = [];
+    const carrier = createTlsCarrier();
+    const accepted = ({ binding, stream }: Channel): void => {
+      const decoder = new FrameDecoder(FRAME_BYTES_MAX);
+      const kinds: number[] = [];
+      stream.on('data', (bytes: Uint8Array) => {
+        decoder.push(bytes);
+        for (let next = decoder.next(); next !== null; next = decoder.next()) {
+          kinds.push(next[0] ?? 0);
+        }
+      });
+      stream.on('close', () => calls.push(kinds));
+      stream.write(knockFrame([parsed.value.group], 'acceptor', binding));
+    };
+    const nothing = (): void => undefined;
+    const host = { enter: () => ({ leave: nothing }), accepted, found: nothing, moved: nothing };
+    const listening = await carrier.listen(
+      { host: '127.0.0.1', port },
+      { ...host, failed: nothing },
+    );
+    closing.push(() => carrier.close());
+    expect(listening.ok).toBe(true);
+    // The caller waits for him to say who he is, and gives up.
+    await expect.poll(() => calls.length).toBeGreaterThan(0);
+    expect(calls[0]).toEqual([FRAME.knock]);
+  });
+});

@@ -1,0 +1,19 @@
+/** A backlog that is larger than a link’s send buffer. */
+import { expect, test } from 'vitest';
+import { plain, trial } from './trial.ts';
+
+test('more waits for the quorum than a link may hold back at once', async () => {
+  await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+    await group.peer(2).kill();
+    await group.peer(1).statusWhere('no quorum', ({ established }) => !established);
+    const texts: string[] = [];
+    while (texts.length < 700) {
+      const more = group.send(1, 100, 'x'.repeat(50_000));
+      await group.accepted(1, more);
+      texts.push(...more);
+    }
+    await group.start(2);
+    await group.final([1, 2], texts);
+    expect(await group.atRest()).toEqual([]);
+  });
+});
