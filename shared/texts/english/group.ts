@@ -105,6 +105,13 @@ export const group = {
     beside: (by: string | null) =>
       `${by === null ? 'A part of the group has gone on' : `${by} has gone on with a part of the group`}, beside you. Talk about it: whoever comes along leaves the others here behind.`,
     comeAlong: 'Come along',
+    /** The data are a restored backup, or a copy that lacks a file. */
+    oldCopy:
+      'This is an older copy of the group, so the newest messages may be missing. You get them, and yours get their numbers, when the others are online.',
+    alone: 'Nobody else left?',
+    oldCopyTitle: 'Go on with this copy?',
+    oldCopyWords:
+      'Do this only if nobody else has the group any more. Messages get their numbers again, from where this copy ends. Somebody who turns up later is asked to come along.',
   },
 
   /** One person in the group. */

@@ -100,6 +100,12 @@ export const group = {
     beside: (by: string | null) =>
       `${by === null ? 'Ein Teil der Gruppe hat' : `${by} hat mit einem Teil der Gruppe`} neben euch weitergemacht. Sprecht darüber: Wer mitkommt, lässt die anderen hier zurück.`,
     comeAlong: 'Mitkommen',
+    oldCopy:
+      'Das ist eine ältere Kopie der Gruppe, die neuesten Nachrichten fehlen vielleicht. Sobald die anderen online sind, bekommst du sie, und deine bekommen ihre Nummern.',
+    alone: 'Sonst niemand mehr da?',
+    oldCopyTitle: 'Mit dieser Kopie weitermachen?',
+    oldCopyWords:
+      'Mach das nur, wenn sonst niemand mehr die Gruppe hat. Nachrichten bekommen dann wieder Nummern, ab dem Ende dieser Kopie. Wer später doch noch auftaucht, kann dann mitkommen.',
   },
 
   person: {
