@@ -30,6 +30,8 @@ const rendererConfig = {
   base: './',
   cacheDir: `${root}node_modules/.vite`,
   plugins: [react()],
+  // The content security policy names the worker's file.
+  worker: { format: 'es', rolldownOptions: { output: { entryFileNames: '[name].js' } } },
   build: {
     outDir: `${root}dist/renderer`,
     emptyOutDir: true,
