@@ -30,6 +30,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { hexOf } from '../bytes.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { draftKey } from './draft-keys.ts';
+import { dropDeletedEdits, mayBringDeletion } from './edit-drafts.ts';
 import { forwardFile } from './forwarding.ts';
 import type { Groups, JoinRecord } from './groups.ts';
 import type { Home } from './home.ts';
@@ -146,7 +147,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<Snapshot | null> {
     const { groups, home } = this.#options;
-    await home.get(ref)?.count();
+    await Promise.all([home.get(ref)?.count(), dropDeletedEdits(groups, home.get(ref))]);
     this.#outbox.flush();
     const group = home.get(ref);
     if (group === null) return null;
@@ -240,6 +241,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     if (of === null) return null;
     of.presences.typed(aim?.kind !== 'edit' || aim.typed === aim.text);
     this.#options.groups.saveAim(group, aim, topic);
+    void dropDeletedEdits(this.#options.groups, of);
     return null;
   }
 
@@ -397,7 +399,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
 
   /** Tells the page what happens in the selected group. */
   hear(ref: GroupRef, event: GroupEvent): void {
+    const { groups, home } = this.#options;
     if (event.kind === 'phase-changed') this.#sendEarlyOnes(ref);
+    if (mayBringDeletion(event)) void dropDeletedEdits(groups, home.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#notices.set(ref, event.payload);
       return;

@@ -21,7 +21,8 @@ import { atHome } from './testing/at-home.ts';
 
 /** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
 async function leftAlone() {
-  const groups = openGroups(temporaryFolder(), SILENT);
+  const root = temporaryFolder();
+  const groups = openGroups(root, SILENT);
   const { home, viewer } = atHome(
     (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
     groups,
@@ -50,7 +51,20 @@ async function leftAlone() {
   const exported = async (): Promise<string> =>
     text(plainTextOf(valueOf(await ada.source('Lab', () => undefined))));
   const folder = groups.folderOf(ref);
-  return { close, exported, folder, found, message, node, number: `#${row?.seq}` };
+  const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
+  return {
+    groups,
+    ref,
+    settings,
+    viewer,
+    close,
+    exported,
+    folder,
+    found,
+    message,
+    node,
+    number: `#${row?.seq}`,
+  };
 }
 
 const SECRET = /quince(tree|bush)/;
@@ -69,6 +83,28 @@ test('a deletion that is not final takes the text out of search, exports and all
     SECRET.test(readFileSync(join(folder, name), 'latin1')),
   );
   expect(holding).toEqual([]);
+}, 60_000);
+
+test('a deletion takes the drafts that edit its message, in every topic', async () => {
+  const { groups, message, node, ref: group, settings, viewer } = await leftAlone();
+  const waiting = valueOf(await node.speech.sendMessage('not final'));
+  const edit = (of: string, typed: string) =>
+    ({ kind: 'edit', message: of, text: '', typed }) as const;
+  const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
+  viewer.saveAim({ group, aim: edit(message, 'under the quincetree!') });
+  viewer.saveAim({ group, aim: edit(message, 'under the quincebush!'), topic: trip });
+  viewer.saveAim({ group, aim: edit(waiting, 'still not final'), topic: food });
+  viewer.saveDraft({ group, text: 'a new message' });
+  groups.flush();
+  expect(settings()).toMatch(SECRET);
+  valueOf(await node.speech.deleteMessage({ message }));
+  await until(() => expect(settings()).not.toMatch(SECRET));
+  expect(settings()).toContain('still not final');
+  valueOf(await node.speech.deleteMessage({ message: waiting }));
+  await until(() => expect(settings()).not.toContain('still not final'));
+  // What a crash has left is gone before the window gets it.
+  groups.saveAim(group, edit(message, 'under the quincetree!'));
+  expect(await viewer.getSnapshot({ group })).toMatchObject({ aim: null, draft: 'a new message' });
 }, 60_000);
 
 test('a hiding that is not final leaves the text out of search and exports until it is taken back', async () => {
