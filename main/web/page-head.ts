@@ -1,6 +1,7 @@
-/** Reads what a web page says about itself in its head. The page is text here: nothing in it runs, and nothing is loaded. */
+/** Reads what a web page says about itself in its tags. The page is text here: nothing in it runs, and nothing is loaded. */
 import { TextDecoder } from 'node:util';
 import { Parser } from 'htmlparser2';
+import { encodingOfMeta, encodingUpFront, FALLBACK, guessEncoding } from './charset.ts';
 import type { WebPage } from './web-page.ts';
 
 /** What a page says, as it stands there. Empty where it says nothing. */
@@ -13,59 +14,111 @@ export interface PageHead {
 }
 
 /** More than this is not read, bytes. The heads of some sites are full of scripts. */
-const HEAD_BYTES_MAX = 1024 * 1024;
+const BYTES_MAX = 1024 * 1024;
 
-/** What the page tells the places where it is shared (ogp.me). */
-const SHARED = ['og:title', 'og:site_name', 'og:image'] as const;
+/** The meta tags for each fact, the preferred one first: Open Graph (ogp.me), then Twitter's cards. */
+const TAGS = {
+  title: ['og:title', 'twitter:title'],
+  site: ['og:site_name'],
+  picture: [
+    'og:image',
+    'og:image:secure_url',
+    'og:image:url',
+    'twitter:image',
+    'twitter:image:src',
+  ],
+} as const;
 
-type Shared = Partial<Record<(typeof SHARED)[number], string>>;
+const WANTED: ReadonlySet<string> = new Set(Object.values(TAGS).flat());
 
-/** Reads up to the end of the head. */
-export async function readHead({ body, type }: WebPage): Promise<PageHead> {
-  const shared: Shared = {};
-  let title = '';
-  let isInTitle = false;
-  let hasEnded = false;
-  const parser = new Parser({
-    onopentag: (tag, { content = '', name = '', property = name }) => {
-      if (tag === 'title') isInTitle = title === '';
-      if (tag === 'body') hasEnded = true;
-      const key = SHARED.find((one) => tag === 'meta' && one === property.toLowerCase());
-      if (key !== undefined) shared[key] ??= content;
-    },
-    ontext: (text) => {
-      if (isInTitle) title += text;
-    },
-    onclosetag: (tag) => {
-      if (tag === 'title') isInTitle = false;
-      if (tag === 'head') hasEnded = true;
-    },
-  });
-  let decoder: TextDecoder | null = null;
+/** Reads to the end of the head, and on into the body if the head has no title for sharing: some sites stream their tags there. */
+export async function readHead({ address, body, type }: WebPage): Promise<PageHead> {
+  const parts: Uint8Array[] = [];
   let bytes = 0;
-  for await (const part of body) {
-    decoder ??= decoderFor(type, part);
-    parser.write(decoder.decode(part, { stream: true }));
-    bytes += part.length;
-    if (hasEnded || bytes >= HEAD_BYTES_MAX) break;
+  let upFront: string | null = null;
+  let reader: TagReader | null = null;
+  try {
+    for await (const part of body) {
+      if (reader === null) upFront = encodingUpFront(part, type);
+      reader ??= new TagReader(upFront ?? FALLBACK);
+      reader.write(part);
+      parts.push(part);
+      bytes += part.length;
+      if (reader.isDone || bytes >= BYTES_MAX) break;
+    }
+  } catch (error) {
+    // A body that stalls or breaks does not spoil a whole head.
+    if (reader?.isPastHead !== true) throw error;
   }
-  parser.end();
-  return {
-    title: shared['og:title'] || title,
-    site: shared['og:site_name'] ?? '',
-    picture: shared['og:image'] ?? '',
-  };
+  if (reader !== null && upFront !== null) return reader.end();
+  // Tags are ASCII in every encoding that a page may name in them. The words are read again, now that it is known.
+  const page = Buffer.concat(parts);
+  const again = new TagReader(reader?.namedEncoding ?? guessEncoding(page, address.hostname));
+  again.write(page);
+  return again.end();
 }
 
-/** Pages say how their letters are written in the header, or near their beginning. */
-function decoderFor(type: string, beginning: Uint8Array): TextDecoder {
-  const start = Buffer.from(beginning.subarray(0, 1024)).toString('latin1');
-  const [, label] =
-    /charset=["']?([\w-]+)/i.exec(type) ?? /charset=["']?([\w-]+)/i.exec(start) ?? [];
-  try {
-    return new TextDecoder(label);
-  } catch {
-    // Nobody knows that one. Most of it will be readable.
-    return new TextDecoder();
+/** Collects the title and the meta tags of a page that comes in parts. */
+class TagReader {
+  isPastHead = false;
+  /** What the first meta tag that names a known encoding says. */
+  namedEncoding: string | null = null;
+  readonly #decoder: TextDecoder;
+  readonly #meta = new Map<string, string>();
+  #title = '';
+  #isInTitle = false;
+  #isSharedInHead = false;
+  /** A drawing has titles of its own. */
+  #svgDepth = 0;
+  readonly #parser = new Parser({
+    onopentag: (tag, attributes) => this.#open(tag, attributes),
+    ontext: (text) => {
+      if (this.#isInTitle) this.#title += text;
+    },
+    onclosetag: (tag) => {
+      if (tag === 'title') this.#isInTitle = false;
+      if (tag === 'svg') this.#svgDepth -= 1;
+      if (tag === 'head') this.isPastHead = true;
+    },
+  });
+
+  constructor(encoding: string) {
+    this.#decoder = new TextDecoder(encoding);
+  }
+
+  get isDone(): boolean {
+    return this.#isSharedInHead && this.isPastHead;
+  }
+
+  write(part: Uint8Array): void {
+    this.#parser.write(this.#decoder.decode(part, { stream: true }));
+  }
+
+  end(): PageHead {
+    this.#parser.end();
+    return {
+      title: this.#first(TAGS.title) || this.#title,
+      site: this.#first(TAGS.site),
+      picture: this.#first(TAGS.picture),
+    };
+  }
+
+  #open(tag: string, attributes: Readonly<Record<string, string>>): void {
+    if (tag === 'svg') this.#svgDepth += 1;
+    if (tag === 'title') this.#isInTitle = this.#title.trim() === '' && this.#svgDepth === 0;
+    if (tag === 'body') this.isPastHead = true;
+    if (tag !== 'meta') return;
+    this.namedEncoding ??= encodingOfMeta(attributes);
+    const { content = '', name = '', property = '' } = attributes;
+    for (const key of [property.toLowerCase(), name.toLowerCase()]) {
+      if (WANTED.has(key) && content.trim() !== '' && !this.#meta.has(key)) {
+        this.#meta.set(key, content);
+      }
+    }
+    this.#isSharedInHead ||= !this.isPastHead && this.#first(TAGS.title) !== '';
+  }
+
+  #first(keys: readonly string[]): string {
+    return keys.map((key) => this.#meta.get(key)).find((value) => value !== undefined) ?? '';
   }
 }

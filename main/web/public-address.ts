@@ -27,7 +27,7 @@ const SPECIAL_4: readonly (readonly [from: string, bits: number])[] = [
   ['224.0.0.0', 3],
 ];
 
-/** The public part of IPv6. What has an IPv4 address inside (mapped, NAT64) lies outside of it. */
+/** The public part of IPv6. A mapped IPv4 address lies outside of it. */
 const GLOBAL_6 = ['2000::', 3] as const;
 
 /** What is special inside that part: Teredo and others, examples, and 6to4, which has an IPv4 address inside. */
@@ -39,10 +39,15 @@ const SPECIAL_6: readonly (readonly [from: string, bits: number])[] = [
   ['3fff::', 20],
 ];
 
+/** Behind NAT64 a site that has only IPv4 gets this prefix, with its address in the last 32 bits (RFC 6052). */
+const NAT64 = '64:ff9b::';
+
 const special = new BlockList();
 for (const [from, bits] of SPECIAL_4) special.addSubnet(from, bits, 'ipv4');
 for (const [from, bits] of SPECIAL_6) special.addSubnet(from, bits, 'ipv6');
+for (const [from, bits] of SPECIAL_4) special.addSubnet(`${NAT64}${from}`, 96 + bits, 'ipv6');
 const global6 = new BlockList();
+global6.addSubnet(NAT64, 96, 'ipv6');
 global6.addSubnet(...GLOBAL_6, 'ipv6');
 
 /** False also for what is no internet address. */

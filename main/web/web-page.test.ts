@@ -192,7 +192,7 @@ test('where one address does not answer, one of the other kind is tried', async 
   ).toBeNull();
 });
 
-test('a page without an end is read up to the end of its head', async () => {
+test('a page without an end is read up to a limit', async () => {
   answer = (_, response) => {
     response.write('<head><title>Long</title></head><body>');
     const more = (): void => void response.write('x'.repeat(65_536), more);

@@ -1,0 +1,15 @@
+/** Text as editors save it: UTF-8 with or without a byte order mark, or UTF-16 in either byte order. */
+import { TextDecoder } from 'node:util';
+
+/** The encoding that a byte order mark names; null without one. */
+export function encodingByMark([a, b, c]: Uint8Array): string | null {
+  if (a === 0xef && b === 0xbb && c === 0xbf) return 'utf-8';
+  if (a === 0xff && b === 0xfe) return 'utf-16le';
+  return a === 0xfe && b === 0xff ? 'utf-16be' : null;
+}
+
+/** The text of a JSON file, without the mark. JSON begins with ASCII, so a zero among its first two bytes means UTF-16. */
+export function decodeJsonText(bytes: Uint8Array): string {
+  const unmarked = bytes[0] === 0 ? 'utf-16be' : bytes[1] === 0 ? 'utf-16le' : 'utf-8';
+  return new TextDecoder(encodingByMark(bytes) ?? unmarked).decode(bytes);
+}
