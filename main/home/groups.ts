@@ -33,6 +33,7 @@ import { aim, announced, friends, group, settings, topic } from '../../shared/ip
 import type { PeerId, PeerKey, Seq, TopicId } from '../../shared/model.ts';
 import { makePrivateFolder } from '../folders.ts';
 import { patientlyNow } from '../patience.ts';
+import { decodeJsonText } from '../text-file.ts';
 import type { Logger } from '../log.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './draft-keys.ts';
 import type { Through } from './opening.ts';
@@ -523,7 +524,7 @@ function withoutUnsent(text: string): string {
 /** The text of a file; null if there is none. */
 function textIn(path: string): string | null {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeJsonText(readFileSync(path));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw error;
