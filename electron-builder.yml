@@ -37,7 +37,8 @@ electronFuses:
   # Fuses change the program, and a Mac starts no program whose signature no longer fits.
   resetAdHocDarwinSignature: true
   runAsNode: false
-  enableCookieEncryption: true
+  # The app has no cookies, and on macOS their key would make an unsigned app ask for the password after each update.
+  enableCookieEncryption: false
   enableNodeOptionsEnvironmentVariable: false
   enableNodeCliInspectArguments: false
   enableEmbeddedAsarIntegrityValidation: true
@@ -94,6 +95,8 @@ nsis:
 deb:
   # Electron loads libnotify and libsecret when it first needs them. With a version, a stand-in for libasound2 won't do.
   depends:
+    # The prebuilt SQLite needs it.
+    - libc6 (>= 2.34)
     - libgtk-3-0
     - libnss3
     - libx11-xcb1

@@ -56,7 +56,7 @@ import { leaveForSleep } from './app/sleep.ts';
 import { Sights } from './app/sights.ts';
 import { Sleeper } from './home/sleeper.ts';
 import { checkSpelling } from './app/spelling.ts';
-import { isStartedAtLogin, startAtLogin } from './app/start-at-login.ts';
+import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/start-at-login.ts';
 import { TrayIcon } from './app/tray.ts';
 import { Updates } from './app/updates.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window.ts';
@@ -187,6 +187,8 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
   const logs = join(root, 'logs');
   const menu = { data: root, logs, licences, developer: !app.isPackaged, run, sights };
   setMenu(menu);
+  const loginWords = line.data === null ? [] : ['--data', root];
+  if (startsAtLogin(groups.settings())) renewStartAtLogin(loginWords, log);
   const applySettings = (now: Settings, before: Settings): void => {
     if (now.language !== before.language) {
       speak(now.language, app.getLocale(), systemRegion());
@@ -195,7 +197,7 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
     applyTextSize(window, now);
     for (const part of [home, neighbours, tray, wakefulness]) void part.renew();
     void room.tidy();
-    applyToSystem(now, before, line.data === null ? [] : ['--data', root]);
+    applyToSystem(now, before, loginWords);
   };
   const computer = createComputer({
     ...{ sights, home, viewer, groups, room, applySettings },

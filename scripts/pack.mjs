@@ -97,7 +97,12 @@ function releases() {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const releaseNotes = notesOf(version, readFileSync(join(root, 'CHANGELOG.md'), 'utf8'));
   return {
-    publish: /** @type {const} */ ({ provider: 'generic', url: `${page}/download` }),
+    // GitHub's store answers one range at a time.
+    publish: /** @type {const} */ ({
+      provider: 'generic',
+      url: `${page}/download`,
+      useMultipleRangeRequest: false,
+    }),
     releaseInfo: { releaseNotes },
   };
 }

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { writtenBy } from './dictionaries.ts';
+import { namesOf, writtenBy } from './dictionaries.ts';
+
+test('English is there under the names that older and newer Chromiums ask for', () => {
+  expect(namesOf('en-GB')).toEqual(['en-GB-10-1.bdic', 'en-GB-10-2.bdic']);
+  expect(namesOf('de-DE')).toEqual(['de-DE-3-0.bdic']);
+});
 
 test('everybody writes English, in the spelling of their system, and some write German', () => {
   expect(writtenBy(['en', 'en-US'])).toEqual(['en-US']);

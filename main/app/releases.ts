@@ -1,5 +1,5 @@
 /** Where this build looks for new versions and sends newcomers, and whether it can install a version. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The packaging writes it if the build names a place for releases. */
@@ -24,9 +24,13 @@ export function siteOf(folder: string): string | null {
 }
 
 /** macOS lets only signed programs replace themselves, and an unpacked archive belongs to whoever has unpacked it. */
-export function canInstall(resources: string): boolean {
-  if (process.platform === 'win32') return true;
-  if (process.platform !== 'linux') return false;
+export function canInstall(
+  resources: string,
+  platform: NodeJS.Platform = process.platform,
+): boolean {
+  // Only the installer leaves this beside the program.
+  if (platform === 'win32') return existsSync(join(resources, '..', 'Uninstall Lockstep.exe'));
+  if (platform !== 'linux') return false;
   return process.env['APPIMAGE'] !== undefined || isPackage(resources);
 }
 

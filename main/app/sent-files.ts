@@ -1,5 +1,4 @@
 /** Answers what the page asks of the computer about files that came with messages: to save, to open and to copy them. */
-import { shell } from 'electron';
 import { canBeOpened, savedNameOf } from '../../shared/files/names.ts';
 import { type Answers, type COMPUTER_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -8,6 +7,7 @@ import { t } from '../../shared/texts/texts.ts';
 import type { Home } from '../home/home.ts';
 import type { Participant } from '../home/participant.ts';
 import { saveFile } from './file-saving.ts';
+import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';
 
 interface SentFileOptions {
@@ -43,7 +43,7 @@ export function createSentFiles({ askWhereFile, home, onSaved }: SentFileOptions
       if (!canBeOpened(name)) return REQUESTS.openFile.unanswered(t.files.onlySaved);
       const lent = await participant.files.lend(message, savedNameOf(name));
       if (!lent.ok) return lent;
-      const problem = await shell.openPath(lent.value);
+      const problem = await openPath(lent.value);
       return problem === '' ? ok(null) : REQUESTS.openFile.unanswered(t.files.notOpened(problem));
     },
     copyPicture: async ({ height, pixels, width }) => {

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { app, session } from 'electron';
 import type { Logger } from '../log.ts';
 import { language } from '../../shared/texts/texts.ts';
-import { DICTIONARIES, writtenBy } from './dictionaries.ts';
+import { DICTIONARIES, type Language, namesOf, writtenBy } from './dictionaries.ts';
 
 /** Checks what is typed, or does not. Must run before there is a page: it ends the first download before that begins. */
 export function checkSpelling(isWanted: boolean, log: Logger): void {
@@ -21,18 +21,21 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
   defaultSession.setSpellCheckerLanguages([]);
   if (!isWanted) return;
   const languages = writtenBy([...app.getPreferredSystemLanguages(), language]);
-  const known = languages.filter((one) => isInPlace(DICTIONARIES[one], log));
+  const known = languages.filter((one) => namesOf(one).every((name) => isInPlace(one, name, log)));
   defaultSession.setSpellCheckerLanguages(known);
 }
 
 /** Whether a dictionary is where Chromium looks for it; puts it there if it is not. */
-function isInPlace(name: string, log: Logger): boolean {
+function isInPlace(written: Language, name: string, log: Logger): boolean {
   const folder = join(app.getPath('sessionData'), 'Dictionaries');
   const file = join(folder, name);
   if (existsSync(file)) return true;
   try {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(file, readFileSync(fileURLToPath(new URL(name, import.meta.url))));
+    writeFileSync(
+      file,
+      readFileSync(fileURLToPath(new URL(DICTIONARIES[written], import.meta.url))),
+    );
     return true;
   } catch (error) {
     log.warn('no-dictionary', { name, reason: (error as Error).message });

@@ -1,7 +1,11 @@
-import { expect, test, vi } from 'vitest';
-import { desktopEntry, loginItem } from './start-at-login.ts';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createLogger } from '../log.ts';
+import { desktopEntry, loginItem, renewStartAtLogin } from './start-at-login.ts';
 
-vi.mock('electron', () => ({ app: {} }));
+vi.mock('electron', () => ({ app: { isPackaged: true } }));
 
 test.each([
   ['/usr/bin/lockstep', '"/usr/bin/lockstep"'],
@@ -16,6 +20,25 @@ test('Windows starts the app on the same data', () => {
   const command = ['C:\\Lockstep.exe', '--data', 'D:\\', '--hidden'];
   expect(loginItem(command)).toEqual({
     path: 'C:\\Lockstep.exe',
-    args: ['"--data"', String.raw`"D:\\"`, '"--hidden"'],
+    args: ['--data', 'D:\\', '--hidden'],
   });
+});
+
+test('the entry follows a renamed AppImage, and keeps what the user has done to it', () => {
+  const settings = mkdtempSync(join(tmpdir(), 'lockstep-autostart-'));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(settings, { recursive: true });
+  });
+  vi.stubEnv('XDG_CONFIG_HOME', settings);
+  vi.stubEnv('APPIMAGE', '/apps/Lockstep-2.AppImage');
+  const file = join(settings, 'autostart', 'lockstep.desktop');
+  const renew = () => renewStartAtLogin([], createLogger({ level: 'silent' }), 'linux');
+  mkdirSync(join(settings, 'autostart'));
+  renew();
+  expect(existsSync(file)).toBe(false);
+  const switchedOff = (program) => `${desktopEntry([program, '--hidden'])}Hidden=true\n`;
+  writeFileSync(file, switchedOff('/apps/Lockstep-1.AppImage'));
+  renew();
+  expect(readFileSync(file, 'utf8')).toBe(switchedOff('/apps/Lockstep-2.AppImage'));
 });

@@ -2,9 +2,9 @@
  * Starting with the computer, without a window. macOS and Windows keep a list that Electron knows; desktops of
  * Linux start what has a file in one folder.
  */
-import { rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { app } from 'electron';
 import { t } from '../../shared/texts/texts.ts';
 import { makePrivateFolder } from '../folders.ts';
@@ -16,27 +16,55 @@ const withoutWindow = '--hidden';
 
 /** Makes the app start with the computer, or stops that. `words` are the options of this run. */
 export function startAtLogin(isOn: boolean, words: readonly string[], log: Logger): void {
-  const { APPIMAGE, XDG_CONFIG_HOME } = process.env;
-  // An AppImage runs from a place that is another one each time.
-  const program = app.isPackaged
-    ? [APPIMAGE ?? process.execPath]
-    : [process.execPath, app.getAppPath()];
+  const command = commandWith(words);
   if (process.platform !== 'linux') {
-    app.setLoginItemSettings({
-      openAtLogin: isOn,
-      ...loginItem([...program, ...words, withoutWindow]),
-    });
+    app.setLoginItemSettings({ openAtLogin: isOn, ...loginItem(command) });
     return;
   }
-  const folder = join(XDG_CONFIG_HOME || join(homedir(), '.config'), 'autostart');
-  const file = join(folder, 'lockstep.desktop');
-  try {
+  changeEntry(log, (file) => {
     if (isOn) {
-      makePrivateFolder(folder);
-      writeFileSync(file, desktopEntry([...program, ...words, withoutWindow]));
+      makePrivateFolder(dirname(file));
+      writeFileSync(file, desktopEntry(command));
     } else {
       rmSync(file, { force: true });
     }
+  });
+}
+
+/**
+ * Points an existing entry at this program: an update renames an AppImage. An entry that the user has removed or switched
+ * off in the system's settings stays so.
+ */
+export function renewStartAtLogin(
+  words: readonly string[],
+  log: Logger,
+  platform: NodeJS.Platform = process.platform,
+): void {
+  const command = commandWith(words);
+  if (platform === 'win32' && app.getLoginItemSettings().executableWillLaunchAtLogin) {
+    app.setLoginItemSettings({ openAtLogin: true, ...loginItem(command) });
+  }
+  if (platform !== 'linux') return;
+  changeEntry(log, (file) => {
+    if (!existsSync(file)) return;
+    const before = readFileSync(file, 'utf8');
+    const now = before.replace(/^Exec=.*$/mu, () => execLine(command));
+    if (now !== before) writeFileSync(file, now);
+  });
+}
+
+function commandWith(words: readonly string[]): readonly string[] {
+  // An AppImage runs from a place that is another one each time.
+  const program = app.isPackaged
+    ? [process.env['APPIMAGE'] ?? process.execPath]
+    : [process.execPath, app.getAppPath()];
+  return [...program, ...words, withoutWindow];
+}
+
+function changeEntry(log: Logger, change: (file: string) => void): void {
+  const settings = process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config');
+  try {
+    change(join(settings, 'autostart', 'lockstep.desktop'));
   } catch (error) {
     log.warn('start-at-login-not-changed', { reason: (error as Error).message });
   }
@@ -48,13 +76,12 @@ export function isStartedAtLogin({ hidden }: Pick<CommandLine, 'hidden'>): boole
   return hidden || app.getLoginItemSettings().wasOpenedAtLogin;
 }
 
-/** The same for the list that Windows keeps. macOS starts the app without options. */
-export function loginItem([path = '', ...words]: readonly string[]): {
+/** A command for the list that Windows keeps; Electron quotes each argument. macOS starts the app without options. */
+export function loginItem([path = '', ...args]: readonly string[]): {
   readonly path: string;
   readonly args: string[];
 } {
-  // A backslash before the last quote would make it a part of the word.
-  return { path, args: words.map((word) => `"${word.replace(/\\+$/, '$&$&')}"`) };
+  return { path, args };
 }
 
 /** The file that makes a desktop run this command. */
@@ -64,10 +91,14 @@ export function desktopEntry(command: readonly string[]): string {
     'Type=Application',
     'Name=Lockstep',
     `Comment=${t.menu.atLogin}`,
-    `Exec=${command.map(quoted).join(' ')}`,
+    execLine(command),
     'X-GNOME-Autostart-enabled=true',
   ];
   return `${lines.join('\n')}\n`;
+}
+
+function execLine(command: readonly string[]): string {
+  return `Exec=${command.map(quoted).join(' ')}`;
 }
 
 /** By the rules of the Desktop Entry Specification: a value's own escapes come on top of those in quotes. */

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { incomplete } from './addon.ts';
 import { LogDatabase } from './database.ts';
 
 vi.mock('better-sqlite3', () => ({
@@ -17,4 +18,10 @@ test('where the addon cannot be loaded, the data are not called damaged', () => 
   expect(opened).toMatchObject({ ok: false, error: { code: 'INCOMPLETE' } });
   expect(readdirSync(folder)).toEqual([]);
   rmSync(folder, { recursive: true });
+});
+
+test('an old glibc is named as the cause, and no virus scanner', () => {
+  const { message } = incomplete("/lib/libc.so.6: version `GLIBC_2.34' not found");
+  expect(message).toContain('This Linux is too old');
+  expect(message).not.toContain('virus');
 });

@@ -281,7 +281,7 @@ export const entry = {
     INCOMPLETE: {
       title: 'A part of Lockstep can’t be loaded',
       words:
-        'It is missing, or a virus scanner keeps it out. Allow it there, or install Lockstep again, then open the group. Nothing is lost.',
+        'It is missing, or a virus scanner keeps it out. Allow it there, or install Lockstep again, then open the group. Linux has to be as new as Debian 12 or Ubuntu 22.04. Nothing is lost.',
       short: 'A part of Lockstep is missing',
     },
     gone: {

@@ -280,7 +280,7 @@ export const entry = {
     INCOMPLETE: {
       title: 'Ein Teil von Lockstep lässt sich nicht laden',
       words:
-        'Er fehlt, oder ein Virenscanner lässt ihn nicht zu. Erlaube ihn dort, oder installiere Lockstep neu, und öffne dann die Gruppe. Verloren ist nichts.',
+        'Er fehlt, oder ein Virenscanner lässt ihn nicht zu. Erlaube ihn dort, oder installiere Lockstep neu, und öffne dann die Gruppe. Linux muss so neu sein wie Debian 12 oder Ubuntu 22.04. Verloren ist nichts.',
       short: 'Ein Teil von Lockstep fehlt',
     },
     gone: {
