@@ -41,6 +41,8 @@ const rendererConfig = {
     rolldownOptions: { input: [`${root}renderer/index.html`, `${root}renderer/sight.html`] },
     // The page's content security policy forbids data: fonts and scripts; files are as fast.
     assetsInlineLimit: 0,
+    // The default of 500 kB is meant for downloads. These files come from the local disk, the large ones only when needed.
+    chunkSizeWarningLimit: 1_000,
   },
 } satisfies InlineConfig;
 

@@ -170,7 +170,14 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
   guardPage(groups.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // First of all: its page takes longest, and the groups open meanwhile.
-  const window = openWindow({ groups, preload, icon: developmentIcon(), hidden, log });
+  const window = openWindow({
+    groups,
+    preload,
+    icon: developmentIcon(),
+    hidden,
+    tile: line.tile,
+    log,
+  });
   const toFront = (): void => focusWindow(window);
   const tell = (event: PageEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
@@ -258,6 +265,7 @@ function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
     ...{ home, groups, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),
+    isTile: line.tile !== null,
     statusPolls: new SharedTimer(statusPollMs),
     send: window.tell,
   });

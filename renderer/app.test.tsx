@@ -611,7 +611,7 @@ describe('the details', () => {
   test('the protocol has its figures under the hood, and both can be hidden', async () => {
     const fake = show({ snapshot: conversation() });
     const hood = await lookUnderTheHood();
-    expect(hood.getByText('Leader').nextSibling?.textContent).toBe('Chiara (id 3)');
+    expect(screen.getByText('Leader').nextSibling?.textContent).toBe('Chiara (id 3)');
     const quorum = within(hood.getByRole('region', { name: 'Quorum' }));
     expect(quorum.getByText('3 of 3 connected, 2 needed')).toBeDefined();
     expect(quorum.getAllByRole('listitem').map((dot) => dot.textContent)).toEqual([

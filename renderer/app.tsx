@@ -17,7 +17,7 @@ import { useShortcuts } from './components/use-shortcuts.ts';
 import { useSides } from './components/use-sides.ts';
 import type { Sides } from './components/use-sides.ts';
 import { useHasWaited } from './components/welcome-line.tsx';
-import { titleOf } from './store/selectors.ts';
+import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 
 /** The whole window. */

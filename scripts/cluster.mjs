@@ -1,6 +1,6 @@
 /**
  * `npm run cluster`: several peers of one group on this machine, to try the product with. With a
- * display they are windows; without one they share this terminal: each line is prefixed with the
+ * display they are tiled windows; without one they share this terminal: each line is prefixed with the
  * peer's number, and `2 hello` (or `2: hello`) is typed into peer 2.
  *
  *   --lab        one window that shows them at work, and buttons to break them
@@ -187,7 +187,8 @@ async function runWindows(plans) {
   say('Close the windows, or press Ctrl-C here, to end.');
   const children = await startAll(plans, (plan) => {
     const first = plan.id === 1 && !existsSync(plan.folder) ? ['--start-group'] : [];
-    const { command, args, env } = openCommand([...peerArguments(plan), ...first]);
+    const tile = ['--tile', `${plan.id}/${plans.length}`];
+    const { command, args, env } = openCommand([...peerArguments(plan), ...tile, ...first]);
     return spawn(command, args, {
       cwd: root,
       env,

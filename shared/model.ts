@@ -168,6 +168,8 @@ export interface MemberEntry extends MemberView {
   readonly features?: Features;
   /** Who invited it; missing for the founder, and for somebody whose admission this peer has not read yet. */
   readonly invitedBy?: PersonKey;
+  /** The invite or code with which it came; missing when `invitedBy` is. */
+  readonly invitedWith?: InviteKey;
   /** The number of the entry that first gave it this name; missing until that is final. The same for everybody. */
   readonly since?: Seq;
   /** The number of the entry with which it came; missing until that is final. The same for everybody. */
@@ -260,6 +262,8 @@ export function letsIn(
 
 /** A code for joining by address. */
 export interface JoinCode {
+  /** The code as an invite: the member who joins with it has this in `invitedWith`. */
+  readonly key: InviteKey;
   /** To read out: `K7QF-M2XA-9RTBC`. */
   readonly code: string;
   /** Where to join with it: `host:port`. */

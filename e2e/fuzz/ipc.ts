@@ -301,7 +301,11 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
     },
     ...together(async () => ok(MESSAGE)),
     belonging: quietDoor(() => link),
-    history: { packedEntries: async () => new Uint8Array(0), waiting: () => [] },
+    history: {
+      entries: async () => [],
+      packedEntries: async () => new Uint8Array(0),
+      waiting: () => [],
+    },
     files: NO_FILES,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,

@@ -6,6 +6,7 @@
 import { parseArgs } from 'node:util';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { PEER_ID_MAX } from '../../shared/model.ts';
+import { parseTile, type Tile } from './tile.ts';
 
 /** What to do at start. */
 export interface CommandLine {
@@ -29,6 +30,8 @@ export interface CommandLine {
   readonly groupName: string | null;
   /** Show no window at first, where a tray icon can bring it. */
   readonly hidden: boolean;
+  /** Take this part of the screen, with the status panel in sight and the peer's role in the title. */
+  readonly tile: Tile | null;
   /** Open the lab beside the window. */
   readonly lab: boolean;
   /** An invite link that the system opened: fills the form, joins nothing by itself. */
@@ -59,6 +62,7 @@ export function readCommandLine(words: readonly string[]): CommandLine {
       'start-group': { type: 'boolean' },
       'group-name': { type: 'string' },
       hidden: { type: 'boolean' },
+      tile: { type: 'string' },
       lab: { type: 'boolean' },
     },
   });
@@ -78,6 +82,16 @@ export function readCommandLine(words: readonly string[]): CommandLine {
     problems.push(`--${key} takes a number from ${least} to ${most}, not “${value}”.`);
     return null;
   };
+  const tile = (): Tile | null => {
+    const value = text('tile');
+    const parsed = value === null ? null : parseTile(value);
+    if (value !== null && parsed === null) {
+      problems.push(
+        `--tile takes a window’s number and how many there are, like 2/3, not “${value}”.`,
+      );
+    }
+    return parsed;
+  };
   const list = (key: string): readonly string[] =>
     [values[key] ?? []].flat().filter((value) => typeof value === 'string');
   return {
@@ -93,6 +107,7 @@ export function readCommandLine(words: readonly string[]): CommandLine {
     startGroup: values['start-group'] === true,
     groupName: text('group-name'),
     hidden: values['hidden'] === true,
+    tile: tile(),
     lab: values['lab'] === true,
     link: positionals.find(isInviteLink) ?? null,
     problems,

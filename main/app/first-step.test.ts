@@ -10,6 +10,7 @@ import { readCommandLine } from './command-line.ts';
 import { prefillFrom, takeFirstStep } from './first-step.ts';
 import { openGroups, type Groups } from '../home/groups.ts';
 import type { Home } from '../home/home.ts';
+import { FIRST_PORT, nextFreePort } from '../home/ports.ts';
 import { atHome } from '../home/testing/at-home.ts';
 import { FakeNode, ready } from '../home/testing/fake-node.ts';
 import type { Viewer } from '../home/viewer.ts';
@@ -67,6 +68,15 @@ async function start(...words: string[]): Promise<void> {
   ({ home, viewer } = atHome(node.open, groups, { prefill: prefillFrom(line) }));
   await takeFirstStep({ home, viewer, groups, readClipboard }, line);
 }
+
+test('a port that the command line does not name is replaced when another app is quicker', async () => {
+  node.taken = await nextFreePort('0.0.0.0', FIRST_PORT + 1);
+  // This group has the first port.
+  know({ id: 5, ref: 'other', at: 1 });
+  await start('--id', '2', '--seed', '1:127.0.0.1:7001');
+  expect(viewer.view().start.error).toBeNull();
+  expect(node.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(node.taken);
+});
 
 const asItWas = { ...ada, name: null, port: expect.any(Number), seeds: [], invite: null };
 

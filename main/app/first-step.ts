@@ -10,10 +10,10 @@ import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
 import { actsByItself, type CommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../keys/invite.ts';
-import type { GroupRecord, Groups } from '../home/groups.ts';
+import type { Groups } from '../home/groups.ts';
 import type { Home } from '../home/home.ts';
 import type { Viewer } from '../home/viewer.ts';
-import { accountName, proposeIdentity, type Prefill } from '../home/start-view.ts';
+import { accountName, type Prefill } from '../home/start-view.ts';
 
 /** The values that the command line gives to the form. */
 export function prefillFrom(line: CommandLine): Prefill {
@@ -61,7 +61,7 @@ async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<
     await home.get(meant.ref)?.reopen({ ...asked, seeds: line.seeds });
     return;
   }
-  const entered = actsByItself(line) ? await enter(viewer, known, line) : null;
+  const entered = actsByItself(line) ? await enter(viewer, line) : null;
   const [joining] = groups.joins();
   if (entered?.ok === true) return;
   if (entered !== null) viewer.showForm({}, entered.error);
@@ -76,12 +76,8 @@ async function copiedInvite({ readClipboard }: FirstStepOptions): Promise<Prefil
 }
 
 /** Starts or joins a group as the command line says, without the form. */
-async function enter(
-  viewer: Viewer,
-  known: readonly GroupRecord[],
-  line: CommandLine,
-): Promise<Result<null, FormError>> {
-  const proposal = await proposeIdentity(known, prefillFrom(line));
+async function enter(viewer: Viewer, line: CommandLine): Promise<Result<null, FormError>> {
+  const proposal = await viewer.propose();
   // Nobody can be asked here.
   const proposed = { ...proposal, name: proposal.name || accountName() };
   if (line.startGroup) return viewer.startGroup({ ...proposed, groupName: line.groupName ?? '' });

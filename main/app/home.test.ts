@@ -526,14 +526,22 @@ describe('joining', () => {
     await viewer.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
-    const { host, name, port } = ada;
+    const { host, name } = ada;
     expect(node.opened).toHaveLength(2);
-    expect(node.options).toMatchObject({ host, name, port, seeds: [form.seed], code: 'K7QF' });
+    // The folder's port, or a free one.
+    expect(node.options).toMatchObject({ host, name, port: 0, seeds: [form.seed], code: 'K7QF' });
     node.tell(ready);
     await untilShown({ kind: 'open' });
     expect(openGroups(root, log).joins()).toEqual([]);
     await restart();
     expect(viewer.view().groups).toHaveLength(1);
+  });
+
+  test('goes on waiting where another program has taken its port meanwhile', async () => {
+    await viewer.joinGroup(form);
+    node.taken = form.port;
+    await restart();
+    await untilShown({ kind: 'joining', target: form.seed });
   });
 
   test.each(['cancelled', 'refused'])('does not go on after it was %s', async (how) => {

@@ -11,7 +11,9 @@ import type { Groups } from '../home/groups.ts';
 import { sendEvent } from './ipc-server.ts';
 import { leastSize, usablePlace } from './place.ts';
 import { reloadAfterCrash } from './reload.ts';
+import { whenReadyToShow } from './ready-to-show.ts';
 import { confine, PAGE_URL, pagePreferences } from './security.ts';
+import { placeOfTile, type Tile } from './tile.ts';
 
 /** Room for the first card with its errors, and for groups, conversation and details side by side. */
 const firstSize = { width: 1280, height: 820 } as const;
@@ -29,15 +31,19 @@ export interface WindowOptions {
   readonly icon: string | null;
   /** The window stays hidden until somebody asks for it. */
   readonly hidden: boolean;
+  /** Its part of the screen; null: it stands where it stood last. */
+  readonly tile: Tile | null;
   readonly log: Logger;
 }
 
 /** Opens the app's window; it shows itself once there is something to see. */
-export function openWindow({ groups, hidden, icon, log, preload }: WindowOptions): BrowserWindow {
-  const place = usablePlace(
-    groups.place(),
-    screen.getAllDisplays().map((display) => display.workArea),
-  );
+export function openWindow(options: WindowOptions): BrowserWindow {
+  const { groups, hidden, icon, log, preload, tile } = options;
+  const areas = screen.getAllDisplays().map((display) => display.workArea);
+  const place =
+    tile === null
+      ? usablePlace(groups.place(), areas)
+      : placeOfTile(tile, screen.getPrimaryDisplay().workArea);
   const window = new BrowserWindow({
     ...(place ?? firstSize),
     minWidth: leastSize.width,
@@ -50,7 +56,7 @@ export function openWindow({ groups, hidden, icon, log, preload }: WindowOptions
   });
   confine(window.webContents, PAGE_URL, log);
   offerContextMenu(window);
-  rememberPlace(window, groups);
+  if (tile === null) rememberPlace(window, groups);
   reloadAfterCrash(window, log);
   window.webContents.on('dom-ready', () => applyTextSize(window, groups.settings()));
   // With the wheel, where that is usual.
@@ -59,9 +65,9 @@ export function openWindow({ groups, hidden, icon, log, preload }: WindowOptions
     sendEvent(window, { kind: 'command-chosen', payload });
   });
   window.on('page-title-updated', (_event, title) => showUnread(window, unreadIn(title)));
-  window.once('ready-to-show', () => {
+  whenReadyToShow(window, () => {
     if (hidden) return;
-    if (groups.place()?.maximized === true) window.maximize();
+    if (tile === null && groups.place()?.maximized === true) window.maximize();
     window.show();
   });
   window.loadURL(PAGE_URL).catch((error: Error) => {

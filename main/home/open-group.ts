@@ -93,7 +93,7 @@ export type Node = Pick<
   readonly topics: TopicAnswers;
   readonly belonging: Pick<Belonging, 'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'> &
     BelongingAnswers;
-  readonly history: Pick<History, 'packedEntries' | 'waiting'>;
+  readonly history: Pick<History, 'entries' | 'packedEntries' | 'waiting'>;
   readonly files: Pick<
     Files,
     'free' | 'hasRoom' | 'hear' | 'lend' | 'read' | 'stateOf' | 'take' | 'want'

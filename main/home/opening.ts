@@ -77,9 +77,9 @@ export function toJoin(wished: NewIdentity, through: Through): Opening {
   };
 }
 
-/** A group that had not answered when the app ended. */
-export function toJoinOn({ code, host, id, invite, name, port, seeds }: JoinRecord): Opening {
-  return toJoin({ id, name, host, port }, { seeds, invite, code });
+/** A group that had not answered when the app ended. Port 0 is the folder's, or a free one if that is taken by now. */
+export function toJoinOn({ code, host, id, invite, name, seeds }: JoinRecord): Opening {
+  return toJoin({ id, name, host, port: 0 }, { seeds, invite, code });
 }
 
 /** A group that this machine knows: as it was, but for what is asked for. */
@@ -105,7 +105,12 @@ export function toReopen(
 /** What a person asked for, as the form shows it again. */
 export function wishedIn({ hasChosenId, identity, invite }: Opening): Prefill {
   const { host, id, name, port } = identity;
-  const wished = { id: hasChosenId ? id : null, name: name ?? '', host, port };
+  const wished = {
+    id: hasChosenId ? id : null,
+    name: name ?? '',
+    host,
+    ...(port !== 0 && { port }),
+  };
   return { ...wished, invite: invite ?? '' };
 }
 

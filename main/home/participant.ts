@@ -17,6 +17,7 @@ import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Attachment } from '../../shared/record/attachment.ts';
 import { waitingHiders } from '../../shared/view/changes.ts';
+import { explainGap, GAP_READ_MAX } from '../../shared/view/gap.ts';
 import { type Source, withHidden } from '../export/source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
@@ -110,6 +111,12 @@ export class Participant implements ParticipantAnswers {
 
   getDetails({ message }: Asked<'getDetails'>): Promise<Answer<'getDetails'>> {
     return this.#options.conversation.ask({ kind: 'details', id: message });
+  }
+
+  async getGap({ from, to }: Asked<'getGap'>): Promise<Answer<'getGap'>> {
+    const length = Math.max(0, to - from + 1);
+    const { history } = await this.#options.node.present();
+    return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
   }
 
   search(question: Asked<'search'>): Promise<Answer<'search'>> {

@@ -57,6 +57,8 @@ export interface ViewerOptions {
   readonly update: () => Update | null;
   /** The locale of the system's regional settings. */
   readonly region: string;
+  /** See `AppView.isTile`. */
+  readonly isTile?: boolean;
   /** The values that the command line gives to the form. */
   readonly prefill: Prefill;
   /** Rings whenever the panel's latency, phi and lag shall be renewed. */
@@ -131,6 +133,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
       selected: this.#selected,
       settings: groups.settings(),
       region: this.#options.region,
+      ...(this.#options.isTile === true && { isTile: true }),
       start: this.#start,
       nearby: neighbours.view(),
       update: this.#options.update(),
@@ -348,7 +351,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     this.#selected = ref;
     this.#watch();
     if (ref === null) {
-      void this.#renewStart();
+      void this.propose();
     } else {
       groups.note(ref, { openedAt: Date.now() });
       this.#start = { ...this.#start, error: null };
@@ -491,10 +494,12 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     void this.#options.home.drop(group);
   }
 
-  async #renewStart(): Promise<void> {
+  /** Renews what the first card proposes. A port that was proposed here is replaced silently if it is taken later. */
+  async propose(): Promise<NewIdentity> {
     const proposed = await proposeIdentity(this.#options.groups.groups(), this.#prefill);
     this.#start = { ...this.#start, proposed };
     this.renew();
+    return proposed;
   }
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): Unsent {

@@ -2,7 +2,7 @@
  * The door of a member: who belongs to the group, and who may come in. With a quorum the order of the log decides, so an
  * invite for one person lets in one. Without a quorum any member lets a newcomer in for now, and the log decides later.
  */
-import type { PeerKey, Seq } from '../../shared/model.ts';
+import type { JoinCode, PeerKey, Seq } from '../../shared/model.ts';
 import { ByteReader } from '../../shared/protocol/byte-reader.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
 import { readMessages, writeMessages } from '../../shared/protocol/entry-codec.ts';
@@ -211,14 +211,14 @@ export class Door {
   }
 
   /** Makes a code with which one person can join through this peer, for {@link CODE_MS}. */
-  async makeCode(maker: Identity): Promise<{ readonly code: string; readonly until: number }> {
+  async makeCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
     const code = createCode();
     const { knock, privateKey } = await keysOfCode(parseCode(code) as string);
     const terms = { key: identityWith(privateKey).publicKey, until: wallNow() + CODE_MS, uses: 1 };
     const signature = maker.sign(inviteBytes(terms));
     const invite = { maker: maker.publicKey, ...terms, signature };
     this.#codes = [...this.#codes, { knock, ticket: { invite, privateKey } }];
-    return { code, until: terms.until };
+    return { key: terms.key, code, until: terms.until };
   }
 
   /** Takes a final message, in the order of the log; true if somebody's standing may have changed. */

@@ -130,7 +130,10 @@ export class People {
 
   #belongingOf(
     key: PeerKey,
-  ): Pick<MemberEntry, 'admin' | 'removed' | 'removedBy' | 'uninvited' | 'invitedBy' | 'admitted'> {
+  ): Pick<
+    MemberEntry,
+    'admin' | 'removed' | 'removedBy' | 'uninvited' | 'invitedBy' | 'invitedWith' | 'admitted'
+  > {
     const roster = this.#peer.door()?.roster;
     if (roster === undefined) return {};
     const entrant = roster.entrants.get(key);
@@ -141,7 +144,10 @@ export class People {
       ...(roster.admins.has(key) && { admin: true }),
       ...(removal !== undefined && { removed: true, removedBy: removal.author }),
       ...(isUninvited && { uninvited: true }),
-      ...(entrant?.admission && { invitedBy: entrant.admission.invite.maker }),
+      ...(entrant?.admission && {
+        invitedBy: entrant.admission.invite.maker,
+        invitedWith: entrant.admission.invite.key,
+      }),
       ...(entrant?.admission && entrant.seq !== null && { admitted: entrant.seq }),
     };
   }

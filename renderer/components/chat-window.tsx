@@ -30,6 +30,7 @@ export function ChatWindow(props: {
 }) {
   const { phase, sides } = props;
   const { closeOver, details } = sides;
+  const isNarrow = details.over || sides.isStacked;
   const { run } = useActions();
   const isSearching = useChat((state) => state.searching !== null);
   const isChoosing = useChat((state) => state.choice !== null);
@@ -45,10 +46,14 @@ export function ChatWindow(props: {
   );
   const situation = useHeldBack(now, patienceWith);
   return (
-    <div className="window" data-searching={isSearching && !details.over}>
+    <div
+      className="window"
+      data-searching={isSearching && !isNarrow}
+      data-stacked={sides.isStacked}
+    >
       <div className="window-centre" onPointerDown={closeOver} onFocus={closeOver}>
         <HeaderBar situation={situation} sides={sides} />
-        {isSearching && <SearchPanel above={details.over} />}
+        {isSearching && <SearchPanel above={isNarrow} />}
         <TopicBar />
         <Notices situation={situation} />
         <NowPlaying />

@@ -1,8 +1,8 @@
 /** One position of the conversation, with the dividers that stand above it. */
 import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { PersonKey } from '../../shared/model.ts';
+import type { PersonKey, Seq } from '../../shared/model.ts';
 import type { ProtocolRun } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Tile } from '../store/albums.ts';
@@ -22,6 +22,7 @@ import { useChat } from '../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../text/dates.ts';
 import { MessageLine } from './message-line.tsx';
 import { RowNumber } from './row-number.tsx';
+import { useGap } from './use-gap.ts';
 
 export interface ConversationRowProps extends RowInPlace {
   readonly self: PersonKey;
@@ -51,6 +52,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;
+  const seqAbove = above === null || above.kind === 'gap' ? null : above.seq;
   const isSetApart = day || fresh || hasRun || arrivedAbove !== undefined;
   return (
     <>
@@ -58,11 +60,14 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {fresh && <FreshDivider />}
       {arrivedAbove && <ArrivalLine people={arrivedAbove} isFirst={above?.kind === 'message'} />}
-      {row.kind === 'note' && <NoteLine row={row} isFirst={above?.kind === 'message'} />}
+      {row.kind === 'note' && (
+        <NoteLine row={row} seqAbove={seqAbove} isFirst={above?.kind === 'message'} />
+      )}
       {row.kind === 'message' && standing !== null && (
         <MessageLine
           {...row}
           {...standing}
+          seqAbove={seqAbove}
           isLate={isOutOfOrder}
           today={today}
           self={props.self}
@@ -176,8 +181,15 @@ const NOTE_ICONS = {
 } satisfies Record<NoteRow['about']['kind'], unknown>;
 
 /** `isFirst`: a message stands above it. */
-function NoteLine({ isFirst, row }: { readonly row: NoteRow; readonly isFirst: boolean }) {
+function NoteLine(props: {
+  readonly row: NoteRow;
+  readonly seqAbove: Seq | null;
+  readonly isFirst: boolean;
+}) {
+  const { isFirst, row, seqAbove } = props;
   const { about, id, sentAt, seq } = row;
+  const [wasPointedAt, setPointedAt] = useState(false);
+  const gap = useGap(seqAbove, seq, wasPointedAt);
   const words = useChat((state) => describeRow(state.status, about));
   const Icon = NOTE_ICONS[about.kind];
   return (
@@ -190,10 +202,12 @@ function NoteLine({ isFirst, row }: { readonly row: NoteRow; readonly isFirst: b
       data-kind={about.kind}
       data-message={id}
       data-first={isFirst}
+      onPointerEnter={() => setPointedAt(true)}
     >
       <Icon className="row-note-icon" size={14} aria-hidden />
       <RowNumber
         text={`#${seq}`}
+        gap={gap}
         title={`${t.conversation.missingNumbers}\n${formatFull(sentAt)}`}
       />
       <span className="row-note-text">{words}</span>

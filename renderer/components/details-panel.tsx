@@ -6,6 +6,7 @@ import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../shared/texts/texts.ts';
 import type { Situation } from '../store/situation.ts';
 import { OpenLists } from './open-lists.tsx';
+import { OwnStatus } from './own-status.tsx';
 import { People } from './people.tsx';
 import { UnderTheHood } from './under-the-hood.tsx';
 import { useBorrowedFocus } from './use-borrowed-focus.ts';
@@ -46,6 +47,7 @@ export function DetailsPanel(props: {
           <UnderTheHood />
         </Tabs.Panel>
       </Tabs.Root>
+      <OwnStatus />
     </aside>
   );
 }

@@ -2,6 +2,7 @@
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../shared/texts/texts.ts';
 import { isPossible } from '../store/commands.ts';
+import { describeRoleAndLeader } from '../store/role.ts';
 import { authorIn, groupTitle, peopleOf, selectedGroup } from '../store/selectors.ts';
 import type { Situation } from '../store/situation.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
@@ -22,6 +23,7 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
   const isSearching = useChat((state) => state.searching !== null);
   const canInvite = useChat((state) => isPossible(state, 'invite'));
   const title = useChat(groupTitle);
+  const role = useChat(({ status }) => (status === null ? '' : describeRoleAndLeader(status)));
   const group = useChat(({ app }) => selectedGroup(app));
 
   function toggleDetails(): void {
@@ -52,6 +54,7 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
           <Faces />
           <span className="header-words">{situation?.label}</span>
         </button>
+        {details.over && <p className="header-role">{role}</p>}
       </div>
       <SeenBy />
       <button

@@ -1,5 +1,5 @@
 /** How others get in: first where they are, then an invitation that works there. Everything else is out of the way. */
-import { Check, Copy, Phone } from 'lucide-react';
+import { Check, Copy } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Friends, Identity, Phase } from '../../shared/ipc/contract.ts';
 import type { PeerId } from '../../shared/model.ts';
@@ -7,11 +7,12 @@ import { t } from '../../shared/texts/texts.ts';
 import { nameOf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { isNear, seedsIn } from '../text/invite-link.ts';
-import { isInPublicNetwork, leadsElsewhere, reachOf } from '../text/reach.ts';
+import { leadsElsewhere, reachOf } from '../text/reach.ts';
 import { Dialog } from './dialog.tsx';
 import { FriendsQuestion } from './friends-question.tsx';
 import { NotElsewhere, OnlyThisComputer, UnderWay } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
+import { JoinByAddress } from './join-code.tsx';
 import { VisibleNearby } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { QrCode } from './qr-code.tsx';
@@ -36,6 +37,8 @@ export function InviteDialog(props: {
       {problem !== '' && <p role="alert">{problem}</p>}
       {isBusy && <UnderWay friends={friends} />}
       {!isBusy && (friends !== null || isShut) && <Invitation friends={friends} self={self} />}
+      {/* A code ends when the group is opened anew for other computers. */}
+      {!isBusy && <JoinByAddress />}
     </Dialog>
   );
 }
@@ -73,7 +76,6 @@ function Invitation({
   const works =
     own !== null &&
     (friends !== 'elsewhere' || leadsElsewhere(seedsIn(own.link), self.id, anywhere));
-  const hasCode = friends !== 'elsewhere' || (own !== null && hasPublicAddress(own.link, self.id));
   return (
     <>
       {friends === 'here' && <VisibleNearby />}
@@ -99,12 +101,6 @@ function Invitation({
             <OpenInvites invites={invites} onTakeBack={takeBack} />
           )}
           <div className="invite-others">
-            {hasCode && (
-              <button type="button" className="button" onClick={() => openDialog({ kind: 'code' })}>
-                <Phone size={16} aria-hidden />
-                {t.invite.readOut}
-              </button>
-            )}
             <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
               {t.ways.title}
             </button>
@@ -114,13 +110,6 @@ function Invitation({
       </details>
     </>
   );
-}
-
-/** A code is read out with an address of this computer. Nobody can read out a key in the public network. */
-function hasPublicAddress(link: string, self: PeerId): boolean {
-  const isOwnAddress = (seed: string): boolean =>
-    seed.startsWith(`${self}:`) && !isInPublicNetwork(seed);
-  return reachOf(seedsIn(link).filter(isOwnAddress)) === 'everywhere';
 }
 
 /** An invitation that works where the friends are. */

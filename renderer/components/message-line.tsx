@@ -5,7 +5,7 @@
 import { TriangleAlert } from 'lucide-react';
 import { memo, useState } from 'react';
 import type { CSSProperties, FocusEvent, KeyboardEvent, MouseEvent } from 'react';
-import type { MessageId, PersonKey } from '../../shared/model.ts';
+import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Tile } from '../store/albums.ts';
 import { readersOf } from '../store/holders.ts';
@@ -26,6 +26,7 @@ import { Reactions } from './reactions.tsx';
 import { RowNumber, type Tick } from './row-number.tsx';
 import { Sentence } from './sentence.tsx';
 import { TopicLabel } from './topic-parts.tsx';
+import { useGap } from './use-gap.ts';
 import './album.css';
 
 type MessageLineProps = MessageRow &
@@ -37,6 +38,8 @@ type MessageLineProps = MessageRow &
     /** Start of the present day. With it the times change, too: the computer may be in another time zone now. */
     readonly today: number;
     readonly self: PersonKey;
+    /** The number of the row above; null if that has none, or is not loaded. */
+    readonly seqAbove: Seq | null;
     /** The people that the message waits for; empty where nobody is named. */
     readonly awaited: string;
     /** One's own message, which nobody else has yet. */
@@ -60,6 +63,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
     isBusy && author === self ? t.and(readersOf(chat, props)) : '',
   );
   const words = describeState(props, readers);
+  const gap = useGap(props.seqAbove, seq, isBusy);
   const { choose } = useActions();
   const isChosen = useChat(({ choice }) => choice?.messages.has(id));
   const isChoosing = isChosen !== undefined;
@@ -102,6 +106,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
     >
       <RowNumber
         text={words.place}
+        gap={gap}
         title={`${words.long}\n${written}`}
         tick={author === self ? tickOf(props) : null}
       />

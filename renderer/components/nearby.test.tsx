@@ -101,27 +101,6 @@ test('somebody who is alone sees that the invitation is open, and copies it agai
   expect(screen.queryByText(/^Your invitation is open/)).toBeNull();
 });
 
-test('a code with a local address says where it works', async () => {
-  show({ app: appView({ groups: [groupCard({ friends: 'here' })] }) });
-  await press('Invite');
-  await userEvent.click(await screen.findByText('More options'));
-  await press('Read out a code…');
-  expect(await screen.findByText(/^It works only in the same network/)).toBeDefined();
-});
-
-test.each([
-  ['192.168.1.11', 0],
-  ['chat.example', 1],
-])('for people elsewhere, a computer at %s offers %i codes', async (host, offers) => {
-  const link = `${inviteView().link?.replace('192.168.1.11', host)}&seed=1:a0.dht.alt:1`;
-  const found = snapshot({ status: status({ anywhere: 'on' }) });
-  show({ snapshot: found, invites: [inviteView({ link })] });
-  await press('Invite');
-  await screen.findByRole('button', { name: 'Copy invitation' });
-  await userEvent.click(screen.getByText('More options'));
-  expect(screen.queryAllByRole('button', { name: 'Read out a code…' })).toHaveLength(offers);
-});
-
 test('the test of the ways names what is in the way, with the button that helps', async () => {
   const fake = show({
     app: appView({ groups: [groupCard({ friends: 'here' })] }),

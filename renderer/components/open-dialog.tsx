@@ -3,7 +3,6 @@ import { useCallback } from 'react';
 import { assertNever } from '../../shared/assert.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { AlwaysOnDialog } from './always-on-dialog.tsx';
-import { CodeDialog } from './code-dialog.tsx';
 import { CompareDialog } from './compare-dialog.tsx';
 import { ExportDialog } from './export-dialog.tsx';
 import { ForwardDialog } from './forward-dialog.tsx';
@@ -41,8 +40,6 @@ export function OpenDialog() {
       return <ShortcutsDialog onClose={close} />;
     case 'invite':
       return phase.kind === 'open' ? <InviteDialog phase={phase} onClose={close} /> : null;
-    case 'code':
-      return <CodeDialog onClose={close} />;
     case 'always-on':
       return <AlwaysOnDialog onClose={close} />;
     case 'compare':

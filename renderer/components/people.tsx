@@ -224,7 +224,7 @@ function PersonRow({ person }: { readonly person: Person }) {
 
 /** The line below a person's name. */
 function PersonNotes({ person }: { readonly person: Person }) {
-  const { isAdmin, isHere, isUninvited, key } = person;
+  const { id, isAdmin, isHere, isUninvited, key } = person;
   const now = useChat((state) => describeReading(state, key));
   const reading = useHeldBack(now, (next, shown) =>
     isHere && shown === t.people.hasReadAll && next !== '' ? READ_MS : 0,
@@ -233,7 +233,8 @@ function PersonNotes({ person }: { readonly person: Person }) {
   const since = useChat((state) => describeAbsence(state, person, today));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const lines = [belonging, namesake, since, reading];
+  const state = isHere ? t.status.online : since || t.status.away;
+  const lines = [t.status.id(id), state, belonging, namesake, reading];
   const notes = lines.filter((note) => note !== '');
-  return notes.length === 0 ? null : <span className="person-note">{notes.join(' · ')}</span>;
+  return <span className="person-note">{notes.join(' · ')}</span>;
 }

@@ -14,11 +14,13 @@ export function TickSign({ tick }: { readonly tick: Tick }) {
 export function RowNumber(props: {
   readonly text: string;
   readonly title?: string;
+  /** What took the numbers before this one; the tooltip begins with it. */
+  readonly gap?: string;
   readonly tick?: Tick | null;
 }) {
-  const { text, tick = null, title } = props;
+  const { gap = '', text, tick = null, title } = props;
   return (
-    <span className="row-number" title={title}>
+    <span className="row-number" title={gap === '' ? title : `${gap}\n${title ?? ''}`}>
       {tick !== null && <TickSign tick={tick} />}
       {text}
     </span>

@@ -8,6 +8,7 @@ import type { QuorumView } from '../../shared/quorum-view.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { nameOf, withId } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { Fact } from './fact.tsx';
 import { Option } from './option.tsx';
 
 export function UnderTheHood() {
@@ -105,25 +106,10 @@ function describeNeed({ lists, members }: QuorumView, status: NodeStatus): strin
   return t.hood.neededOr(needed, needed - 1, withId(status, Math.max(...members)));
 }
 
-function describeRole({ diverged, established, role }: NodeStatus): string {
-  if (diverged) return t.hood.stopped;
-  return role === 'leader' && !established ? t.hood.provisionalLeader : t.hood.roles[role];
-}
-
 function Facts({ status }: { readonly status: NodeStatus }) {
   const [number, epochLeader] = status.epoch;
-  const leader =
-    status.leader === null
-      ? t.hood.nobody
-      : status.leader === status.id
-        ? t.hood.youAre(status.id)
-        : withId(status, status.leader);
   return (
     <dl className="facts">
-      <Fact name={t.hood.role}>{describeRole(status)}</Fact>
-      <Fact name={t.hood.leader}>
-        <bdi>{leader}</bdi>
-      </Fact>
       <Fact name={t.hood.epoch}>
         <span className="mono" title={t.hood.ledBy(withId(status, epochLeader))}>
           {t.count(number)}
@@ -136,15 +122,6 @@ function Facts({ status }: { readonly status: NodeStatus }) {
         <span className="mono">{t.count(status.pending)}</span>
       </Fact>
     </dl>
-  );
-}
-
-function Fact(props: { readonly name: string; readonly children: ReactNode }) {
-  return (
-    <div className="fact">
-      <dt>{props.name}</dt>
-      <dd>{props.children}</dd>
-    </div>
   );
 }
 

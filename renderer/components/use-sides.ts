@@ -24,6 +24,8 @@ export interface Side {
 export interface Sides {
   readonly groups: Side;
   readonly details: Side;
+  /** The details stand above the conversation: a tile keeps them in sight however narrow it is. */
+  readonly isStacked: boolean;
   readonly closeOver: () => void;
 }
 
@@ -31,7 +33,9 @@ export function useSides(): Sides {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
   const groupsFit = useMediaQuery(GROUPS_QUERY);
-  const detailsFit = useMediaQuery(DETAILS_QUERY);
+  const isWide = useMediaQuery(DETAILS_QUERY);
+  const isTile = useChat((state) => state.app.isTile === true);
+  const detailsFit = isWide || isTile;
   const [over, setOver] = useState<'groups' | 'details' | null>(null);
 
   useEffect(() => {
@@ -47,6 +51,7 @@ export function useSides(): Sides {
 
   return {
     closeOver: () => setOver(null),
+    isStacked: isTile && !isWide,
     groups: {
       shown: groupsFit || over === 'groups',
       over: !groupsFit,

@@ -274,6 +274,7 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
     selected: now.selected,
     settings: settingsUnsaved > 0 ? before.settings : kept(before.settings, now.settings),
     region: now.region,
+    ...(now.isTile && { isTile: true }),
     start: kept(before.start, now.start),
     nearby: kept(before.nearby, now.nearby),
     update: kept(before.update, now.update),

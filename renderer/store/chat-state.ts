@@ -43,7 +43,7 @@ export type Destination =
 
 /** What lies over the window. */
 export type Dialog =
-  | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'code' | 'update' | 'ways' }
+  | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'ways' }
   | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' }
   /** The form for a new list, perhaps with its question. */
   | { readonly kind: Look; readonly question?: string }

@@ -4,15 +4,8 @@ import type { PresenceView } from '../../shared/ipc/contract.ts';
 import type { NodeStatus } from '../../shared/model.ts';
 import { appView, groupCard, keyOf, member, openPhase, peer, status } from '../testing/samples.ts';
 import { INITIAL_STATE } from './apply-event.ts';
-import {
-  colourIn,
-  describeWay,
-  groupColours,
-  lostVoters,
-  nameOf,
-  peopleOf,
-  titleOf,
-} from './selectors.ts';
+import { colourIn, describeWay, groupColours, lostVoters, nameOf, peopleOf } from './selectors.ts';
+import { titleOf } from './role.ts';
 
 test('a group has one colour for all members, whatever else they are in', () => {
   const lake = { group: 'c0ffee00c0ffee00', name: 'Lake weekend' };

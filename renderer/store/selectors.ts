@@ -305,9 +305,3 @@ export function countedIn(state: ChatState, group: GroupCard): number {
   const unread = unreadIn(state, group);
   return group.announced === 'calls' ? Math.min(unread, group.calls) : unread;
 }
-
-/** What the reader has not looked at in any group, for the window's title. */
-export function titleOf(state: ChatState): string {
-  const unread = state.app.groups.reduce((sum, group) => sum + countedIn(state, group), 0);
-  return t.groups.windowTitle(unread);
-}

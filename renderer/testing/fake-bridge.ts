@@ -147,7 +147,12 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       return ok('revocation');
     },
     makeCode: () =>
-      ok({ code: 'K7QF-M2XA-9RTBC', address: '192.168.1.11:6001', until: Date.now() + 600_000 }),
+      ok({
+        key: 'c0'.repeat(32),
+        code: 'K7QF-M2XA-9RTBC',
+        address: '192.168.1.11:6001',
+        until: Date.now() + 600_000,
+      }),
     getGroupCode: () => answers.code,
     noteCompared: () => [keyOf(1), keyOf(2)],
     testWays: () => answers.findings,
@@ -158,6 +163,10 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
     getFile: ({ message }) => answers.files[message] ?? null,
     freeFile: ({ evenLast }) => evenLast,
+    getGap: () => [
+      { cause: 'election', times: 1 },
+      { cause: 'reaction', times: 3 },
+    ],
     getDetails: () => answers.details,
     search: () => answers.found,
     // Every number of the samples has a row.

@@ -201,7 +201,6 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
       { ...talk(14, { status: status({ anywhere: 'on' }) }), invites },
     );
   },
-  code: () => over({ kind: 'code' }),
   ways: () => {
     const place = '10.0.0.5:6001';
     const ben = {

@@ -192,6 +192,8 @@ export interface AppView {
   readonly settings: Settings;
   /** The locale of the system's regional settings, like `de-DE`. */
   readonly region: string;
+  /** The window shares the screen with those of other peers (`--tile`). */
+  readonly isTile?: true;
   readonly start: StartView;
   readonly nearby: NearbyView;
   /** Null while none is known. */

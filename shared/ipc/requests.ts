@@ -23,6 +23,7 @@ import {
   type TopicId,
 } from '../model.ts';
 import { err, ok, type Result } from '../result.ts';
+import type { Gap } from '../view/gap.ts';
 import type { Place, Row } from '../view/row.ts';
 import {
   aim,
@@ -217,6 +218,8 @@ export const PARTICIPANT_REQUESTS = {
   findMessages: inGroup({ messages: listOf(message, 100) }, orNone<Row>),
   /** Null for a message that is not final. */
   getDetails: inGroup({ message }, orNull<MessageDetails>),
+  /** What took the numbers from one to another, between two rows; null while the group is not open. */
+  getGap: inGroup({ from: place, to: place }, orNull<Gap>),
   /**
    * The newest messages with what was typed (shared/view/search-text.ts); with `before` only those above that place.
    * `#1042` finds what has this number, `2026-12-01` what was said first on that day.

@@ -9,6 +9,7 @@ import { entry } from './english/entry.ts';
 import { group } from './english/group.ts';
 import { invite } from './english/invite.ts';
 import { sight } from './english/sight.ts';
+import { status } from './english/status.ts';
 import { together } from './english/together.ts';
 import { grammarOf } from './grammar.ts';
 
@@ -24,6 +25,7 @@ export const english = {
   ...group,
   ...invite,
   ...sight,
+  ...status,
   ...conversation,
   ...together,
 };

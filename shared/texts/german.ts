@@ -19,6 +19,7 @@ import { entry } from './german/entry.ts';
 import { group } from './german/group.ts';
 import { invite } from './german/invite.ts';
 import { sight } from './german/sight.ts';
+import { status } from './german/status.ts';
 import { together } from './german/together.ts';
 import { grammarOf } from './grammar.ts';
 
@@ -34,6 +35,7 @@ export const german = {
   ...group,
   ...invite,
   ...sight,
+  ...status,
   ...conversation,
   ...together,
 } satisfies Texts;

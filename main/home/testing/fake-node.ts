@@ -115,6 +115,7 @@ export class FakeNode {
       belonging: quietDoor(() => this.invite),
       history: {
         packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
+        entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),
         waiting: () => [],
       },
       files: NO_FILES,
@@ -151,7 +152,8 @@ export function quietDoor(link: () => string): Node['belonging'] {
     rejoinLink: link,
     makeInvite: async (terms) => ok({ ...invite, ...terms, link: link() }),
     revokeInvite: async () => done,
-    makeCode: async () => ok({ code: 'K7QF-M2XA-9RTBC', address: '127.0.0.1:6001', until: 1 }),
+    makeCode: async () =>
+      ok({ key: 'c0'.repeat(32), code: 'K7QF-M2XA-9RTBC', address: '127.0.0.1:6001', until: 1 }),
     removeMember: async () => done,
     appoint: async () => done,
     groupCode: () => ({ digits: ['12345'], words: ['lake'] }),

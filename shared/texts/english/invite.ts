@@ -84,18 +84,16 @@ export const invite = {
     copyAgain: 'Copy it again',
     notCopiedHere: 'It could not be copied. Press “Invite” to see the link.',
     takeBack: 'Take back',
-    readOut: 'Read out a code…',
   },
 
   code: {
-    title: 'Read out a code',
-    words:
-      'One person can join with it. They press “Join by address” when they open Lockstep, and type this:',
+    title: 'For “Join by address”',
     address: 'Address',
     code: 'Code',
-    onlyNear: 'It works only in the same network as yours. People elsewhere need an invitation.',
     making: 'Making a code…',
-    left: (time: string) => `It works for ${time} more minutes, while you are online.`,
+    terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
+      `For one person${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}, for ${time} more minutes, while you are online.`,
+    used: (name: string) => `${name} has joined with this code.`,
     over: 'The time of this code is over.',
     another: 'Make a new code',
   },

@@ -14,8 +14,8 @@ export const group = {
     calledAloud: 'du wirst erwähnt, oder jemand hat dir geantwortet',
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} neu`,
     newAloud: 'neu',
-    windowTitle: (unread: number) =>
-      unread === 0 ? 'Lockstep' : `(${countUpTo(UNREAD_MAX, unread)}) Lockstep`,
+    windowTitle: (unread: number, name = 'Lockstep') =>
+      unread === 0 ? name : `(${countUpTo(UNREAD_MAX, unread)}) ${name}`,
     you: 'Du',
     says: (name: string) => `${name}: `,
     noMessages: 'Noch keine Nachrichten',

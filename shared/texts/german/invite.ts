@@ -80,18 +80,16 @@ export const invite = {
     notCopiedHere:
       'Das Kopieren hat nicht geklappt. Klick auf „Einladen“, dann siehst du den Link.',
     takeBack: 'Zurücknehmen',
-    readOut: 'Einen Code vorlesen …',
   },
 
   code: {
-    title: 'Einen Code vorlesen',
-    words:
-      'Damit kann eine Person beitreten. Sie klickt beim Start von Lockstep auf „Über eine Adresse beitreten“ und tippt das ein:',
+    title: 'Für „Über eine Adresse beitreten“',
     address: 'Adresse',
     code: 'Code',
-    onlyNear: 'Das geht nur im selben Netz wie deinem. Wer woanders ist, braucht eine Einladung.',
     making: 'Der Code wird erstellt …',
-    left: (time: string) => `Er gilt noch ${time} Minuten, solange du online bist.`,
+    terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
+      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${time} Minuten, solange du online bist.`,
+    used: (name: string) => `${name} ist mit diesem Code beigetreten.`,
     over: 'Dieser Code ist abgelaufen.',
     another: 'Neuen Code erstellen',
   },

@@ -1,16 +1,17 @@
-/** An address and a code to read out, for somebody who can't be sent a link. */
-import { useCallback, useEffect, useState } from 'react';
+/** The address and the one-time code with which one person joins by address, as the invite dialog shows them. */
+import { useCallback, useEffect, useId, useState } from 'react';
 import type { JoinCode } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { useActions } from '../store/store-context.tsx';
+import { authorIn } from '../store/selectors.ts';
+import { useActions, useChat } from '../store/store-context.tsx';
 import { reachOf } from '../text/reach.ts';
-import { Dialog } from './dialog.tsx';
-import './code-dialog.css';
+import './join-code.css';
 
 const SECOND_MS = 1_000;
 
-export function CodeDialog({ onClose }: { readonly onClose: () => void }) {
+export function JoinByAddress() {
   const { makeCode } = useActions();
+  const title = useId();
   const [code, setCode] = useState<JoinCode | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const make = useCallback(async () => {
@@ -20,43 +21,48 @@ export function CodeDialog({ onClose }: { readonly onClose: () => void }) {
   }, [makeCode]);
   useEffect(() => void make(), [make]);
   return (
-    <Dialog title={t.code.title} onClose={onClose}>
+    <section className="join-code" aria-labelledby={title}>
+      <h3 className="section-title" id={title}>
+        {t.code.title}
+      </h3>
       {problem !== null && <p role="alert">{problem}</p>}
-      {code === null && problem === null && <p role="status">{t.code.making}</p>}
-      {code !== null && <ToRead code={code} onAnother={() => void make()} />}
-    </Dialog>
+      {code === null && problem === null && <p className="field-hint">{t.code.making}</p>}
+      {code !== null && <ToRead key={code.key} code={code} onAnother={() => void make()} />}
+    </section>
   );
 }
 
 function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnother: () => void }) {
   const left = useTimeLeft(code.until);
-  if (left <= 0) {
+  const usedBy = useChat(({ status }) => {
+    const member = status?.members.find(({ invitedWith }) => invitedWith === code.key);
+    return member === undefined ? null : authorIn(status, member.key);
+  });
+  if (usedBy !== null || left <= 0) {
     return (
-      <>
-        <p role="status">{t.code.over}</p>
-        <button type="button" className="button button-primary" onClick={onAnother}>
+      <div className="join-code-spent">
+        <p role="status">{usedBy === null ? t.code.over : t.code.used(usedBy)}</p>
+        <button type="button" className="button" onClick={onAnother}>
           {t.code.another}
         </button>
-      </>
+      </div>
     );
   }
   // The first is the likeliest of those that this computer has.
   const [address = ''] = code.address.split(',');
   return (
     <>
-      <p>{t.code.words}</p>
       <dl className="to-read">
-        <dt>{t.code.address}</dt>
-        <dd className="mono">{address}</dd>
-        <dt>{t.code.code}</dt>
-        <dd className="mono">{code.code}</dd>
+        <div>
+          <dt>{t.code.address}</dt>
+          <dd className="mono">{address}</dd>
+        </div>
+        <div>
+          <dt>{t.code.code}</dt>
+          <dd className="mono">{code.code}</dd>
+        </div>
       </dl>
-      {reachOf([address]) === 'network' && (
-        <p>
-          <strong>{t.code.onlyNear}</strong>
-        </p>
-      )}
-      <p>{t.code.left(minutesOf(left))}</p>
+      <p className="field-hint">{t.code.terms(reachOf([address]), minutesOf(left))}</p>
     </>
   );
 }

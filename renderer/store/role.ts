@@ -1,0 +1,52 @@
+/** This peer's role and its leader in words, for the status panel, the header and the window's title. Pure. */
+import type { NodeStatus } from '../../shared/model.ts';
+import { t } from '../../shared/texts/texts.ts';
+import { formatTime } from '../text/dates.ts';
+import { isInPublicNetwork } from '../text/reach.ts';
+import type { ChatState } from './chat-state.ts';
+import { authorIn, countedIn, nameOf, withId } from './selectors.ts';
+
+export function describeRole({ diverged, established, role }: NodeStatus): string {
+  if (diverged) return t.hood.stopped;
+  return role === 'leader' && !established ? t.hood.provisionalLeader : t.hood.roles[role];
+}
+
+/** “Ben (id 3)”, “you (id 1)” or “nobody”. */
+export function describeLeader(status: NodeStatus): string {
+  const { id, leader } = status;
+  if (leader === null) return t.hood.nobody;
+  return leader === id ? t.hood.youAre(id) : withId(status, leader);
+}
+
+/** “Follower · Ben leads”. The role alone says it all where this peer leads, or nobody does. */
+export function describeRoleAndLeader(status: NodeStatus): string {
+  const { id, leader } = status;
+  const role = describeRole(status);
+  if (leader === null || leader === id) return role;
+  return `${role} · ${t.status.leads(nameOf(status, leader))}`;
+}
+
+/** Who takes the lead when its wait as a newcomer ends; empty where nobody waits. */
+export function describeTakeover(status: NodeStatus): string {
+  if (status.takeover === undefined) return '';
+  const { at, id } = status.takeover;
+  const who = id === status.id ? null : nameOf(status, id);
+  return t.status.takeover(who, at === null ? null : formatTime(at));
+}
+
+/** The likeliest `host:port` at which others reach this peer; null if it has none but a key in the public network. */
+export function ownAddress({ key, members }: NodeStatus): string | null {
+  const addresses = members.find((member) => member.key === key)?.address.split(',') ?? [];
+  return addresses.find((address) => address !== '' && !isInPublicNetwork(address)) ?? null;
+}
+
+/** The window's title: the unread messages of all groups, and the app's name. A tile names its peer and role instead. */
+export function titleOf(state: ChatState): string {
+  const { app, status } = state;
+  const unread = app.groups.reduce((sum, group) => sum + countedIn(state, group), 0);
+  const isNamed = app.isTile === true && status !== null;
+  const name = isNamed
+    ? t.status.windowTitle(authorIn(status, status.key), describeRole(status))
+    : 'Lockstep';
+  return t.groups.windowTitle(unread, name);
+}

@@ -1,0 +1,45 @@
+/** Texts of the status panel, and of gaps in the numbers. */
+import type { GapCause } from '../../view/gap.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, plural } = grammarOf('en-GB');
+
+const CAUSES: Readonly<Record<GapCause, readonly [one: string, other: string]>> = {
+  message: ['message in another topic', 'messages in other topics'],
+  reaction: ['reaction', 'reactions'],
+  edit: ['edit', 'edits'],
+  deletion: ['deletion', 'deletions'],
+  list: ['step in a list', 'steps in lists'],
+  topic: ['change of a topic', 'changes of topics'],
+  invite: ['change of an invitation', 'changes of invitations'],
+  member: ['change of a member', 'changes of members'],
+  election: ['choice of a leader', 'choices of a leader'],
+  voters: ['change of who has a vote', 'changes of who has a vote'],
+  features: ['note of what an app can read', 'notes of what an app can read'],
+  other: ['other entry', 'other entries'],
+};
+
+export const status = {
+  status: {
+    title: 'This computer',
+    you: 'You',
+    address: 'Address',
+    id: (id: number) => `id ${id}`,
+    online: 'online',
+    away: 'away',
+    /** Of a window among those of other peers: “Peer 3 · leader”. */
+    windowTitle: (name: string, role: string) => `${name} · ${role.toLowerCase()}`,
+    /** In the head of a narrow window, behind one's own role. */
+    leads: (name: string) => `${name} leads`,
+    /** `who` is null for this user; `time` is null if it is not known here. */
+    takeover: (who: string | null, time: string | null) =>
+      `${who === null ? 'You have a higher id, and take' : `${who} has a higher id, and takes`} the lead ${time === null ? 'after an hour in the group' : `at ${time}`}.`,
+  },
+
+  gap: {
+    cause: (cause: GapCause, times: number) =>
+      `${count(times)} ${plural(times, { one: CAUSES[cause][0], other: CAUSES[cause][1] })}`,
+    explained: (from: number, to: number, causes: readonly string[]) =>
+      `${from === to ? `#${from}` : `#${from} to #${to}`} went to ${and(causes)}.`,
+  },
+};

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { encodeReaction } from '../record/contents.ts';
+import { REACTION } from '../record/record.ts';
+import { unsigned } from '../record/testing/unsigned.ts';
+import { explainGap } from './gap.ts';
+
+const message = '01900000-0000-7000-8000-000000000009';
+const reaction = {
+  kind: 'message',
+  body: unsigned(REACTION, encodeReaction({ message, emoji: '👍', isOn: true })),
+};
+
+test('a gap names its causes in order, and counts what was not read as other entries', () => {
+  const entries = [{ kind: 'leader' }, reaction, { kind: 'voters' }, reaction];
+  expect(explainGap(entries, 10)).toEqual([
+    { cause: 'election', times: 1 },
+    { cause: 'reaction', times: 2 },
+    { cause: 'voters', times: 1 },
+    { cause: 'other', times: 6 },
+  ]);
+});

@@ -1,0 +1,55 @@
+/** What took the numbers between two rows: every entry of the log has a number, and only some entries make a row. */
+import type { Entry } from '../protocol/types.ts';
+import { type Said, saidIn } from '../record/said.ts';
+
+/** Entries that are read to explain one gap. The rest of a longer gap counts as `other`. */
+export const GAP_READ_MAX = 200;
+
+const CAUSES = {
+  text: 'message',
+  unknown: 'other',
+  void: 'other',
+  reaction: 'reaction',
+  edit: 'edit',
+  'link-preview': 'edit',
+  // An erased record may have been a message of another topic or an edit; its bytes no longer say.
+  erased: 'other',
+  deletion: 'deletion',
+  hiding: 'deletion',
+  pick: 'list',
+  option: 'list',
+  closing: 'list',
+  filing: 'topic',
+  move: 'topic',
+  topic: 'topic',
+  invite: 'invite',
+  revocation: 'invite',
+  admission: 'member',
+  appointment: 'member',
+  removal: 'member',
+  departure: 'member',
+  'member-name': 'member',
+  'group-name': 'other',
+  features: 'features',
+} as const satisfies Record<Said['kind'], string>;
+
+export type GapCause = (typeof CAUSES)[Said['kind']] | 'election' | 'voters';
+
+/** How many numbers each cause took, in the order of their first entries. */
+export type Gap = readonly { readonly cause: GapCause; readonly times: number }[];
+
+/** Explains a gap of `length` numbers by the entries that were read of it. */
+export function explainGap(entries: readonly Entry[], length: number): Gap {
+  const counts = new Map<GapCause, number>();
+  const add = (cause: GapCause, times: number): void => {
+    counts.set(cause, (counts.get(cause) ?? 0) + times);
+  };
+  for (const entry of entries) add(causeOf(entry), 1);
+  if (length > entries.length) add('other', length - entries.length);
+  return [...counts].map(([cause, times]) => ({ cause, times }));
+}
+
+function causeOf({ body, kind }: Entry): GapCause {
+  if (kind === 'message') return CAUSES[saidIn(body).kind];
+  return kind === 'leader' ? 'election' : 'voters';
+}
