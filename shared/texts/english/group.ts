@@ -15,7 +15,7 @@ export const group = {
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} new`,
     newAloud: 'new',
     /** Of the window: “(3) Lockstep”. */
-    windowTitle: (unread: number, name = 'Lockstep') =>
+    windowTitle: (unread: number, name: string) =>
       unread === 0 ? name : `(${countUpTo(UNREAD_MAX, unread)}) ${name}`,
     you: 'You',
     says: (name: string) => `${name}: `,

@@ -14,7 +14,7 @@ export const group = {
     calledAloud: 'du wirst erwähnt, oder jemand hat dir geantwortet',
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} neu`,
     newAloud: 'neu',
-    windowTitle: (unread: number, name = 'Lockstep') =>
+    windowTitle: (unread: number, name: string) =>
       unread === 0 ? name : `(${countUpTo(UNREAD_MAX, unread)}) ${name}`,
     you: 'Du',
     says: (name: string) => `${name}: `,
