@@ -1,6 +1,6 @@
 /**
  * Runs before every test file. Replaces the one-second deadlines of `vi.waitFor` and Testing Library, which a busy
- * machine misses, and fast-check's random seed.
+ * machine misses, fast-check's random seed, and the slow comparison of bytes.
  */
 import { readFileSync } from 'node:fs';
 import { expect, vi } from 'vitest';
@@ -11,6 +11,14 @@ if (vi.waitFor.name !== 'patient') {
   vi.waitFor = withDefaults(vi.waitFor);
   vi.waitUntil = withDefaults(vi.waitUntil);
 }
+
+// `toEqual` walks bytes one by one, which takes seconds for each megabyte.
+expect.addEqualityTesters([
+  (a: unknown, b: unknown) => {
+    const areBytes = a instanceof Uint8Array && b instanceof Uint8Array;
+    return areBytes && a.constructor === b.constructor ? Buffer.compare(a, b) === 0 : undefined;
+  },
+]);
 
 // Each library takes a while to load, so only the files that use one pay for it.
 const path = expect.getState().testPath ?? '';

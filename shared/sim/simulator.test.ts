@@ -38,27 +38,6 @@ describe('a run', () => {
     expect(again.coverage.delivered).toBeGreaterThan(0);
     expect(again.failure).toBeNull();
   });
-
-  test('keeps every guarantee, for forty seeds', () => {
-    const failures = [];
-    for (let seed = 1_000; seed < 1_040; seed++) {
-      const { failure } = runSchedule(core, drawOptions(seed, 600));
-      if (failure !== null) failures.push({ seed, failure });
-    }
-    expect(failures).toEqual([]);
-  });
-
-  test('keeps every guarantee for the honest while one machine lies, for a hundred seeds', () => {
-    const failures = [];
-    let lies = 0;
-    for (let seed = 1; seed <= 100; seed++) {
-      const { failure, coverage } = runSchedule(core, withLiar(drawOptions(seed, 100)));
-      if (failure !== null) failures.push({ seed, failure });
-      lies += coverage.lies;
-    }
-    expect(failures).toEqual([]);
-    expect(lies).toBeGreaterThan(3_000);
-  });
 });
 
 test('a node that ends for the word of anybody is noticed', () => {

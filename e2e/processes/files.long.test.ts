@@ -1,0 +1,252 @@
+/** Large files across crashes, wrong bytes, deletions and full disks. */
+import { execFileSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { PIECE_BYTES } from '../../shared/files/pieces.ts';
+import { Cluster } from './cluster.ts';
+import type { PeerProcess } from './peer-process.ts';
+import { Undo } from './undo.ts';
+import {
+  folder,
+  makeFile,
+  sendFile,
+  digestOf,
+  arrived,
+  saved,
+  copyFrom,
+  bytesOnDisk,
+  onThree,
+  emptied,
+} from './fixtures/files.ts';
+
+/** Asks for the file of a message as soon as a peer has that. */
+async function fetchFile(peer: PeerProcess, message: string): Promise<void> {
+  await peer.until('the message', () => peer.final.some((entry) => entry.message === message));
+  peer.send({ cmd: 'fetch', message });
+}
+
+/** Without what is noted about them. */
+function filesOnDisk(cluster: Cluster, id: number): readonly string[] {
+  return bytesOnDisk(cluster, id).filter((name) => !name.includes('.'));
+}
+
+function has(cluster: Cluster, id: number, digest: string): boolean {
+  return existsSync(join(cluster.dataOf(id), 'files.noindex', digest));
+}
+
+function hasWhole(cluster: Cluster, id: number, digest: string): boolean {
+  return has(cluster, id, `${digest}.list`);
+}
+
+/** Whether each piece of a file is at one of these peers. */
+function haveTogether(
+  cluster: Cluster,
+  ids: readonly number[],
+  { bytes, digest }: { readonly bytes: Buffer; readonly digest: string },
+): boolean {
+  if (!ids.every((id) => has(cluster, id, digest))) return false;
+  const copies = ids.map((id) => readFileSync(join(cluster.dataOf(id), 'files.noindex', digest)));
+  for (let from = 0; from < bytes.length; from += PIECE_BYTES) {
+    const piece = bytes.subarray(from, from + PIECE_BYTES);
+    const isPiece = (copy: Buffer): boolean =>
+      copy.subarray(from, from + PIECE_BYTES).equals(piece);
+    if (!copies.some(isPiece)) return false;
+  }
+  return true;
+}
+
+/** Ada deletes the message with a file, which takes that from every disk. */
+async function deleteFile(cluster: Cluster, message: string): Promise<void> {
+  cluster.peer(1).send({ cmd: 'delete', message });
+  await emptied(cluster, [1, 2, 3]);
+}
+
+test('a large file comes when somebody wants it, and goes on after a crash', async () => {
+  await onThree(async ({ cluster }) => {
+    const film = makeFile('film.mp4', 40_000_000);
+    const message = await sendFile(cluster.peer(1), film.path);
+    const own = await digestOf(cluster.peer(2), message);
+    expect(bytesOnDisk(cluster, 2)).toEqual([]);
+    cluster.peer(2).send({ cmd: 'fetch', message });
+    await cluster
+      .peer(2)
+      .event('file', ({ digest, here, size }) => digest === own && here > 0 && here < size);
+    await cluster.peer(2).kill();
+    const again = await cluster.startPeer(2);
+    await again.event('file', ({ here, size }) => here === size);
+    const to = join(folder, 'film');
+    again.send({ cmd: 'save', message, to, ref: 1 });
+    await again.event('saved');
+    expect(readFileSync(to).equals(film.bytes)).toBe(true);
+    await deleteFile(cluster, message);
+  });
+});
+
+test('Ada is killed before anybody has all of her film, and each of the others later: both finish', async () => {
+  await onThree(async ({ cluster }) => {
+    const { bytes, path } = makeFile('film', 12_000_000);
+    const message = await sendFile(cluster.peer(1), path);
+    for (const id of [2, 3]) await fetchFile(cluster.peer(id), message);
+    const digest = await digestOf(cluster.peer(2), message);
+    await cluster
+      .peer(2)
+      .until('all pieces', () => haveTogether(cluster, [2, 3], { bytes, digest }));
+    await cluster.peer(1).kill();
+    for (const id of [2, 3]) {
+      await cluster.peer(id).kill();
+      await cluster.startPeer(id);
+    }
+    for (const id of [2, 3]) {
+      const peer = cluster.peer(id);
+      await peer.until('all of it', () => hasWhole(cluster, id, digest));
+      expect((await copyFrom(peer, message)).equals(bytes)).toBe(true);
+    }
+    await cluster.startPeer(1);
+    await deleteFile(cluster, message);
+  });
+});
+
+test('wrong bytes are not taken, and the right ones come from somebody else', async () => {
+  await onThree(async ({ cluster }) => {
+    const { bytes, path } = makeFile('film', 12_000_000);
+    const message = await sendFile(cluster.peer(1), path);
+    const [, ben, cleo] = [1, 2, 3].map((id) => cluster.peer(id)) as [
+      never,
+      PeerProcess,
+      PeerProcess,
+    ];
+    await fetchFile(ben, message);
+    const digest = await arrived(ben, message);
+    await cluster.peer(1).kill();
+    // Ben still says that he has all of it.
+    writeFileSync(join(cluster.dataOf(2), 'files.noindex', digest), randomBytes(bytes.length));
+    await fetchFile(cleo, message);
+    await cleo.until('the list of its pieces', () => has(cluster, 3, digest));
+    await cluster.startPeer(1);
+    await arrived(cleo, message);
+    expect((await copyFrom(cleo, message)).equals(bytes)).toBe(true);
+    await deleteFile(cluster, message);
+  });
+});
+
+test('a deleted file goes from every disk: while it comes, where somebody was away, and if it was sent twice', async () => {
+  await onThree(async ({ cluster }) => {
+    const [ada, ben, cleo] = [1, 2, 3].map((id) => cluster.peer(id)) as [
+      PeerProcess,
+      PeerProcess,
+      PeerProcess,
+    ];
+    const film = makeFile('film', 60_000_000).path;
+    const [first, second] = [await sendFile(ada, film), await sendFile(ada, film)];
+    const notes = await sendFile(ada, makeFile('notes', 500_000).path);
+    const small = await arrived(ben, notes);
+    await arrived(cleo, notes);
+    await cleo.kill();
+    ada.send({ cmd: 'delete', message: first }, { cmd: 'delete', message: notes });
+    await ben.until('notes deleted', () => !has(cluster, 2, small));
+    expect(filesOnDisk(cluster, 1)).toHaveLength(1);
+    ben.send({ cmd: 'fetch', message: second });
+    await ben.event('file', ({ here, size }) => here > 0 && size === 60_000_000);
+    ada.send({ cmd: 'delete', message: second });
+    await emptied(cluster, [1, 2]);
+    await cluster.startPeer(3);
+    await emptied(cluster, [3]);
+  });
+});
+
+/** A newcomer's copy of a file does not count for an hour. A restarted peer takes no voter that it knows for a newcomer. */
+async function endNewcomersHour(cluster: Cluster): Promise<void> {
+  await cluster.stop();
+  await Promise.all([...cluster.peers.keys()].map((id) => cluster.startPeer(id)));
+  await cluster.settled();
+}
+
+test('disks that are full keep two copies of every file, and cupboards have them all', async () => {
+  const cluster = await Cluster.start(3, ['--keep-files', '40M']);
+  try {
+    await endNewcomersHour(cluster);
+    const send = (name: string): Promise<string> =>
+      sendFile(cluster.peer(1), makeFile(name, 12_000_000).path);
+    const digests: string[] = [];
+    for (const message of [await send('a'), await send('b'), await send('c')]) {
+      await arrived(cluster.peer(2), message);
+      digests.push(await arrived(cluster.peer(3), message));
+    }
+    const copies = (): readonly number[] =>
+      digests.map((digest) => [1, 2, 3].filter((id) => has(cluster, id, digest)).length);
+    expect(copies()).toEqual([3, 3, 3]);
+
+    // Now everybody needs room at the same time. Only one of the three may drop the oldest file.
+    await send('d');
+    await cluster.peer(1).until('one has dropped it', () => copies()[0] !== 3);
+    for (const id of [1, 2, 3]) cluster.peer(id).send({ cmd: 'send', text: `Room at ${id}?` });
+    await cluster.peer(2).until('texts', () => cluster.peer(2).texts().length === 7);
+    // The others ask before they drop it, and have an answer within two seconds.
+    for (const end = Date.now() + 3_000; Date.now() < end;) {
+      expect(Math.min(...copies())).toBe(2);
+      await cluster.peer(1).change(100);
+    }
+  } finally {
+    await cluster.close();
+  }
+});
+
+test('a file that was taken off a computer comes back when somebody wants it', async () => {
+  await onThree(async ({ cluster }) => {
+    await endNewcomersHour(cluster);
+    const [ada, ben, cleo] = [cluster.peer(1), cluster.peer(2), cluster.peer(3)];
+    const message = await sendFile(ada, makeFile('notes', 2_000_000).path);
+    await saved(ben, message);
+    const digest = await arrived(cleo, message);
+    for (const peer of [ben, cleo]) peer.send({ cmd: 'free', message });
+    await ben.until('gone', () => filesOnDisk(cluster, 2).length === 0);
+    await cleo.until('gone', () => filesOnDisk(cluster, 3).length === 0);
+    ada.send({ cmd: 'free', message, ref: 'last' });
+    await ada.event('error', ({ ref }) => ref === 'last');
+    // Ben wants it while nobody is here who has it, and still does after a restart.
+    await ada.kill();
+    ben.send({ cmd: 'fetch', message });
+    await ben.event(
+      'file',
+      ({ digest: of, isWanted, sources }) => of === digest && isWanted && sources === 0,
+    );
+    await ben.kill();
+    const again = await cluster.startPeer(2);
+    await cluster.startPeer(1);
+    await again.event('file', ({ here, size }) => here === size);
+    await deleteFile(cluster, message);
+  });
+});
+
+test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
+  'files leave the disk room for the conversation',
+  async () => {
+    const [cluster, undo] = [new Cluster(), new Undo()];
+    let ben: PeerProcess | null = null;
+    try {
+      const ada = await cluster.startPeer(1);
+      const small = cluster.dataOf(2);
+      mkdirSync(small, { recursive: true });
+      undo.add('umount', '-l', small);
+      execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64m', 'lockstep-test', small]);
+      ben = await cluster.startPeer(2);
+      const { final } = ben;
+      await cluster.settled();
+
+      const { path } = makeFile('photo.png', 100_000);
+      const message = await sendFile(ada, path);
+      await ben.until('the message', () => final.some((one) => one.message === message));
+      await ben.event('file', ({ isWanted }) => !isWanted);
+      ben.send({ cmd: 'send', file: path, ref: 'mine' }, { cmd: 'send', text: 'No room here.' });
+      expect((await ben.event('error', ({ ref }) => ref === 'mine')).message).toContain('no room');
+      await ada.until('the text', () => ada.texts().includes('No room here.'));
+      expect(filesOnDisk(cluster, 2)).toEqual([]);
+    } finally {
+      await ben?.kill();
+      await undo.now();
+      await cluster.close();
+    }
+  },
+);

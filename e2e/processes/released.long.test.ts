@@ -1,0 +1,115 @@
+/** What apps of the first release make of previews, topics, lists and features that they do not know. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createLogger } from '../../main/log.ts';
+import { openPeer, type Peer } from '../../main/node/peer.ts';
+import { memoryFolder, openMemoryLogStore } from '../../main/storage/memory-log-store.ts';
+import { OWN_FEATURES } from '../../shared/features.ts';
+import { onSite } from '../../shared/invites/link.ts';
+import { ok } from '../../shared/result.ts';
+import { cliPath } from './peer-process.ts';
+import { released } from './releases.ts';
+import { group, says } from './fixtures/released.ts';
+
+const firstRelease = released('e07d30d');
+
+test('the older version shows a text without its preview, also when it is hidden, and no line for that', async () => {
+  const newer = await group.startPeer(1);
+  // It reads the invitations of an app with a site, too.
+  const invitation = onSite('https://a.example', await newer.invite());
+  const older = await group.startPeer(2, ['--invite', invitation], firstRelease);
+  const address = 'https://a.example';
+  await says(newer, address);
+  const [text] = newer.final.filter((entry) => entry.text === address);
+  newer.send({ cmd: 'preview', message: text?.message, address, title: 'A page', ref: 'added' });
+  const { message } = await newer.event('accepted', ({ ref }) => ref === 'added');
+  newer.send({ cmd: 'hide', message: text?.message, ref: 'hidden' });
+  await newer.event('accepted', ({ ref }) => ref === 'hidden');
+  await says(newer, 'look at that');
+  const preview = older.final.find((entry) => entry.message === message);
+  expect(preview).toMatchObject({ kind: 'message', text: null });
+  expect(older.texts()).toEqual([address, 'look at that']);
+  // Without a quorum it would have one, so the text goes alone.
+  await older.kill();
+  await newer.statusWhere('no quorum', ({ established }) => !established);
+  newer.send({ cmd: 'preview', message: text?.message, address, title: 'A page', ref: 'alone' });
+  expect(await newer.event('error', ({ ref }) => ref === 'alone')).toMatchObject({
+    code: 'BAD_COMMAND',
+  });
+});
+
+test('the older version shows the words of a topic, and what it exports of a list can be verified', async () => {
+  const newer = await group.startPeer(1);
+  const older = await group.startPeer(2, [], firstRelease);
+  const message = await newer.say({
+    cmd: 'list',
+    look: 'task',
+    text: 'Who drives?',
+    topic: 'Trip',
+  });
+  await newer.say({ cmd: 'pick', message });
+  await group.allFinal([await newer.say({ cmd: 'send', text: 'I do', topic: 'Trip' })]);
+  expect(older.texts()).toEqual(['I do']);
+  await says(older, 'thank you');
+  // An export of that version has the fields of these events.
+  await newer.quit();
+  const file = join(group.home, 'export.json');
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, [cliPath, ...args], { encoding: 'utf8' });
+  expect(run('export', file, '--data', group.dataOf(1)).status).toBe(0);
+  const asOlder = readFileSync(file, 'utf8').replaceAll(
+    /^\{"seq":(\d+),.*?(,"after":.*)$/gm,
+    (line, seq: string, rest: string) => {
+      const { event: _, ...fields } = older.final.find((entry) => entry.seq === Number(seq)) ?? {
+        event: null,
+      };
+      return 'seq' in fields ? JSON.stringify(fields).slice(0, -1) + rest : line;
+    },
+  );
+  expect(asOlder).not.toContain('Who drives?');
+  writeFileSync(file, asOlder);
+  expect(run('verify', file)).toMatchObject({ status: 0 });
+});
+
+/** A peer of a later version, in this process: it can read something that no app can read today. */
+async function openLaterPeer(id: number, invite: string): Promise<Peer> {
+  const folder = memoryFolder();
+  const opened = await openPeer(
+    {
+      ...{ data: '', id, host: '127.0.0.1', port: 0, seeds: [], invite, code: null, name: null },
+      features: OWN_FEATURES | (1 << 20),
+      inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
+      openStore: ({ handlers, tail }) =>
+        Promise.resolve(ok(openMemoryLogStore(folder, tail, handlers))),
+      log: createLogger({ level: 'error', write: () => {} }),
+    },
+    () => {},
+  );
+  if (!opened.ok) throw new Error(opened.error.message);
+  return opened.value;
+}
+
+test('a later app says what it can read, which tells people with an older app nothing', async () => {
+  const older = await group.startPeer(1, [], firstRelease);
+  const later = await openLaterPeer(2, await older.invite());
+  try {
+    const { key } = later.status();
+    const isRecord = (event: object): boolean =>
+      'author' in event && event.author === key && !('belonging' in event || 'memberName' in event);
+    const record = await older.until('the record', () => older.final.find(isRecord));
+    expect(record).toMatchObject({ kind: 'message', text: null });
+    await says(older, 'hello');
+    await later.speech.sendMessage('good morning');
+    await older.until('the answer', () => older.texts().includes('good morning'));
+    expect(older.texts()).toEqual(['hello', 'good morning']);
+    // Without a quorum the older app would show a line for it.
+    expect(older.events.filter(({ event }) => event === 'provisional')).toEqual([]);
+  } finally {
+    await later.leave();
+  }
+  await older.quit();
+  const again = await group.startPeer(1, [], firstRelease);
+  await says(again, 'all is here');
+});

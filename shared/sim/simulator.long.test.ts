@@ -1,0 +1,35 @@
+/** The guarantees hold in short schedules, too, with and without a liar. */
+import { describe, expect, test } from 'vitest';
+import { foundGroup } from '../protocol/membership.ts';
+import { Replica } from '../protocol/replica.ts';
+import type { CoreUnderTest } from './core-under-test.ts';
+import { drawOptions, withLiar } from './options.ts';
+import { runSchedule } from './simulator.ts';
+
+const core: CoreUnderTest = {
+  create: (start) => new Replica(start),
+  found: foundGroup,
+};
+
+describe('a run', () => {
+  test('keeps every guarantee, for forty seeds', () => {
+    const failures = [];
+    for (let seed = 1_000; seed < 1_040; seed++) {
+      const { failure } = runSchedule(core, drawOptions(seed, 600));
+      if (failure !== null) failures.push({ seed, failure });
+    }
+    expect(failures).toEqual([]);
+  });
+
+  test('keeps every guarantee for the honest while one machine lies, for a hundred seeds', () => {
+    const failures = [];
+    let lies = 0;
+    for (let seed = 1; seed <= 100; seed++) {
+      const { failure, coverage } = runSchedule(core, withLiar(drawOptions(seed, 100)));
+      if (failure !== null) failures.push({ seed, failure });
+      lies += coverage.lies;
+    }
+    expect(failures).toEqual([]);
+    expect(lies).toBeGreaterThan(3_000);
+  });
+});
