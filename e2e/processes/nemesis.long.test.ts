@@ -8,14 +8,13 @@ import { runNemesis } from './nemesis-run.ts';
 import { openNetwork } from './network.ts';
 
 const ids = [1, 2, 3, 4, 5];
-const lastsMs = 10_000;
 
-/** Add every seed that fails, and remove none. */
-const seeds = [1];
+/** A plan depends on its seed and its length. Add both of every run that fails, and remove none. */
+const seeds = [{ seed: 1, lastsMs: 10_000 }];
 
 test.each(seeds)(
-  'ten seconds of faults from seed %i: nothing lost, doubled or reordered',
-  async (seed) => {
+  'the faults of seed $seed: nothing lost, doubled or reordered',
+  async ({ seed, lastsMs }) => {
     const network = await openNetwork(ids);
     try {
       const kinds = (Object.keys(faultKinds) as FaultKind[]).filter(
@@ -32,5 +31,5 @@ test.each(seeds)(
       await network.close();
     }
   },
-  240_000,
+  900_000,
 );

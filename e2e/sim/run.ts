@@ -279,4 +279,5 @@ function reportFailure(seed: number, outcome: Outcome): void {
   }
   console.log(`replay: ${replayCommand(seed)} --log=full`);
   console.log(`see it: ${replayCommand(seed)} --open`);
+  console.log('keep it: add the seed to e2e/sim/failed-once.ts');
 }
