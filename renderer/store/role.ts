@@ -47,6 +47,6 @@ export function titleOf(state: ChatState): string {
   const isNamed = app.isTile === true && status !== null;
   const name = isNamed
     ? t.status.windowTitle(authorIn(status, status.key), describeRole(status))
-    : 'Lockstep';
+    : undefined;
   return t.groups.windowTitle(unread, name);
 }

@@ -15,8 +15,8 @@ export const group = {
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} new`,
     newAloud: 'new',
     /** Of the window: “(3) Lockstep”. */
-    windowTitle: (unread: number, name: string) =>
-      unread === 0 ? name : `(${countUpTo(UNREAD_MAX, unread)}) ${name}`,
+    windowTitle: (unread: number, name?: string) =>
+      `${unread === 0 ? '' : `(${countUpTo(UNREAD_MAX, unread)}) `}${name ?? 'Lockstep'}`,
     you: 'You',
     says: (name: string) => `${name}: `,
     noMessages: 'No messages yet',

@@ -14,8 +14,8 @@ export const group = {
     calledAloud: 'du wirst erwähnt, oder jemand hat dir geantwortet',
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} neu`,
     newAloud: 'neu',
-    windowTitle: (unread: number, name: string) =>
-      unread === 0 ? name : `(${countUpTo(UNREAD_MAX, unread)}) ${name}`,
+    windowTitle: (unread: number, name?: string) =>
+      `${unread === 0 ? '' : `(${countUpTo(UNREAD_MAX, unread)}) `}${name ?? 'Lockstep'}`,
     you: 'Du',
     says: (name: string) => `${name}: `,
     noMessages: 'Noch keine Nachrichten',
