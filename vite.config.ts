@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
 import { dictionaries } from './build/dictionaries.ts';
-import { POLL } from './e2e/setup/poll.ts';
+import { POLL, WINDOW_POLL } from './e2e/setup/poll.ts';
 import { licenceList, type Part } from './scripts/lib/licences.mjs';
 import { hasDisplay } from './scripts/set-up.mjs';
 import { EVENTS, REQUEST_NAMES } from './shared/ipc/requests.ts';
@@ -273,7 +273,7 @@ export default defineConfig({
           ...common,
           name: 'app',
           // Each look asks a window, which shares the cores with the test.
-          expect: { poll: { ...POLL, interval: 50 } },
+          expect: { poll: WINDOW_POLL },
           ...testsIn('e2e/app/**/*.test.ts'),
           pool: 'forks',
           // Windows on one display share its clipboard: then one file at a time. Without one, each test opens its own.

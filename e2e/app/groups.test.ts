@@ -2,14 +2,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
 import { Cluster } from '../processes/cluster.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { damage } from './damage.ts';
 import { freePort } from '../free-port.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { ANY, like } from './text-patterns.ts';
 
 /** A second group of headless peers. */
 let others: Cluster;
@@ -32,12 +32,12 @@ async function startGroup(
 
 /** The list of groups as it is read out, one line each. */
 async function listed(app: App): Promise<readonly string[]> {
-  const list = app.page.getByRole('navigation', { name: 'Groups' }).getByRole('listitem');
+  const list = app.page.getByRole('navigation', { name: t.groups.title }).getByRole('listitem');
   return (await list.allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' '));
 }
 
 function says(...parts: readonly string[]): unknown {
-  return expect.stringMatching(new RegExp(parts.join('.*')));
+  return expect.stringMatching(like(parts.join(ANY)));
 }
 
 /** The data folder of a group, found by what the app remembers of it. */
@@ -59,11 +59,11 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   await app.say('I can bring the stove');
   await lake.peer.until('Ada is heard', () => lake.peer.texts().length === 1);
 
-  await app.page.getByRole('button', { name: 'New group', exact: true }).click();
+  await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
   await app.startGroup({ id: 5, name: 'Ada', port: await freePort() }, 'Diary');
   await app.untilOpen();
   await app.say('Dear diary');
-  await expect.poll(() => app.messages('final'), patient).toEqual(['Dear diary']);
+  await expect.poll(() => app.messages('final')).toEqual(['Dear diary']);
 
   // An invitation in a conversation leads to the card for joining, and later to the group.
   lake.peer.send({ cmd: 'send', text: `Come to the lab, too: ${lab.invite}` });
@@ -72,7 +72,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   await link.waitFor();
   await app.photograph('invitation-in-a-message');
   await link.click();
-  const joining = app.page.getByRole('button', { name: 'Join Lab' });
+  const joining = app.page.getByRole('button', { name: t.invitation.join('Lab').join('') });
   await joining.waitFor();
   await app.photograph('invitation-followed');
   await joining.click();
@@ -82,31 +82,35 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   await link.click();
   await heading.waitFor();
   await expect
-    .poll(() => listed(app), patient)
+    .poll(() => listed(app))
     .toEqual([
-      says('Lab', 'No messages yet'),
+      says('Lab', t.groups.noMessages),
       says('Lake weekend', 'Ben: Come to the lab, too'),
-      says('Diary', 'You: Dear diary'),
+      says('Diary', `${t.groups.says(t.groups.you)}Dear diary`),
     ]);
 
   lake.peer.send({ cmd: 'send', text: 'Who drives?' });
   lab.peer.send({ cmd: 'send', text: 'The queue is open' });
-  await expect.poll(() => app.messages('final'), patient).toEqual(['The queue is open']);
+  await expect.poll(() => app.messages('final')).toEqual(['The queue is open']);
   await expect
-    .poll(() => listed(app), patient)
-    .toContainEqual(says('Lake weekend', 'Ben: Who drives\\?', '1 new'));
-  await expect.poll(() => app.page.title(), patient).toBe('(1) Lockstep');
+    .poll(() => listed(app))
+    .toContainEqual(says('Lake weekend', 'Ben: Who drives?', t.groups.unread(1)));
+  await expect.poll(() => app.page.title()).toBe(t.groups.windowTitle(1));
   await app.photograph('groups');
   await app.group('Lake weekend').click();
-  const talk = ['I can bring the stove', says('^Come to the lab, too:'), 'Who drives?'];
-  await expect.poll(() => app.messages('final'), patient).toEqual(talk);
-  await expect.poll(() => app.page.title(), patient).toBe('Lockstep');
+  const talk = [
+    'I can bring the stove',
+    expect.stringMatching(/^Come to the lab, too:/),
+    'Who drives?',
+  ];
+  await expect.poll(() => app.messages('final')).toEqual(talk);
+  await expect.poll(() => app.page.title()).toBe(t.groups.windowTitle(0));
   await app.group('Diary').click();
-  await expect.poll(() => app.messages('final'), patient).toEqual(['Dear diary']);
+  await expect.poll(() => app.messages('final')).toEqual(['Dear diary']);
   expect(app.complaints).toEqual([]);
   await app.closeWindow();
   for (const { peer } of [lake, lab]) {
-    await expect.poll(async () => (await peer.status()).voters, patient).toEqual([1]);
+    await expect.poll(async () => (await peer.status()).voters).toEqual([1]);
   }
 
   // Another process has the diary open. It is left to it.
@@ -116,31 +120,29 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   lab.peer.send({ cmd: 'send', text: 'one' }, { cmd: 'send', text: 'two' });
   const again = await desk.open({ data: app.data });
   const alert = again.page.getByRole('alert');
-  await expect.poll(() => alert.innerText(), patient).toMatch(/another program/i);
+  await expect.poll(() => alert.innerText()).toContain(t.endings.DATA_IN_USE.title);
   await again.photograph('data-in-use');
   await holder.quit();
   damage(join(diary, 'lockstep.db'));
-  await again.page.getByRole('button', { name: 'Open again' }).click();
-  await expect.poll(() => alert.innerText(), patient).toMatch(/damaged/i);
+  await again.page.getByRole('button', { name: t.cards.openAgain }).click();
+  await expect.poll(() => alert.innerText()).toContain(t.endings.CORRUPT.title);
   await again.photograph('damaged');
   await expect
-    .poll(() => listed(again), patient)
+    .poll(() => listed(again))
     .toEqual([
-      says('Lab', 'Mara: two', '2 new'),
-      says('Lake weekend', 'Ben: Who drives\\?'),
-      says('Diary', 'Its data is damaged'),
+      says('Lab', 'Mara: two', t.groups.unread(2)),
+      says('Lake weekend', 'Ben: Who drives?'),
+      says('Diary', t.endings.CORRUPT.short),
     ]);
   await again.photograph('groups-damaged');
-  await again.page.getByRole('button', { name: 'New group', exact: true }).click();
-  await again.page.getByRole('heading', { name: 'Start a group' }).waitFor();
+  await again.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+  await again.page.getByRole('heading', { name: t.start.start.title }).waitFor();
 
   await again.group('Lake weekend').click();
-  await expect.poll(() => again.messages('final'), patient).toEqual(talk);
+  await expect.poll(() => again.messages('final')).toEqual(talk);
   await again.say('Me, then');
   await lake.peer.until('Ada is heard again', () => lake.peer.texts().includes('Me, then'));
   await again.group('Lab').click();
-  await again.page.getByRole('separator', { name: 'New since you looked' }).waitFor();
-  await expect
-    .poll(() => again.messages('final'), patient)
-    .toEqual(['The queue is open', 'one', 'two']);
+  await again.page.getByRole('separator', { name: t.conversation.freshAloud }).waitFor();
+  await expect.poll(() => again.messages('final')).toEqual(['The queue is open', 'one', 'two']);
 });

@@ -2,28 +2,14 @@
  * Members who send what no window of ours would: names, times and texts made to break a page, or to speak for
  * somebody else. The window shows the conversation, then and after a restart.
  */
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { createIdentity } from '../../main/keys/identity.ts';
+import { t } from '../../shared/texts/texts.ts';
 import { forge, intrude, newerRecord } from '../processes/attacker.ts';
-import { Cluster } from '../processes/cluster.ts';
 import { freePort } from '../free-port.ts';
-import { type App, Desk, PATIENCE_MS } from './electron-app.ts';
-
-const patient = { timeout: PATIENCE_MS };
-
-let desk: Desk;
-let cluster: Cluster;
-
-beforeEach(() => {
-  desk = new Desk();
-  cluster = new Cluster();
-});
-
-afterEach(async ({ task }) => {
-  if (task.result?.state === 'fail') await desk.keepTraces(task.name);
-  await desk.close();
-  await cluster.close();
-});
+import type { App } from './electron-app.ts';
+import { cluster, desk } from './own-desk.ts';
+import { settled } from './settled.ts';
 
 /** A program's clock, set as late as dates go. */
 const lastDays = {
@@ -47,7 +33,7 @@ const texts = [
 /** Everybody's messages are there, none of them did anything, and nothing reaches beyond the window. */
 async function expectUnhurt(app: App): Promise<void> {
   const shown = async () => (await app.messages('final')).toSorted();
-  await expect.poll(shown, patient).toEqual([...texts, 'I am still here'].toSorted());
+  await expect.poll(shown).toEqual([...texts, 'I am still here'].toSorted());
   const page = await app.page.evaluate(() => ({
     hurt: 'hurt' in window,
     isWide: [...document.querySelectorAll('body, .list, .details-body')].some(
@@ -76,6 +62,7 @@ test('hostile names, times and texts leave the window whole', async () => {
     args: ['--id', '9', '--name', 'Ada', ...listen, '--invite', invite],
   });
   await app.untilOpen();
+  await settled([app], { leader: 9, connected: 5 });
   for (const [index, text] of texts.entries()) {
     cluster.peer(index + 1).send({ cmd: 'send', text, ref: index });
     await cluster.peer(index + 1).event('accepted');
@@ -105,10 +92,12 @@ test('words that somebody else has put into a mouth are marked, and what only a 
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
   const args = ['--id', '2', ...listen, '--invite', await peer.invite()];
   const app = await desk.open({ args });
-  await app.conversation.getByText('Something that only a newer Lockstep can show.').waitFor();
+  await app.conversation.getByText(t.rows.unknown).waitFor();
   peer.send({ cmd: 'send', text: 'Hello' });
   const final = expect.arrayContaining(['I resign', 'Hello']);
-  await expect.poll(() => app.messages('final'), patient).toEqual(final);
-  const marked = app.page.getByRole('article').filter({ hasText: 'Not signed by Ada' });
+  await expect.poll(() => app.messages('final')).toEqual(final);
+  const marked = app.page
+    .getByRole('article')
+    .filter({ hasText: t.message.unsigned('Ada').join('') });
   expect(await marked.locator('.text').allInnerTexts()).toEqual(['I resign']);
 });

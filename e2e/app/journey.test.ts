@@ -4,11 +4,13 @@
  */
 import { expect, test } from 'vitest';
 import type { Page } from '@playwright/test';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import { t } from '../../shared/texts/texts.ts';
+import { german } from '../../shared/texts/german.ts';
+import type { App } from './electron-app.ts';
 import { desk } from './own-desk.ts';
 import { expectSameConversation, openThree } from './three-people.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { settled } from './settled.ts';
+import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 test(
   'three people read the same list with the same numbers, quit one after the other, and meet again',
@@ -26,27 +28,28 @@ test(
     await ada.say(plan);
     said.push(plan);
     await expectSameConversation([ada, ben, cleo], said);
+    await settled([ada, ben, cleo], { leader: 3 });
     for (const app of [ada, ben, cleo]) {
-      await expect.poll(() => app.situation(), patient).toMatch(/^You.* are online\./);
+      await expect
+        .poll(() => app.situation())
+        .toMatch(like(t.situation.established.allSent([ANY, ANY])));
     }
-    const fingerprints = await Promise.all([ada, ben, cleo].map((app) => app.fingerprint()));
-    expect(new Set(fingerprints).size).toBe(1);
     await ada.photograph('conversation');
     expect([ada, ben, cleo].flatMap((app) => app.complaints)).toEqual([]);
 
     // In the evening the leader closes the window first.
     await cleo.closeWindow();
-    for (const app of [ada, ben]) await expect.poll(() => app.leader(), patient).toBe(2);
+    await settled([ada, ben], { leader: 2, voters: 3 });
     await ben.say('Sleep well.');
     said.push('Sleep well.');
     await expectSameConversation([ada, ben], said);
     await ada.photograph('leader-left');
     await ben.closeWindow();
-    await ada.page.getByRole('banner').getByText('Nobody else is here').waitFor();
+    await ada.page.getByRole('banner').getByText(t.situation.nobodyElse).waitFor();
     await ada.say('I will bring the tickets.');
-    await expect.poll(() => ada.messages('unsent'), patient).toEqual(['I will bring the tickets.']);
+    await expect.poll(() => ada.messages('unsent')).toEqual(['I will bring the tickets.']);
     await ada.photograph('evening');
-    const question = '1 message in Ben and Cleo has not been sent yet.';
+    const question = t.closing.question(1, [t.groups.ofPeople(['Ben', 'Cleo'], 0)]);
     expect(await ada.almostCloseWindow()).toBe(question);
     await ada.say('And the tent.');
     await ada.closeWindow();
@@ -63,7 +66,7 @@ test(
     await cleoAgain.say('Not me.');
     said.push('Not me.');
     await expectSameConversation([benAgain, cleoAgain], said);
-    await cleoAgain.page.getByRole('banner').getByText('2 online, 1 away').waitFor();
+    await cleoAgain.page.getByRole('banner').getByText(t.situation.here(2, 1)).waitFor();
     await cleoAgain.photograph('morning');
 
     const adaAgain = await desk.open({ data: ada.data });
@@ -74,9 +77,9 @@ test(
     // Six comings and goings, and as many leaders, are no part of the conversation.
     const notes = (await benAgain.rows()).filter(({ kind }) => kind !== 'message');
     expect(notes.map(({ text }) => text)).toEqual([
-      'Ada started the group',
-      'Ben joined, invited by Ada',
-      'Cleo joined, invited by Ben',
+      t.rows.founded('Ada'),
+      t.rows.invited(['Ben'], 'Ada'),
+      t.rows.invited(['Cleo'], 'Ben'),
     ]);
   },
 );
@@ -87,62 +90,67 @@ function firstMenu(app: App): Promise<string | undefined> {
 
 test('one person chooses another language, and finds the group, the settings and the unsent words again', async () => {
   const app = await desk.open({ args: ['--lang=de'] });
-  await app.page.getByRole('button', { name: 'Gruppe gründen' }).waitFor();
-  expect(await firstMenu(app)).toBe('&Datei');
+  await app.page.getByRole('button', { name: german.start.start.door }).waitFor();
+  expect(await firstMenu(app)).toBe(german.menu.file);
   await app.photograph('first-card-german');
   await app.page.keyboard.press('Control+,');
-  await app.choose('Sprache', 'English');
-  await app.page.getByRole('heading', { name: 'Settings' }).waitFor();
-  await expect.poll(() => firstMenu(app), patient).toBe('&File');
+  await app.choose(german.settings.language, 'English');
+  await app.page.getByRole('heading', { name: t.settings.title }).waitFor();
+  await expect.poll(() => firstMenu(app)).toBe(t.menu.file);
   await app.page.keyboard.press('Escape');
 
   await app.startGroup({ id: 1, name: 'Ada', port: 0 });
   await app.untilOpen();
-  const composer = app.page.getByRole('textbox', { name: 'Message' });
+  const composer = app.composer;
   // 70 KiB are too long for one message.
   const text = 'long '.repeat(14 * 1024);
   await app.say(text);
-  await app.page.getByRole('alert').filter({ hasText: 'bytes' }).waitFor();
+  await app.page
+    .getByRole('alert')
+    .filter({ hasText: like(t.errors.tooLong(ANY_NUMBER, ANY_NUMBER)) })
+    .waitFor();
   expect(await composer.inputValue()).toBe(text);
   expect(await app.messages('final')).toEqual([]);
   await app.photograph('too-long');
   await app.say('see https://a.example/x');
-  await expect.poll(() => app.messages('final'), patient).toEqual(['see https://a.example/x']);
+  await expect.poll(() => app.messages('final')).toEqual(['see https://a.example/x']);
 
   // A native menu takes every key and click until it is closed: what it would show is enough.
-  await app.electron.evaluate(({ Menu }) => {
+  await app.electron.evaluate(({ Menu }, copyLink) => {
     Menu.prototype.popup = function popup(this: Electron.Menu): void {
       const labels = this.items.filter(({ type }) => type !== 'separator').map((i) => i.label);
       (globalThis as { shown?: readonly string[] }).shown = labels;
-      this.items.find(({ label }) => label === 'Copy Link')?.click();
+      this.items.find(({ label }) => label === copyLink)?.click();
     };
-  });
+  }, t.menu.copyLink);
   const shown = () =>
     app.electron.evaluate(() => (globalThis as { shown?: readonly string[] }).shown);
   await composer.click({ button: 'right' });
-  await expect.poll(shown, patient).toEqual(['Cut', 'Copy', 'Paste', 'Select All']);
+  await expect
+    .poll(shown)
+    .toEqual([t.menu.roles.cut, t.menu.roles.copy, t.menu.roles.paste, t.menu.roles.selectAll]);
   await app.page.getByRole('link', { name: 'https://a.example/x' }).click({ button: 'right' });
-  await expect.poll(shown, patient).toEqual(['Copy Link', 'Copy', 'Select All']);
+  await expect.poll(shown).toEqual([t.menu.copyLink, t.menu.roles.copy, t.menu.roles.selectAll]);
   const copied = () => app.electron.evaluate(({ clipboard }) => clipboard.readText());
-  await expect.poll(copied, patient).toBe('https://a.example/x');
+  await expect.poll(copied).toBe('https://a.example/x');
 
   await app.chooseTheme('dark');
-  await composer.fill('not sent yet');
+  await composer.fill('half a thought');
   const width = (page: Page) => page.evaluate(() => window.innerWidth);
   const before = await width(app.page);
   await app.page.keyboard.press('Control+=');
-  await expect.poll(() => width(app.page), patient).toBeLessThan(before);
+  await expect.poll(() => width(app.page)).toBeLessThan(before);
   await app.closeWindow();
 
   const again = await desk.open({ data: app.data, args: ['--lang=de'] });
   await again.untilOpen();
-  await expect.poll(() => again.messages('final'), patient).toEqual(['see https://a.example/x']);
-  expect(await firstMenu(again)).toBe('&File');
+  await expect.poll(() => again.messages('final')).toEqual(['see https://a.example/x']);
+  expect(await firstMenu(again)).toBe(t.menu.file);
   expect(await width(again.page)).toBeLessThan(before);
-  const field = again.page.getByRole('textbox', { name: 'Message' });
-  await expect.poll(() => field.inputValue(), patient).toBe('not sent yet');
+  const field = again.composer;
+  await expect.poll(() => field.inputValue()).toBe('half a thought');
   await again.page.keyboard.type(', but soon');
-  expect(await field.inputValue()).toBe('not sent yet, but soon');
+  expect(await field.inputValue()).toBe('half a thought, but soon');
   const dark = await again.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   await again.chooseTheme('light');
   const light = await again.page.evaluate(() => getComputedStyle(document.body).backgroundColor);

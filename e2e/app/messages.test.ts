@@ -1,12 +1,13 @@
 /** What people do with messages besides writing them, while the leader dies, comes back, and then nobody else is there. */
 import { expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
-import { type App, PATIENCE_MS, pressAt } from './electron-app.ts';
+import { t } from '../../shared/texts/texts.ts';
+import { type App, pressAt } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
 import { linkFrom, meet } from './two-people.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { settled } from './settled.ts';
+import { ANY, like } from './text-patterns.ts';
 
 function message(app: App, text: string): Locator {
   return app.conversation
@@ -29,14 +30,14 @@ async function shown(app: App, text: string): Promise<string> {
       part
         .replaceAll('\ufe0f', '')
         .replaceAll(/\s+/g, ' ')
-        .replace(/^(\S+ \d+) from .*/, '$1')
+        .replace(like(` ${t.message.reactedAloud(ANY)}`), '')
         .trim(),
     )
     .join(' | ');
 }
 
 async function expectShown(apps: readonly App[], text: string, words: string): Promise<void> {
-  for (const app of apps) await expect.poll(() => shown(app, text), patient).toBe(words);
+  for (const app of apps) await expect.poll(() => shown(app, text)).toBe(words);
 }
 
 test('people answer, react, edit and mention, whoever of the others dies and comes back', async () => {
@@ -44,35 +45,32 @@ test('people answer, react, edit and mention, whoever of the others dies and com
   await meet(ada, ben);
   const joinBy = ['--invite', await linkFrom(ada)];
   const cleo = await cluster.startPeer(3, ['--name', 'Cleo'], { joinBy });
-  for (const app of [ada, ben]) {
-    await expect.poll(() => app.leader(), patient).toBe(3);
-    await expect.poll(() => app.voters(), patient).toContain('3 of 3 connected');
-  }
+  await settled([ada, ben], { leader: 3, connected: 3 });
   await ada.say('Who drives?');
   await expectSameConversation([ada, ben], ['Who drives?']);
-  await act(ben, 'Who drives?', 'Reply');
+  await act(ben, 'Who drives?', t.message.reply);
   await ben.page.keyboard.type('I do, @ad');
   await ben.page.keyboard.press('Enter');
   await ben.page.keyboard.type('and you?');
   await ben.photograph('writing-an-answer');
   await ben.page.keyboard.press('Enter');
-  await act(ben, 'Who drives?', 'React');
+  await act(ben, 'Who drives?', t.message.react);
   await ben.page.getByRole('button', { name: '👍' }).click();
-  const answer = 'Answers Ada Who drives? | I do, @Ada and you?';
+  const answer = `${t.message.answersAloud} Ada Who drives? | I do, @Ada and you?`;
   await expectShown([ada, ben], 'I do,', answer);
   await expectShown([ada, ben], 'Who drives?', 'Who drives? | 👍 1');
 
   await cleo.kill();
-  for (const app of [ada, ben]) await expect.poll(() => app.leader(), patient).toBe(2);
-  await ada.page.getByRole('textbox', { name: 'Message' }).press('ArrowUp');
+  await settled([ada, ben], { leader: 2, voters: 3 });
+  await ada.composer.press('ArrowUp');
   await ada.page.keyboard.type(' On Friday, I mean.');
   await ada.page.keyboard.press('Enter');
-  await act(ben, 'Who drives?', 'React');
-  await ben.page.getByRole('button', { name: 'All emoji' }).click();
-  await ben.page.getByRole('searchbox', { name: 'Search emoji' }).fill('sailboat');
+  await act(ben, 'Who drives?', t.message.react);
+  await ben.page.getByRole('button', { name: t.emoji.all }).click();
+  await ben.page.getByRole('searchbox', { name: t.emoji.search }).fill('sailboat');
   await ben.photograph('all-emoji');
   await ben.page.keyboard.press('Enter');
-  const edited = 'Who drives? On Friday, I mean. | edited | 👍 1 | ⛵ 1';
+  const edited = `Who drives? On Friday, I mean. | ${t.message.edited} | 👍 1 | ⛵ 1`;
   await expectShown([ada, ben], 'On Friday', edited);
   await ada.photograph('messages');
 
@@ -81,37 +79,39 @@ test('people answer, react, edit and mention, whoever of the others dies and com
   const said = ['Who drives? On Friday, I mean.', 'I do, @Ada and you?', 'Cleo is gone.'];
   await expectSameConversation([ada, ben], said);
   const cleoAgain = await cluster.startPeer(3);
-  for (const app of [ada, ben]) await expect.poll(() => app.leader(), patient).toBe(3);
-  await expect.poll(() => cleoAgain.texts(), patient).toContain('Cleo is gone.');
+  await settled([ada, ben], { leader: 3, connected: 3 });
+  await expect.poll(() => cleoAgain.texts()).toContain('Cleo is gone.');
   cleoAgain.send({ cmd: 'send', text: 'Cleo again' });
   await expectSameConversation([ada, ben], [...said, 'Cleo again']);
 
   // Alone there is no quorum, and all of it can still be done.
   await Promise.all([ben.kill(), cleoAgain.kill()]);
-  await expect.poll(() => ada.situation(), patient).toMatch(/^Nobody else is here\./);
+  await expect.poll(() => ada.situation()).toContain(t.situation.alone.headline);
   await ada.say('Anybody?');
-  await expect.poll(() => ada.messages('unsent'), patient).toEqual(['Anybody?']);
+  await expect.poll(() => ada.messages('unsent')).toEqual(['Anybody?']);
   expect(await ada.messages('final')).toEqual([...said, 'Cleo again']);
   await ada.photograph('alone');
-  await ada.page.getByRole('button', { name: /^👍 1 from Ben/ }).click();
+  await ada.page.getByRole('button', { name: `👍 1 ${t.message.reactedAloud('Ben')}` }).click();
   await expectShown([ada], 'On Friday', edited.replace('👍 1', '👍 2'));
   const back = await desk.open({ data: ben.data });
   await back.untilOpen();
   await expectSameConversation([ada, back], [...said, 'Cleo again', 'Anybody?']);
   await expectShown([ada, back], 'On Friday', edited.replace('👍 1', '👍 2'));
-  await expect.poll(() => ada.situation(), patient).toMatch(/^You.* are online\./);
-  expect(await ada.voters()).toContain('2 of 3 connected');
+  await settled([ada, back], { leader: 2, voters: 3 });
+  await expect.poll(() => ada.situation()).toContain(t.situation.established.allSent(['Ben']));
 
-  await ada.page.getByRole('button', { name: 'edited' }).click();
-  const details = ada.page.getByRole('dialog', { name: 'About this message' });
+  await ada.page.getByRole('button', { name: t.message.edited }).click();
+  const details = ada.page.getByRole('dialog', { name: t.about.title });
   await details.getByText('Who drives?', { exact: true }).waitFor();
-  await expect.poll(() => details.innerText(), patient).toMatch(/Stored by\s+(.* and|.*,) ?.*you/);
+  await expect
+    .poll(() => details.innerText())
+    .toMatch(new RegExp(`${t.about.storedBy}\\s+.*Ben.*${t.words.you}`));
   await ada.photograph('details');
   await ada.page.keyboard.press('Escape');
 
-  await act(ada, 'On Friday', 'More actions');
-  await ada.page.getByRole('menuitem', { name: 'Delete…' }).click();
-  await ada.page.getByRole('button', { name: 'Delete for everybody' }).click();
-  await expectShown([ada, back], 'I do,', answer.replace('Who drives?', 'Deleted message'));
+  await act(ada, 'On Friday', t.message.moreActions);
+  await ada.page.getByRole('menuitem', { name: t.message.delete }).click();
+  await ada.page.getByRole('button', { name: t.deletion.delete }).click();
+  await expectShown([ada, back], 'I do,', answer.replace('Who drives?', t.message.deleted));
   expect([ada, back].flatMap((app) => app.complaints)).toEqual([]);
 });

@@ -4,20 +4,46 @@
  * the last test closes the window and reads the notes.
  */
 import { readFileSync } from 'node:fs';
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REQUEST_NAMES } from '../../shared/ipc/requests.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import { t } from '../../shared/texts/texts.ts';
+import type { App } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
 
-const patient = { timeout: PATIENCE_MS };
 const networkNotes = join(desk.folder, 'network.json');
 
 let app: App;
 
+/** What the page is made to call: servers of the test's own, so that a broken guard sends nothing off this machine. */
+const calls: string[] = [];
+const tcp = createServer((socket) => {
+  calls.push('tcp');
+  socket.destroy();
+});
+const udp = createSocket('udp4', () => calls.push('udp'));
+let tcpPort: number;
+
+afterAll(() => {
+  tcp.close();
+  udp.close();
+});
+
 beforeAll(async () => {
+  await once(tcp.listen(0, '127.0.0.1'), 'listening');
+  await once(udp.bind(0, '127.0.0.1'), 'listening');
+  tcpPort = (tcp.address() as AddressInfo).port;
   app = await desk.open({
-    args: ['--start-group', '--host', '127.0.0.1', `--log-net-log=${networkNotes}`],
+    args: [
+      '--start-group',
+      '--host',
+      '127.0.0.1',
+      `--log-net-log=${networkNotes}`,
+      '--use-fake-device-for-media-stream',
+    ],
   });
   await app.untilOpen();
 });
@@ -28,8 +54,32 @@ async function forgetRefusedNavigation(): Promise<void> {
   await app.untilOpen();
 }
 
+// This test comes first: nobody has clicked in the window yet.
+test('the page gets the microphone for a click or an answer, and never the camera', async () => {
+  await app.electron.evaluate(({ dialog }) => {
+    dialog.showMessageBox = async () => ({ response: 0, checkboxChecked: false });
+  });
+  const outcomes = await app.page.evaluate(async () => {
+    const asked: MediaStreamConstraints[] = [{ audio: true }, { video: true }];
+    const answers = asked.map((wish) =>
+      navigator.mediaDevices.getUserMedia(wish).then(
+        () => 'granted',
+        (error: Error) => error.name,
+      ),
+    );
+    const devices = await navigator.mediaDevices.enumerateDevices();
+    return [...(await Promise.all(answers)), ...devices.map(({ label }) => label)];
+  });
+  expect(new Set(outcomes)).toEqual(new Set(['NotAllowedError', '']));
+  await app.page.getByRole('button', { name: t.voice.record }).click();
+  const recording = app.page.getByRole('group', { name: t.voice.recording });
+  await recording.getByText(/^0:(?!00)\d\d$/).waitFor();
+  await app.page.keyboard.press('Escape');
+  await recording.waitFor({ state: 'detached' });
+});
+
 test('the content security policy is in force', async () => {
-  const violated = await app.page.evaluate(async () => {
+  const violated = await app.page.evaluate(async (site) => {
     const directives: string[] = [];
     const two = new Promise<void>((resolve) => {
       document.addEventListener('securitypolicyviolation', (event) => {
@@ -37,12 +87,12 @@ test('the content security policy is in force', async () => {
         if (directives.length === 2) resolve();
       });
     });
-    await fetch('https://example.org/').catch(() => undefined);
+    await fetch(site).catch(() => undefined);
     const image = new Image();
-    image.src = 'https://example.org/pixel.png';
+    image.src = `${site}pixel.png`;
     await two;
     return directives;
-  });
+  }, `https://127.0.0.1:${tcpPort}/`);
   expect(violated).toEqual(['connect-src', 'img-src']);
 });
 
@@ -117,17 +167,17 @@ test('links leave the app only by a click of somebody, one for each, and files n
   });
   const seen = () =>
     electron.evaluate(() => (globalThis as unknown as { readonly seen: unknown }).seen);
-  await expect.poll(seen, patient).toEqual({ opened: [], saved: ['data:,x refused'] });
+  await expect.poll(seen).toEqual({ opened: [], saved: ['data:,x refused'] });
   const first = 'https://two.example/?words';
   await page.getByRole('link', { name: 'One' }).click();
-  await expect.poll(seen, patient).toMatchObject({ opened: [first] });
+  await expect.poll(seen).toMatchObject({ opened: [first] });
   await page.getByRole('link', { name: 'One' }).focus();
   // As the system tells it of a real keyboard; Playwright tells it in another way.
   await electron.evaluate(({ BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
     window?.webContents.sendInputEvent({ type: 'keyDown', keyCode: 'Enter' });
   });
-  await expect.poll(seen, patient).toMatchObject({ opened: [first, first] });
+  await expect.poll(seen).toMatchObject({ opened: [first, first] });
 });
 
 test('a request with arguments that the contract does not know is refused without a reason', async () => {
@@ -137,7 +187,7 @@ test('a request with arguments that the contract does not know is refused withou
     ).lockstep;
     return bridge.loadRows({ from: 'one', limit: 1e9 }).catch((error: Error) => error.message);
   });
-  expect(refusal).toContain('Lockstep could not do that');
+  expect(refusal).toContain(t.errors.internal);
   expect(refusal).not.toContain('from');
 });
 
@@ -175,9 +225,9 @@ test('files of others are shown as pictures, and never as a page or a drawing', 
       return { name, mimeType: 'image/png', buffer: Buffer.from(text, 'latin1') };
     }),
   );
-  await page.getByRole('textbox', { name: 'Message' }).press('Enter');
+  await app.composer.press('Enter');
   const rows = app.conversation.getByRole('article');
-  await expect.poll(() => rows.count(), patient).toBe(files.length);
+  await expect.poll(() => rows.count()).toBe(files.length);
   const outcomes = await page.evaluate(async () => {
     const { lockstep } = window as unknown as {
       lockstep: { getApp: (args: object) => Promise<{ selected: string }> };
@@ -225,7 +275,7 @@ interface NetLog {
 
 /** Types a word and clicks on it with the right button; what the dictionaries have in its place. */
 async function misspelled(word: string): Promise<readonly string[]> {
-  const field = app.page.getByRole('textbox', { name: 'Message' });
+  const field = app.composer;
   await field.fill('');
   await field.pressSequentially(`${word} `);
   // The app has to listen before the click, or nobody hears of it.
@@ -245,10 +295,16 @@ async function misspelled(word: string): Promise<readonly string[]> {
 }
 
 test('the app asks for nothing outside, not even for a page that was taken over', async () => {
-  await app.say('A mispelled wrod, and https://names.example/');
+  await app.say(`A mispelled wrod, and https://localhost:${tcpPort}/`);
   await app.conversation.getByRole('link').hover();
-  await app.page.evaluate(async () => {
-    const servers = ['stun:names.example', 'stun:192.0.2.1', 'turn:192.0.2.1?transport=tcp'];
+  const udpPort = udp.address().port;
+  const targets = [
+    `stun:localhost:${udpPort}`,
+    `stun:127.0.0.1:${udpPort}`,
+    `turn:127.0.0.1:${tcpPort}?transport=tcp`,
+    `turn:localhost:${tcpPort}?transport=tcp`,
+  ];
+  await app.page.evaluate(async (servers) => {
     const iceServers = servers.map((urls) => ({ urls, username: 'a', credential: 'b' }));
     const call = new RTCPeerConnection({ iceServers });
     call.createDataChannel('stolen');
@@ -259,9 +315,9 @@ test('the app asks for nothing outside, not even for a page that was taken over'
     });
     await call.setLocalDescription();
     await tried;
-  });
+  }, targets);
   // Its own dictionaries find what is misspelled.
-  await expect.poll(() => misspelled('wrod'), patient).toContain('word');
+  await expect.poll(() => misspelled('wrod')).toContain('word');
   await app.closeWindow();
   const { constants, events } = JSON.parse(readFileSync(networkNotes, 'utf8')) as NetLog;
   const asking = ['URL_REQUEST_START_JOB', 'HOST_RESOLVER_MANAGER_REQUEST', 'UDP_BYTES_SENT'];
@@ -271,5 +327,5 @@ test('the app asks for nothing outside, not even for a page that was taken over'
     .filter(({ type }) => types.includes(type))
     .map(({ params }) => params?.url ?? params?.host ?? params?.address)
     .filter((name) => name !== undefined);
-  expect(asked).toEqual([]);
+  expect({ asked, calls }).toEqual({ asked: [], calls: [] });
 });

@@ -2,9 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { freePort } from '../free-port.ts';
-import { type App, type Desk, PATIENCE_MS } from './electron-app.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import type { App, Desk } from './electron-app.ts';
+import { settled } from './settled.ts';
 
 /** Ada (1) starts a group; Ben (2) and Cleo (3) join by her address, all by the form. */
 export async function openThree(desk: Desk): Promise<readonly [App, App, App]> {
@@ -17,10 +16,7 @@ export async function openThree(desk: Desk): Promise<readonly [App, App, App]> {
   await ben.untilOpen();
   await cleo.joinGroup({ id: 3, name: 'Cleo', port: ports[2] }, seed);
   await cleo.untilOpen();
-  for (const app of [ada, ben, cleo]) {
-    await expect.poll(() => app.leader(), patient).toBe(3);
-    await expect.poll(() => app.voters(), patient).toContain('3 of 3 connected');
-  }
+  await settled([ada, ben, cleo], { leader: 3 });
   return [ada, ben, cleo];
 }
 
@@ -31,7 +27,7 @@ export async function expectSameConversation(
 ): Promise<void> {
   for (const app of apps) {
     const final = async () => (await app.messages('final')).toSorted();
-    await expect.poll(final, patient).toEqual(texts.toSorted());
+    await expect.poll(final).toEqual(texts.toSorted());
   }
   // The rows behind the last message may be on one screen a moment before they are on the other.
   const differing = async () => {
@@ -40,7 +36,7 @@ export async function expectSameConversation(
       .filter((rows) => !isDeepStrictEqual(rows, first))
       .flatMap((rows) => [first, rows]);
   };
-  await expect.poll(differing, patient).toEqual([]);
+  await expect.poll(differing).toEqual([]);
   const numbers = ((await apps[0]?.rows()) ?? []).map((row) => row.seq ?? Infinity);
   expect(numbers).toEqual([...new Set(numbers)].toSorted((a, b) => a - b));
 }

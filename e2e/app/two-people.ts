@@ -1,6 +1,8 @@
 /** How people at windows come together, each in an app of its own. */
+import { t } from '../../shared/texts/texts.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';
+import { settled } from './settled.ts';
 
 /** Ada (1) starts the group “Lake weekend”, and Ben (2) joins by her address, both by the form. */
 export async function meet(ada: App, ben: App): Promise<void> {
@@ -9,12 +11,13 @@ export async function meet(ada: App, ben: App): Promise<void> {
   await ada.untilOpen();
   await ben.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, `127.0.0.1:${port}`);
   await ben.untilOpen();
+  await settled([ada, ben], { leader: 2 });
 }
 
 /** The link that this person's window gives to those who are to come. */
 export async function linkFrom({ page }: App): Promise<string> {
-  await page.getByRole('button', { name: 'Invite', exact: true }).click();
-  const link = await page.getByLabel('Invite link', { exact: true }).inputValue();
+  await page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  const link = await page.getByLabel(t.invite.link, { exact: true }).inputValue();
   await page.keyboard.press('Escape');
   return link;
 }

@@ -1,0 +1,176 @@
+/**
+ * Scenes of the gallery under axe, in both themes: states that real windows are in for a moment, or seldom. Then the
+ * dialogs of a group, a window in which everything is twice as large, and the states that need a real peer.
+ */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
+import { german } from '../../shared/texts/german.ts';
+import { findings } from './axe.ts';
+import { type App, pressAt } from './electron-app.ts';
+import { type Gallery, openGallery } from './gallery.ts';
+import { desk } from './shared-desk.ts';
+import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
+
+const LONG_MS = 240_000;
+
+const WIDE = { width: 1280, height: 800 };
+/** The same window with 200 % zoom has half as many pixels. */
+const LARGE_TEXT = { width: 640, height: 400 };
+/** And one of 700 × 440. */
+const SMALLEST = { width: 350, height: 220 };
+
+let gallery: Gallery;
+let app: App;
+
+beforeAll(async () => {
+  gallery = await openGallery();
+  app = await desk.browse(gallery.address);
+}, LONG_MS);
+
+afterAll(async () => {
+  await gallery.close();
+});
+
+/** Shows a scene in a window of this size. */
+async function show(scene: string, { width, height } = WIDE): Promise<void> {
+  await app.page.setViewportSize({ width, height });
+  await app.page.goto(`${gallery.address}?scene=${scene}`);
+  await app.page.getByRole('main').first().waitFor();
+}
+
+test.each([
+  ...[
+    'opening',
+    'newcomer',
+    'electing',
+    'elections',
+    'catching-up',
+    'no-quorum',
+    'diverged',
+    'club',
+  ],
+  ...['groups', 'joining', 'joining-written', 'port-in-use', 'ended', 'left'],
+])('axe finds nothing in the scene “%s”', async (scene) => {
+  await show(scene);
+  await app.photograph(`scene-${scene}`);
+  expect(await findings(app)).toEqual([]);
+});
+
+test(
+  'nor in the dialogs of a group, and all fit a window twice as large as usual',
+  { timeout: LONG_MS },
+  async () => {
+    const found: string[] = [];
+    const check = async (what: string): Promise<void> => {
+      await app.photograph(`scene-narrow-${what}`);
+      for (const finding of await findings(app)) found.push(`${what}: ${finding}`);
+      // Nobody should have to scroll in two directions to read (WCAG 1.4.10).
+      const isTooWide = await app.page.evaluate(
+        () => document.documentElement.scrollWidth > window.innerWidth,
+      );
+      if (isTooWide) found.push(`${what} is wider than the window`);
+    };
+    await show('no-quorum', LARGE_TEXT);
+    await check('conversation');
+    for (const item of [t.group.rename, t.group.changeName, t.group.export, t.group.leave]) {
+      await app.page.getByRole('button', { name: t.words.more, exact: true }).click();
+      await app.page.getByRole('menuitem', { name: item }).click();
+      await app.page.getByRole('dialog').waitFor();
+      await check(item.replaceAll(/\W/g, ''));
+      await app.page.keyboard.press('Escape');
+    }
+    await show('groups', SMALLEST);
+    const name = await app.page.getByRole('heading', { level: 1 }).boundingBox();
+    expect(name?.width).toBeGreaterThan(100);
+    await app.page.getByRole('button', { name: t.words.more, exact: true }).click();
+    const menu = await app.page.getByRole('menu').boundingBox();
+    expect((menu?.y ?? 0) + (menu?.height ?? 0)).toBeLessThanOrEqual(SMALLEST.height);
+    await check('menu');
+    await show('joining-written', SMALLEST);
+    await check('joining');
+    await show('first', LARGE_TEXT);
+    await check('first-card');
+    expect(found).toEqual([]);
+  },
+);
+
+test('in a narrow window an error is in sight, no hint is cut, and two answers stand together', async () => {
+  const narrow = { width: 480, height: 600 };
+  const { page } = app;
+  await show('port-in-use', narrow);
+  const way = page.getByRole('button', { name: like(t.start.takePort(ANY_NUMBER)) });
+  const below = () =>
+    way.evaluate((it) => Math.floor(it.getBoundingClientRect().bottom) - innerHeight);
+  await expect.poll(below).toBeLessThanOrEqual(0);
+  await show('no-quorum&language=de', narrow);
+  const hint = page.locator('.composer-line').getByText(like(german.situation.alone.detail(ANY)));
+  expect(await hint.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+  await show('dialog-invite-here', narrow);
+  const yes = page.getByRole('button', { name: t.nearby.letIn });
+  const gap = () =>
+    yes.evaluate(
+      (it) =>
+        (it.nextElementSibling?.getBoundingClientRect().left ?? Infinity) -
+        it.getBoundingClientRect().right,
+    );
+  await expect.poll(gap).toBeLessThan(20);
+});
+
+let real: App | undefined;
+
+/** The real app with an empty conversation, and nothing open that was open before. */
+async function inNewGroup(groupName: string): Promise<App> {
+  real ??= await desk.open();
+  await real.page.reload();
+  await real.enterNewGroup(groupName);
+  return real;
+}
+
+test('axe finds nothing in the search, the palette, the list of shortcuts and the settings', async () => {
+  const app = await inNewGroup('Finding');
+  await app.say('Some `markdown`');
+  await expect.poll(async () => (await app.messages('final')).length).toBe(1);
+  await app.page.keyboard.press('Control+f');
+  expect(await findings(app)).toEqual([]);
+  await app.page.keyboard.type('markdown');
+  await app.page.getByRole('option').waitFor();
+  await app.photograph('search');
+  expect(await findings(app)).toEqual([]);
+  for (const [keys, name] of [
+    ['Control+k', t.palette.title],
+    ['Control+/', t.commands.shortcuts],
+    ['Control+,', t.settings.title],
+  ] as const) {
+    await app.page.keyboard.press(keys);
+    await app.page.getByRole('dialog', { name }).waitFor();
+    expect(await findings(app)).toEqual([]);
+  }
+});
+
+test('axe finds nothing in a message with all that belongs to it', async () => {
+  const app = await inNewGroup('Replies');
+  await app.say('Is this the place, @Ada?');
+  await expect.poll(async () => (await app.messages('final')).length).toBe(1);
+  const message = app.page.getByRole('article').first();
+  await pressAt(message, t.message.reply);
+  await app.page.keyboard.type('Yes: see #1, @');
+  await app.page.getByRole('option').first().waitFor();
+  expect(await findings(app)).toEqual([]);
+  await app.page.keyboard.press('Escape');
+  await app.page.keyboard.press('Enter');
+  await expect.poll(async () => (await app.messages('final')).length).toBe(2);
+  await pressAt(message, t.message.react);
+  await app.page.getByRole('button', { name: t.emoji.all }).click();
+  await app.page.getByRole('gridcell').first().waitFor();
+  expect(await findings(app)).toEqual([]);
+  await app.page.getByRole('button', { name: '❤️' }).click();
+  await message
+    .getByRole('button', { name: `❤️ 1 ${t.message.reactedAloud(t.words.you)}` })
+    .waitFor();
+  await pressAt(message, t.message.moreActions);
+  await app.page.getByRole('menuitem', { name: t.words.details }).waitFor();
+  expect(await findings(app)).toEqual([]);
+  await app.page.getByRole('menuitem', { name: t.words.details }).click();
+  await app.page.getByRole('dialog', { name: t.about.title }).waitFor();
+  expect(await findings(app)).toEqual([]);
+});

@@ -1,0 +1,66 @@
+/** Steps that the window tests of files share. */
+import { readFileSync } from 'node:fs';
+import { t } from '../../shared/texts/texts.ts';
+import type { App } from './electron-app.ts';
+import { ANY, like } from './text-patterns.ts';
+
+/** The accessible name of a pasted picture. */
+export const PASTED = like(t.files.named(t.files.media.picture, t.files.pasted(ANY)));
+
+/** A picture that the page draws, 1200 pixels wide and 800 high; `told` is what a camera puts behind its first bytes. */
+interface Drawn {
+  readonly type: 'image/jpeg' | 'image/png';
+  readonly told?: readonly number[];
+  /** Text on the clipboard beside it. */
+  readonly words?: string;
+}
+
+/** Pastes it; answers its bytes. */
+export async function pastePicture(
+  { composer }: App,
+  { told = [], type, words = '' }: Drawn,
+): Promise<Uint8Array> {
+  const bytes = await composer.evaluate(
+    async (element, drawn) => {
+      const canvas = new OffscreenCanvas(1200, 800);
+      const context = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
+      const sky = context.createLinearGradient(0, 0, 0, 800);
+      sky.addColorStop(0, '#f7c873');
+      sky.addColorStop(0.6, '#d9715a');
+      sky.addColorStop(1, '#2b4a66');
+      context.fillStyle = sky;
+      context.fillRect(0, 0, 1200, 800);
+      const blob = await canvas.convertToBlob({ type: drawn.type });
+      const parts = [blob.slice(0, 2), new Uint8Array(drawn.told), blob.slice(2)];
+      const file = new File(parts, 'image.png', { type: drawn.type });
+      const clipboard = new DataTransfer();
+      clipboard.items.add(file);
+      if (drawn.words !== '') clipboard.setData('text/plain', drawn.words);
+      const paste = { clipboardData: clipboard, bubbles: true, cancelable: true };
+      element.dispatchEvent(new ClipboardEvent('paste', paste));
+      return [...new Uint8Array(await file.arrayBuffer())];
+    },
+    { type, told, words },
+  );
+  return Uint8Array.from(bytes);
+}
+
+/** The pictures in a conversation, from top to bottom, by their sides in pixels. */
+export function pictures({ conversation }: App): Promise<readonly string[]> {
+  const shown = conversation.getByRole('img', { name: PASTED });
+  return shown.evaluateAll((images) =>
+    images.map((image) => {
+      const { naturalHeight, naturalWidth } = image as HTMLImageElement;
+      return `${naturalWidth} × ${naturalHeight}`;
+    }),
+  );
+}
+
+/** Null while there is no file. */
+export function read(path: string): Uint8Array | null {
+  try {
+    return Uint8Array.from(readFileSync(path));
+  } catch {
+    return null;
+  }
+}

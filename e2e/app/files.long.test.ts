@@ -1,0 +1,216 @@
+/** Files of every kind in two windows, which all tests have: fetched on demand, in the gallery, forwarded, and refused. */
+import { statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator } from '@playwright/test';
+import { beforeAll, expect, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
+import type { App } from './electron-app.ts';
+import { PASTED, pastePicture, pictures, read } from './file-steps.ts';
+import { desk } from './shared-desk.ts';
+import { meet } from './two-people.ts';
+import { ANY, like } from './text-patterns.ts';
+
+let ada: App;
+let ben: App;
+
+beforeAll(async () => {
+  [ada, ben] = await Promise.all([desk.open(), desk.open()]);
+  await meet(ada, ben);
+});
+
+function fileNamed(name: string): string {
+  return t.files.named(t.files.media.file, name);
+}
+
+test('other files have a line with their name, and are fetched when somebody who has them is here', async () => {
+  const files = [
+    { name: 'Packing list.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7 tent') },
+    {
+      name: 'The way to the lake, and where to leave the car when it is full there.txt',
+      mimeType: 'text/plain',
+      buffer: Buffer.alloc(70_000, 'lake '),
+    },
+    { name: 'Film.mov', mimeType: 'video/quicktime', buffer: Buffer.alloc(11 * 1024 * 1024, 7) },
+  ];
+  await ada.page.locator('input[type=file]').setInputFiles(files);
+  await ada.photograph('several-cards');
+  await ada.say('All that we need');
+  const film = ben.conversation.getByRole('group', { name: fileNamed('Film.mov') });
+  await film.getByRole('button', { name: t.files.fetch(11 * 1024 * 1024) }).waitFor();
+  await ben.photograph('files');
+  await ada.kill();
+  await film.getByRole('button', { name: t.files.fetch(11 * 1024 * 1024) }).click();
+  await film.getByText(t.files.nobody).waitFor();
+  await ben.photograph('nobody-has-it');
+  ada = await desk.open({ data: ada.data });
+  await ada.untilOpen();
+  await film.getByRole('button', { name: t.files.save }).waitFor();
+  await ben.page.setViewportSize({ width: 480, height: 800 });
+  await ben.photograph('files-narrow');
+  expect(ben.complaints).toEqual([]);
+});
+
+/** One pixel, now red and now blue. */
+const BLINKING =
+  'R0lGODlhAQABAIAAAP8AAAAA/yH/C05FVFNDQVBFMi4wAwEAAAAh+QQACgAAACwAAAAAAQABAAACAkQBACH5BAAKAAAALAAAAAABAAEAAAICTAEAOw==';
+
+test('everything that was sent stands in the gallery, and is found by its kind', async () => {
+  await ada.enterNewGroup('Gallery');
+  const { page } = ada;
+  const { keyboard } = page;
+  for (const text of ['Our sunset', 'The lake']) {
+    await pastePicture(ada, { type: 'image/png' });
+    await ada.say(text);
+    await expect.poll(() => ada.messages('final')).toContain(text);
+  }
+  await page.locator('input[type=file]').setInputFiles({
+    ...{ name: 'Packing list.pdf', mimeType: 'application/pdf' },
+    buffer: Buffer.from('%PDF-1.7 tent'),
+  });
+  await ada.say('All that we need');
+  await expect.poll(() => ada.messages('final')).toContain('All that we need');
+
+  const buffer = Buffer.from(BLINKING, 'base64');
+  await page.locator('input[type=file]').setInputFiles({
+    ...{ name: 'Light.gif', mimeType: 'image/gif', buffer },
+  });
+  await ada.composer.press('Enter');
+  const light = ada.conversation.getByRole('img', {
+    name: t.files.named(t.files.media.picture, 'Light.gif'),
+  });
+  const isMoving = async (): Promise<boolean> =>
+    (await light.getAttribute('src'))?.endsWith('?moving') === true;
+  await expect.poll(isMoving).toBe(false);
+  await light.hover();
+  await expect.poll(isMoving).toBe(true);
+  await ada.composer.hover();
+  await expect.poll(isMoving).toBe(false);
+  await ada.photograph('gif');
+
+  await keyboard.press('Control+g');
+  const gallery = page.getByRole('dialog', { name: t.gallery.title });
+  const tiles = gallery.getByRole('button', { name: PASTED });
+  await expect.poll(() => tiles.count()).toBe(2);
+  await ada.photograph('gallery');
+  await tiles.first().click();
+  const viewer = page.getByRole('dialog', { name: 'Ada' });
+  await viewer.getByText('The lake').waitFor();
+  await keyboard.press('ArrowLeft');
+  await viewer.getByText('Our sunset').waitFor();
+  await keyboard.press('Escape');
+  await viewer.waitFor({ state: 'detached' });
+  await gallery.getByRole('tab', { name: t.gallery.files }).click();
+  await gallery.getByRole('group', { name: fileNamed('Packing list.pdf') }).waitFor();
+  await ada.photograph('gallery-files');
+  await gallery.getByRole('button', { name: /^Ada · / }).click();
+  await gallery.waitFor({ state: 'detached' });
+
+  await keyboard.press('Control+f');
+  await keyboard.type(t.search.hints.picture.typed);
+  await expect.poll(() => page.getByRole('option').count()).toBe(3);
+  expect(ada.complaints).toEqual([]);
+});
+
+test('what was sent is copied, opened and forwarded, and its copies go with it', async () => {
+  const { page } = ada;
+  await ada.enterNewGroup('Family');
+  await ada.enterNewGroup('Friends');
+  await pastePicture(ada, { type: 'image/png' });
+  await ada.say('Our sunset');
+  await expect.poll(() => ada.messages('final')).toEqual(['Our sunset']);
+  const choose = async (item: string): Promise<void> => {
+    await ada.conversation.getByText('Our sunset').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: item }).click();
+  };
+
+  await choose(t.files.copyPicture);
+  await expect.poll(() => copied(ada)).toEqual({ width: 1200, height: 800, isWarm: true });
+
+  await ada.electron.evaluate(({ shell }) => {
+    shell.openPath = async (path) => {
+      Object.assign(globalThis, { opened: path });
+      return '';
+    };
+  });
+  await choose(t.files.openIt);
+  const opened = (): Promise<string> =>
+    ada.electron.evaluate(() => (globalThis as { opened?: string }).opened ?? '');
+  await expect.poll(opened).toMatch(like(t.files.pasted(ANY)));
+  const path = await opened();
+  expect(statSync(path).mode & 0o222).toBe(0);
+
+  await choose(t.message.forward);
+  await page.getByRole('option', { name: 'Family' }).click();
+  await page.getByRole('heading', { name: 'Family' }).waitFor();
+  await expect.poll(() => pictures(ada)).toEqual(['1200 × 800']);
+
+  await ada.group('Friends').click();
+  await choose(t.message.delete);
+  await page.getByRole('button', { name: t.deletion.delete }).click();
+  await expect.poll(() => read(path)).toBe(null);
+  expect(ada.complaints).toEqual([]);
+});
+
+/** The picture on the clipboard; null if there is none. Electron 45 has another clipboard than the older ones. */
+function copied({ electron }: App): Promise<unknown> {
+  return electron.evaluate(async ({ clipboard, nativeImage }) => {
+    const described = (image: Electron.NativeImage) => {
+      const [blue = 0, , red = 0] = image.toBitmap();
+      return { ...image.getSize(), isWarm: red > blue };
+    };
+    if ('readImage' in clipboard) {
+      return described((clipboard as { readImage: () => Electron.NativeImage }).readImage());
+    }
+    const [item] = await clipboard.read();
+    const png = await item?.getType('image/png');
+    if (png === undefined) return null;
+    return described(nativeImage.createFromBuffer(Buffer.from(await png.arrayBuffer())));
+  });
+}
+
+test('what can’t be sent as it is, is told before it is sent', async () => {
+  const { page } = ada;
+  await ada.enterNewGroup('Odd files');
+  const cards = page.getByRole('list', { name: t.files.toSend });
+  const choose = (files: Parameters<Locator['setInputFiles']>[0]): Promise<void> =>
+    page.locator('input[type=file]').setInputFiles(files);
+
+  // Cells of a table come with a picture of them.
+  await pastePicture(ada, { type: 'image/png', words: 'tent\t1' });
+  const huge = Buffer.from('GIF89a\x30\x75\x30\x75\0\0\0,\0\0\0\0\x30\x75\x30\x75\0\x02', 'latin1');
+  await choose([
+    { name: 'Nothing.txt', mimeType: 'text/plain', buffer: Buffer.alloc(0) },
+    { name: 'IMG_1.heic', mimeType: 'image/heic', buffer: Buffer.from('\0\0\0\x18ftypheic') },
+    { name: 'Wall.gif', mimeType: 'image/gif', buffer: huge },
+  ]);
+  expect(await cards.getByRole('listitem').count()).toBe(3);
+  await cards.getByText(t.files.size(0)).waitFor();
+  await page.getByText(t.files.othersTellPlace).waitFor();
+  await ada.say('All of it');
+  for (const name of ['Nothing.txt', 'IMG_1.heic', 'Wall.gif']) {
+    await ada.conversation.getByRole('group', { name: fileNamed(name) }).waitFor();
+  }
+
+  const path = join(desk.folder, 'Diary.txt');
+  writeFileSync(path, 'Monday');
+  await choose(path);
+  await cards.getByText('Diary').waitFor();
+  writeFileSync(path, 'Monday, Tuesday');
+  await ada.composer.press('Enter');
+  await cards.getByText(t.files.isLost).waitFor();
+  await ada.photograph('changed-file');
+  await page.getByRole('button', { name: t.files.takeOff('Diary.txt') }).click();
+
+  const many = Array.from({ length: 500 }, (_, n) => {
+    return { name: `${n}.txt`, mimeType: 'text/plain', buffer: Buffer.from(`${n}`) };
+  });
+  await choose(many);
+  const question = page.getByRole('dialog', { name: t.files.many.title(500) });
+  await question.waitFor();
+  await ada.photograph('many-files');
+  await question.getByRole('button', { name: t.files.many.add }).click();
+  await cards.getByText(t.files.many.count(500)).waitFor();
+  expect(await cards.getByRole('listitem').count()).toBe(1);
+  await ada.photograph('many-files-card');
+  expect(ada.complaints).toEqual([]);
+});

@@ -1,0 +1,113 @@
+/** The first card when an attempt fails: what stands at which field, and a seed that does not answer. */
+import { createServer, type Server } from 'node:net';
+import { join } from 'node:path';
+import { afterEach, expect, test } from 'vitest';
+import type { Locator } from '@playwright/test';
+import { t } from '../../shared/texts/texts.ts';
+import { freePort } from '../free-port.ts';
+import type { App } from './electron-app.ts';
+import { cluster, desk } from './own-desk.ts';
+import { settled } from './settled.ts';
+import { ANY_NUMBER, like } from './text-patterns.ts';
+
+const servers: Server[] = [];
+
+afterEach(async () => {
+  for (const server of servers.splice(0)) {
+    await new Promise((resolve) => server.close(resolve));
+  }
+});
+
+/** Somebody else starts a group on this computer, whose user has its key. Answers the address. */
+async function startGroupAt(port: number, id: number): Promise<string> {
+  const env = { LOCKSTEP_HOME: join(desk.folder, 'home') };
+  await cluster.startPeer(id, ['--name', 'Ada', '--port', String(port)], { env, joinBy: [] });
+  return `127.0.0.1:${port}`;
+}
+
+/** A port on which something listens that never answers. */
+async function silentPort(): Promise<number> {
+  const port = await freePort();
+  const server = createServer((socket) => socket.on('error', () => socket.destroy()));
+  servers.push(server);
+  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
+  return port;
+}
+
+/** The error that a screen reader would read out at this field. */
+async function errorAt(field: Locator): Promise<string> {
+  const ids = (await field.getAttribute('aria-describedby'))?.split(' ') ?? [];
+  const id = ids.find((each) => each.endsWith('-error'));
+  if (id === undefined || (await field.getAttribute('aria-invalid')) !== 'true') return '';
+  return field.page().locator(`[id="${id}"]`).innerText();
+}
+
+/** The first card, from within a group. */
+async function startAnother(app: App): Promise<void> {
+  await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+}
+
+test('an error stands at its field, where it can be mended', async () => {
+  const seed = await startGroupAt(await freePort(), 5);
+  const app = await desk.open();
+  const [address, code, id] = [t.start.memberAddress, t.start.code, t.start.id].map((name) =>
+    app.page.getByLabel(name, { exact: true }),
+  ) as [Locator, Locator, Locator];
+  const join = app.page.getByRole('button', { name: t.start.address.button, exact: true });
+
+  await app.joinGroup({ id: 5, name: 'Ben', port: await freePort() }, 'not an address');
+  await expect.poll(() => errorAt(address)).toContain(t.form.addressWrong);
+
+  await address.fill(seed);
+  await code.fill(Buffer.alloc(32, 7).toString('base64url'));
+  await join.click();
+  await expect.poll(() => errorAt(code)).not.toBe('');
+  await app.photograph('wrong-key');
+  expect(await address.inputValue()).toBe(seed);
+
+  // The right key is in this user's key store, but Ada has the id.
+  await code.fill('');
+  await join.click();
+  await expect.poll(() => errorAt(id)).not.toBe('');
+  await app.photograph('id-taken');
+  await id.fill('6');
+  await join.click();
+  await app.untilOpen();
+
+  const taken = await silentPort();
+  await startAnother(app);
+  await app.startGroup({ id: 1, name: 'Ben', port: taken });
+  const port = app.page.getByLabel(t.start.port);
+  await expect.poll(() => errorAt(port)).toContain(String(taken));
+  await app.photograph('port-in-use');
+  await app.page.getByRole('button', { name: like(t.start.takePort(ANY_NUMBER)) }).click();
+  await expect.poll(() => port.inputValue()).not.toBe(String(taken));
+  await app.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
+  await app.untilOpen();
+});
+
+test('a seed that does not answer is named, and joined without another click once it is up', async () => {
+  const port = await freePort();
+  const nobody = `127.0.0.1:${port}`;
+  const app = await desk.open();
+  await app.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, nobody);
+  await app.page.getByRole('heading', { name: t.joining.noAnswer }).waitFor();
+  await app.page.getByText(t.errors.deadEnds.silent(nobody)).waitFor();
+  await app.photograph('joining');
+  // No tray would bring a closed window back here.
+  expect(await app.almostCloseWindow()).toBe(t.joining.closing.message);
+
+  // The way back keeps what was typed.
+  await app.page.getByRole('button', { name: t.words.cancel }).click();
+  await app.page.getByRole('heading', { name: t.start.address.title }).waitFor();
+  expect(await app.page.getByLabel(t.start.memberAddress, { exact: true }).inputValue()).toBe(
+    nobody,
+  );
+  expect(await app.page.getByLabel(t.start.name).inputValue()).toBe('Ben');
+
+  await app.page.getByRole('button', { name: t.start.address.button, exact: true }).click();
+  await app.page.getByRole('button', { name: t.words.cancel }).waitFor();
+  await startGroupAt(port, 1);
+  await app.untilOpen();
+  await settled([app], { leader: 2, connected: 2 });
+});
