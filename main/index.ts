@@ -28,6 +28,7 @@ import { askWhere } from './app/exports.ts';
 import { createComputer } from './app/computer.ts';
 import { keepDumps } from './app/faults.ts';
 import type { FindFile } from './app/file-origin.ts';
+import { startDrag } from './app/file-dragging.ts';
 import { askWhereFile } from './app/file-saving.ts';
 import { APP_ID, dataFolder } from './app/identity.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
@@ -212,6 +213,7 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
     lookAtPage: (url) => lookAtPage(window, url),
     askWhere: (title, form) => askWhere(window, title, form),
     askWhereFile: (name) => askWhereFile(window, name),
+    startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.hasPlace(),
     takeUpdate: () => parts.updates.take(() => void openLink(window, releases ?? '')),

@@ -198,6 +198,7 @@ async function sendRequests(input: Input): Promise<void> {
     lookAtPage: async () => null,
     showProgress,
     sights,
+    startDrag: () => undefined,
     takeUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
   };

@@ -50,6 +50,11 @@ export function takePress(page: WebContents): boolean {
   return takeFrom(unusedSpace, page) || takeClick(page);
 }
 
+/** Whether the mouse button is down in the page. Each press counts once: a drag of the system swallows its release. */
+export function takeHold(page: WebContents): boolean {
+  return held.delete(page);
+}
+
 function takeFrom(map: WeakMap<WebContents, number>, page: WebContents): boolean {
   const at = map.get(page) ?? -Infinity;
   map.delete(page);

@@ -11,6 +11,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { exportTo } from './exports.ts';
 import type { Room } from '../files/room.ts';
 import { createSentFiles } from './sent-files.ts';
+import { createDraftFiles } from '../home/draft-files.ts';
 import type { Groups } from '../home/groups.ts';
 import type { Home } from '../home/home.ts';
 import type { Viewer } from '../home/viewer.ts';
@@ -35,6 +36,8 @@ export interface ComputerOptions {
   readonly askWhere: (title: string, form: ExportForm) => Promise<string | null>;
   /** Asks where a file of this name shall be saved; null if nowhere. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
+  /** Drags this file out of the window. */
+  readonly startDrag: (path: string) => void;
   /** Shows how much of a long task is done, from 0 to 1; null when it has ended. */
   readonly showProgress: (share: number | null) => void;
 }
@@ -63,11 +66,12 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       return ok(path);
     },
     ...createSentFiles({
-      ...{ askWhereFile, home },
+      ...{ askWhereFile, home, startDrag: options.startDrag },
       onSaved: (path) => {
         saved = path;
       },
     }),
+    ...createDraftFiles(groups),
     showExported: () => {
       if (saved !== null) shell.showItemInFolder(saved);
       return null;

@@ -28,6 +28,8 @@ import { focusWindow } from './window.ts';
 
 /** Longest wait for a page that is being closed, for a notification to show, and for a thread to end, milliseconds. */
 const lastWordsMs = 500;
+/** The page may take this long to store a recording and the files that wait, milliseconds. */
+const handOverMs = 3_000;
 
 /** What the closing of the window needs. */
 export interface Closing {
@@ -204,15 +206,19 @@ async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<vo
 
 /**
  * Tells the page that it is about to go, as unloading it would, while its requests are still answered:
- * what was typed last is handed over now. A page that hangs is not waited for.
+ * what was typed or recorded last is handed over now (renderer/store/last-words.ts). A page that hangs is not waited for long.
  */
 async function lastWords(window: BrowserWindow): Promise<void> {
   const page = window.webContents;
   if (page.isDestroyed() || page.isCrashed()) return;
   const answered = page
-    .executeJavaScript(`dispatchEvent(new Event('pagehide')), 0`)
+    .executeJavaScript(`{
+      const detail = [];
+      dispatchEvent(new CustomEvent('pagehide', { detail }));
+      Promise.allSettled(detail).then(() => 0);
+    }`)
     .catch(() => undefined);
-  await within(answered, lastWordsMs);
+  await within(answered, handOverMs);
 }
 
 /** Whoever waits for a group wants to know each time that the app goes on with it. */

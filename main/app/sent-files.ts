@@ -1,4 +1,4 @@
-/** Answers what the page asks of the computer about files that came with messages: to save, to open and to copy them. */
+/** Answers what the page asks of the computer about files that came with messages: to save, to open, to drag and to copy them. */
 import { canBeOpened, savedNameOf } from '../../shared/files/names.ts';
 import { type Answers, type COMPUTER_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -15,14 +15,16 @@ interface SentFileOptions {
   /** Asks where a file of this name shall be saved; null if nowhere. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
   readonly onSaved: (path: string) => void;
+  readonly startDrag: (path: string) => void;
 }
 
 type SentFileAnswers = Pick<
   Answers<typeof COMPUTER_REQUESTS>,
-  'copyPicture' | 'openFile' | 'saveFile'
+  'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'
 >;
 
-export function createSentFiles({ askWhereFile, home, onSaved }: SentFileOptions): SentFileAnswers {
+export function createSentFiles(options: SentFileOptions): SentFileAnswers {
+  const { askWhereFile, home, onSaved, startDrag } = options;
   return {
     saveFile: async ({ group, message }) => {
       const participant = home.get(group)?.participant ?? null;
@@ -45,6 +47,15 @@ export function createSentFiles({ askWhereFile, home, onSaved }: SentFileOptions
       if (!lent.ok) return lent;
       const problem = await openPath(lent.value);
       return problem === '' ? ok(null) : REQUESTS.openFile.unanswered(t.files.notOpened(problem));
+    },
+    dragFile: async ({ group, message }) => {
+      const participant = home.get(group)?.participant ?? null;
+      if (participant === null) return REQUESTS.dragFile.unanswered(t.errors.notOpen);
+      const name = savedNameOf(await nameOf(participant, message));
+      const lent = await participant.files.lend(message, name);
+      if (!lent.ok) return lent;
+      startDrag(lent.value);
+      return ok(null);
     },
     copyPicture: async ({ height, pixels, width }) => {
       if (pixels.length !== 4 * width * height) return false;

@@ -18,6 +18,7 @@ import {
   Transfer,
   useFileState,
 } from './transfer.tsx';
+import { useDragOut } from './use-drag-out.ts';
 import { useMoving } from './use-moving.ts';
 import { Video } from './video.tsx';
 import './attachment.css';
@@ -40,10 +41,15 @@ function Picture(props: StatedProps) {
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
   const words = t.files.named(t.files.media.picture, file.name);
   const { isMoving, ...signs } = useMoving(file.name);
+  const dragOut = useDragOut(props);
   // The viewer shows it all the same.
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
   return (
-    <figure className="picture" style={props.isTile === true ? undefined : frameOf(file)}>
+    <figure
+      className="picture"
+      style={props.isTile === true ? undefined : frameOf(file)}
+      {...dragOut}
+    >
       {(drawn !== 'yes' || !isWhole(state)) && file.preview.length > 0 && (
         <img className="picture-preview" src={dataOf(file.preview)} alt="" />
       )}

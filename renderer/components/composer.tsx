@@ -30,7 +30,7 @@ import { type Leaving, NEARLY_FULL, useCompose } from './use-compose.ts';
 import { useCompletion } from './use-completion.ts';
 import { useHeldBack } from './use-held-back.ts';
 import { useStrayTyping } from './use-stray-typing.ts';
-import { VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
+import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
 import './composer.css';
 
 /** A text that is accepted within this time is not shown as waiting for it, milliseconds. */
@@ -80,6 +80,7 @@ export function Composer({ hint }: { readonly hint: string }) {
       <NotSentYet texts={compose.leaving} />
       <Completions id={`${id}-offers`} {...completion} />
       {aim !== null && <AimLine aim={aim} />}
+      <DiscardedRecording goOn={() => field.current?.focus()} />
       <FileCards files={files} />
       <OfferedLinkPreview of={compose.link} goOn={() => field.current?.focus()} />
       {isRecording && (

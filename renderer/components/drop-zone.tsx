@@ -3,7 +3,7 @@
  * the list on which it is dropped.
  */
 import { Ban, Upload } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
@@ -56,12 +56,8 @@ interface Drops {
 
 function useDrops({ group, isTaken, setOver }: Drops): void {
   const { attachFiles, endChoice, report, selectGroup } = useActions();
-  /** What is dragged comes from this page: only the system's own way is right for that. */
-  const isOwn = useRef(false);
+  const isOwn = useOwnDrag();
   useEffect(() => {
-    const noteOwn = (event: Event): void => {
-      isOwn.current = event.type === 'dragstart';
-    };
     function onDragOver(event: DragEvent): void {
       const transfer = event.dataTransfer;
       if (transfer === null || isOwn.current) return;
@@ -94,19 +90,37 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
       attachFiles(files, group);
       if (groupBelow(event.target) !== null) void selectGroup({ group });
     }
-    window.addEventListener('dragstart', noteOwn);
-    window.addEventListener('dragend', noteOwn);
     window.addEventListener('dragover', onDragOver);
     window.addEventListener('dragleave', onDragLeave);
     window.addEventListener('drop', onDrop);
     return () => {
-      window.removeEventListener('dragstart', noteOwn);
-      window.removeEventListener('dragend', noteOwn);
       window.removeEventListener('dragover', onDragOver);
       window.removeEventListener('dragleave', onDragLeave);
       window.removeEventListener('drop', onDrop);
     };
-  }, [attachFiles, endChoice, group, isTaken, report, selectGroup, setOver]);
+  }, [attachFiles, endChoice, group, isOwn, isTaken, report, selectGroup, setOver]);
+}
+
+/** Whether what is dragged comes from this page: only the system's own way is right for that. */
+function useOwnDrag(): RefObject<boolean> {
+  const isOwn = useRef(false);
+  useEffect(() => {
+    const end = new AbortController();
+    const { signal } = end;
+    const note = ({ type }: Event): void => {
+      isOwn.current = type === 'dragstart';
+    };
+    // The drag of a file is the main process's, and has no `dragend` here. It is over when the pointer is free again, or
+    // the user has turned to another window.
+    for (const type of ['dragstart', 'dragend', 'blur']) {
+      window.addEventListener(type, note, { signal });
+    }
+    window.addEventListener('pointermove', (event) => event.buttons === 0 && note(event), {
+      signal,
+    });
+    return () => end.abort();
+  }, []);
+  return isOwn;
 }
 
 /** Files that are pasted into a search or a dialog are for the conversation, too. */

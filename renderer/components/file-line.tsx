@@ -11,18 +11,21 @@ import {
   TransferButton,
   TransferWords,
 } from './transfer.tsx';
+import { useDragOut } from './use-drag-out.ts';
 
 const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
 export function FileLine(props: StatedProps) {
   const { file, isReachable, message, state } = props;
   const { openFileOf } = useActions();
+  const dragOut = useDragOut(props);
   const Icon = ICONS[file.media];
   return (
     <div
       className="file"
       role="group"
       aria-label={t.files.named(t.files.media[file.media], file.name)}
+      {...dragOut}
     >
       {isWhole(state) && canBeOpened(file.name) && (
         <button

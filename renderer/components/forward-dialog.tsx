@@ -53,7 +53,9 @@ export function ForwardDialog(props: {
   return (
     <Chooser
       title={t.forwarding.title}
-      placeholder={t.forwarding.placeholder}
+      placeholder={
+        messages.length > 1 ? t.forwarding.several(messages.length) : t.forwarding.placeholder
+      }
       offersFor={(typed) => groupsFor(state, typed)}
       onChoose={(offer) => void forwardTo(offer)}
       onClose={onClose}

@@ -11,6 +11,7 @@ import { Dialog } from './dialog.tsx';
 import { Field } from './field.tsx';
 import { Option } from './option.tsx';
 import { useMounted } from './use-mounted.ts';
+import { useTypedList } from './use-typed-list.ts';
 import './list-form.css';
 
 export function ListForm(props: {
@@ -23,16 +24,20 @@ export function ListForm(props: {
   const { form } = t.lists;
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);
-  const [text, setText] = useState(question);
-  const [isSingle, setSingle] = useState<boolean>(preset.isSingle);
   const blank = blankOption(preset.seats);
-  const [typed, setTyped] = useState(hasLabels ? [blank, blank] : [blank]);
+  const draft = useTypedList(look, (kept) => ({
+    options: hasLabels ? [blank, blank] : [blank],
+    isSingle: preset.isSingle,
+    ...kept,
+    question: question || (kept?.question ?? ''),
+  }));
+  const { isSingle, options: typed, question: text } = draft.typed;
 
   function change(next: TypedOption, index: number): void {
     const all = typed.with(index, next);
     // An empty line always stands at the end.
     const isLastUsed = index === all.length - 1 && next.label !== '' && all.length < OPTIONS_MAX;
-    setTyped(isLastUsed ? [...all, { ...next, label: '' }] : all);
+    draft.change({ options: isLastUsed ? [...all, { ...next, label: '' }] : all });
   }
 
   function send(): Promise<SendOutcome> | string {
@@ -49,12 +54,12 @@ export function ListForm(props: {
   }
 
   return (
-    <Form title={form.titles[look]} action={form.send} send={send} onClose={onClose}>
+    <Form title={form.titles[look]} action={form.send} send={send} draft={draft} onClose={onClose}>
       <Field
         label={form.question}
         placeholder={form.examples[look]}
         value={text}
-        onChange={setText}
+        onChange={(next) => draft.change({ question: next })}
       />
       {hasLabels && <Options typed={typed} onChange={change} />}
       {look === 'task' && (
@@ -64,10 +69,16 @@ export function ListForm(props: {
           numeric
           placeholder={form.noLimit}
           value={typed[0]?.seats ?? ''}
-          onChange={(seats) => setTyped([{ label: '', seats }])}
+          onChange={(seats) => draft.change({ options: [{ label: '', seats }] })}
         />
       )}
-      {hasLabels && <Option words={form.isSingle} checked={isSingle} onChange={setSingle} />}
+      {hasLabels && (
+        <Option
+          words={form.isSingle}
+          checked={isSingle}
+          onChange={(next) => draft.change({ isSingle: next })}
+        />
+      )}
       <OlderApps />
     </Form>
   );
@@ -79,18 +90,33 @@ export function OptionForm(props: {
   readonly onClose: () => void;
 }) {
   const { addOption } = useActions();
-  const [typed, setTyped] = useState(blankOption(props.list.options.at(-1)?.seats ?? 0));
+  const blank = blankOption(props.list.options.at(-1)?.seats ?? 0);
+  const draft = useTypedList(
+    props.message,
+    (kept) => kept ?? { question: '', options: [blank], isSingle: false },
+  );
+  const typed = draft.typed.options;
 
   function send(): Promise<SendOutcome> | string {
-    const options = optionsIn([typed], true);
+    const options = optionsIn(typed, true);
     if (!options.ok) return options.error;
     const [option = { label: '', seats: 0 }] = options.value;
     return addOption({ message: props.message, ...option });
   }
 
   return (
-    <Form title={t.lists.addOption} action={t.lists.form.add} send={send} onClose={props.onClose}>
-      <Options typed={[typed]} before={props.list.options.length} onChange={setTyped} />
+    <Form
+      title={t.lists.addOption}
+      action={t.lists.form.add}
+      send={send}
+      draft={draft}
+      onClose={props.onClose}
+    >
+      <Options
+        typed={typed}
+        before={props.list.options.length}
+        onChange={(option) => draft.change({ options: [option] })}
+      />
     </Form>
   );
 }
@@ -167,10 +193,12 @@ function Form(props: {
   readonly action: string;
   /** Sends what is typed, or says what is wrong with it. */
   readonly send: () => Promise<SendOutcome> | string;
+  /** Escape and a click beside the dialog keep it; sending and the button that cancels discard it. */
+  readonly draft: Pick<ReturnType<typeof useTypedList>, 'discard' | 'keep'>;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
-  const { onClose } = props;
+  const { draft, onClose } = props;
   const [error, setError] = useState<string | null>(null);
   const form = useRef<HTMLFormElement>(null);
   const isSending = useRef(false);
@@ -182,14 +210,20 @@ function Form(props: {
     isSending.current = true;
     const sent = await props.send();
     isSending.current = false;
+    if (typeof sent !== 'string' && sent.ok) draft.discard();
     if (!mounted.current) return;
     if (typeof sent === 'string') setError(sent);
     else if (sent.ok) onClose();
     else setError(sent.error.message);
   }
 
+  const leave = (how: 'discard' | 'keep') => (): void => {
+    draft[how]();
+    onClose();
+  };
+
   return (
-    <Dialog title={props.title} onClose={onClose}>
+    <Dialog title={props.title} onClose={leave('keep')}>
       <form
         ref={form}
         className="dialog-form list-form"
@@ -208,7 +242,7 @@ function Form(props: {
           </p>
         )}
         <div className="dialog-actions">
-          <button type="button" className="button" onClick={onClose}>
+          <button type="button" className="button" onClick={leave('discard')}>
             {t.words.cancel}
           </button>
           <button type="submit" className="button button-primary">

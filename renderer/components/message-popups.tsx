@@ -27,14 +27,7 @@ import { t } from '../../shared/texts/texts.ts';
 import { isGone } from '../../shared/view/row.ts';
 import { textWithResult } from '../../shared/view/words.ts';
 import type { ChatState } from '../store/chat-state.ts';
-import {
-  editOf,
-  forwardOf,
-  isChangeable,
-  isEditable,
-  isHideable,
-  messageWith,
-} from '../store/references.ts';
+import { editOf, isChangeable, isEditable, isHideable, messageWith } from '../store/references.ts';
 import type { TextRow } from '../store/rows.ts';
 import { authorIn, canSpeak, otherGroups } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
@@ -220,7 +213,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
 }
 
 function MenuItems({ message, onOpen }: MenuItemsProps) {
-  const { aimAt, beginChoice, copyText, openDialog } = useActions();
+  const { aimAt, beginChoice, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { said, seq } = message;
   const status = useChat((state) => state.status);
@@ -234,7 +227,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         </Menu.Item>
       )}
       {canForward && (
-        <Menu.Item className="menu-item" onClick={() => openDialog(forwardOf([message], status))}>
+        <Menu.Item className="menu-item" onClick={() => void forwardMessage(message)}>
           <Forward size={16} aria-hidden />
           {t.message.forward}
         </Menu.Item>

@@ -24,7 +24,7 @@ export interface Leaving {
 
 export function useCompose(hasFiles: boolean) {
   const aim = useChat((state) => state.aim);
-  const { openDialog } = useActions();
+  const { noteDiscarded, openDialog } = useActions();
   const edit = useEdit();
   const draft = useDraft(aim?.kind === 'reply' ? aim.message : null, hasFiles);
   const now = edit ?? draft;
@@ -36,6 +36,7 @@ export function useCompose(hasFiles: boolean) {
     link,
     send: (): void => {
       if (text.trim() === '' && !(hasFiles && aim?.kind !== 'edit')) return;
+      noteDiscarded(null);
       const form = edit === null && !hasFiles ? formIn(text) : null;
       if (form !== null) {
         now.change('');

@@ -12,7 +12,10 @@ export function useStrayTyping(field: RefObject<HTMLTextAreaElement | null>): vo
     }
     // A button that has the focus would be pressed by the next blank. The keyboard still reaches all of them.
     function onMouseDown(event: MouseEvent): void {
-      if (event.target instanceof Element && event.target.closest('button')) event.preventDefault();
+      const button = event.target instanceof Element ? event.target.closest('button') : null;
+      // A press that is prevented can't begin a drag.
+      if (button?.closest('[draggable="true"]')) lendFocus();
+      else if (button !== null) event.preventDefault();
     }
     window.addEventListener('keydown', onKeyDown);
     window.addEventListener('mousedown', onMouseDown);
@@ -21,6 +24,20 @@ export function useStrayTyping(field: RefObject<HTMLTextAreaElement | null>): vo
       window.removeEventListener('mousedown', onMouseDown);
     };
   }, [field]);
+}
+
+/** Gives the focus back when the press of the mouse has become a click or a drag. */
+function lendFocus(): void {
+  const owner = document.activeElement;
+  const end = new AbortController();
+  const giveBack = (): void => {
+    end.abort();
+    if (document.activeElement instanceof HTMLButtonElement) document.activeElement.blur();
+    if (owner instanceof HTMLElement) owner.focus({ preventScroll: true });
+  };
+  for (const type of ['mouseup', 'dragstart']) {
+    window.addEventListener(type, giveBack, { capture: true, signal: end.signal });
+  }
 }
 
 /** Letters, the accents before them, the keys of an input method, and pasting. A blank presses or scrolls. */

@@ -5,8 +5,11 @@ import type { MessageId } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { takeTurn } from '../sound/player.ts';
 import { LEVELS_A_SECOND, Recording } from '../sound/recording.ts';
+import { onLastWords } from '../store/last-words.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
+import { isDraftShown } from '../store/topics.ts';
 import { formatLength } from '../text/lengths.ts';
+import { ComposerNote } from './composer-note.tsx';
 import './voice-recorder.css';
 
 /** As many tenths of a second are shown. */
@@ -96,42 +99,88 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
   );
 }
 
-/** Records while it is on screen. What was not cancelled stands above the field of its topic afterwards, or is sent. */
+/** What becomes of a recording when it ends. */
+type Fate =
+  | { readonly kind: 'kept' | 'discarded' }
+  | { readonly kind: 'sent'; readonly re: MessageId | null };
+
+/** Records while it is on screen. Unless it is sent or discarded, it waits in the draft of its topic afterwards. */
 function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
-  const { aimAt, keepRecording, report, sendRecording } = useActions();
+  const actions = useActions();
   const group = useChat(({ app }) => app.selected) ?? '';
   const topic = useChat(({ conversation }) => conversation.topic);
   const [levels, setLevels] = useState<readonly number[]>([]);
   const recording = useRef<Recording | null>(null);
-  /** Set once somebody sends it. */
-  const sent = useRef<{ readonly re: MessageId | null } | null>(null);
+  const fate = useRef<Fate>({ kind: 'kept' });
   const end = useRef(onEnd);
   useEffect(() => {
     // The microphone would hear it.
     takeTurn(null);
     const now = new Recording(setLevels);
     recording.current = now;
-    void now.ended.then((ended) => {
+    const handled = now.ended.then((ended) => {
       end.current();
-      if (!ended.ok) report(t.voice[ended.error]);
-      else if (ended.value === null) return;
-      else if (sent.current === null) keepRecording({ group, topic, ...ended.value });
-      else void sendRecording({ group, topic, ...ended.value, ...sent.current });
+      if (!ended.ok) actions.report(t.voice[ended.error]);
+      if (!ended.ok || ended.value === null) return;
+      const recorded = { group, topic, ...ended.value };
+      const chosen = fate.current;
+      if (chosen.kind === 'sent') void actions.sendRecording({ ...recorded, re: chosen.re });
+      else if (chosen.kind === 'kept') actions.keepRecording(recorded);
+      else actions.noteDiscarded(recorded);
     });
-    return () => now.stop();
-  }, [group, keepRecording, report, sendRecording, topic]);
-  const send = (): void => {
-    sent.current = { re };
+    const stopLastWords = onLastWords(() => {
+      now.stop();
+      return handled.then(actions.untilFilesStored);
+    });
+    return () => {
+      stopLastWords();
+      now.stop();
+    };
+  }, [actions, group, topic]);
+  const finish = (chosen: Fate): void => {
+    // The first choice counts: the mouse may be let go after Escape.
+    if (fate.current.kind === 'kept') fate.current = chosen;
     recording.current?.stop();
-    if (re !== null) aimAt(null);
+  };
+  const send = (): void => {
+    finish({ kind: 'sent', re });
+    if (re !== null) actions.aimAt(null);
   };
   useLetGo(isHeld, send);
   return {
     levels,
-    cancel: (): void => recording.current?.cancel(),
-    stop: (): void => recording.current?.stop(),
+    cancel: (): void => finish({ kind: 'discarded' }),
+    stop: (): void => finish({ kind: 'kept' }),
     send,
   };
+}
+
+/** Offers to bring back the recording that was discarded last. */
+export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
+  const { keepRecording, noteDiscarded } = useActions();
+  const recorded = useChat((state) =>
+    state.discarded !== null && isDraftShown(state, state.discarded) ? state.discarded : null,
+  );
+  if (recorded === null) return null;
+  const end = (): void => {
+    noteDiscarded(null);
+    goOn();
+  };
+  return (
+    <ComposerNote Icon={Trash2} onClose={end}>
+      {t.voice.discarded}{' '}
+      <button
+        type="button"
+        className="link-button"
+        onClick={() => {
+          keepRecording(recorded);
+          end();
+        }}
+      >
+        {t.voice.undo}
+      </button>
+    </ComposerNote>
+  );
 }
 
 /** Sends when the mouse is let go, unless that was a short click. */

@@ -1,12 +1,14 @@
 /** Records a voice message with the microphone of this computer. It becomes a file like any other. */
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
-import type { Recorded } from '../store/own-files.ts';
+import type { FileFacts } from '../store/file-facts.ts';
 import { formatForName } from '../text/dates.ts';
 import { waveOf } from './wave.ts';
 
-/** The group is known by whoever records. */
-type Sound = Pick<Recorded, 'facts' | 'file'>;
+interface Sound {
+  readonly file: File;
+  readonly facts: FileFacts;
+}
 
 /** Why there is no sound: somebody does not allow it, there is no microphone, or it does not work now. */
 export type MicrophoneProblem = 'refused' | 'missing' | 'silent';
@@ -21,14 +23,13 @@ const BITRATE = 32_000;
 const HEARD_SAMPLES = 8192;
 
 export class Recording {
-  /** Once somebody stops it, or the microphone is gone; null if it was cancelled or has nothing in it. */
+  /** Once somebody stops it, or the microphone is gone; null if it has nothing in it. */
   readonly ended: Promise<Result<Sound | null, MicrophoneProblem>>;
   readonly #onLevels: (levels: readonly number[]) => void;
   /** Each tenth of a second at its loudest, from 0 to 1. */
   #levels: readonly number[] = [];
   #track: MediaStreamTrack | null = null;
   #isOver = false;
-  #isCancelled = false;
 
   /** Begins as soon as the microphone is there. */
   constructor(onLevels: (levels: readonly number[]) => void) {
@@ -39,11 +40,6 @@ export class Recording {
   stop(): void {
     this.#isOver = true;
     this.#track?.stop();
-  }
-
-  cancel(): void {
-    this.#isCancelled = true;
-    this.stop();
   }
 
   async #record(): Promise<Result<Sound | null, MicrophoneProblem>> {
@@ -57,10 +53,9 @@ export class Recording {
       }
       const stopListening = this.#listen(microphone);
       const sound = await soundOf(microphone).finally(stopListening);
-      if (this.#isCancelled || sound.size === 0) return ok(null);
+      if (sound.size === 0) return ok(null);
       const name = t.voice.name(formatForName(Date.now()));
-      const preview = await waveOf(this.#levels);
-      const facts = { name, media: 'sound', width: 0, height: 0, preview } as const;
+      const facts = recordingFacts(name, await waveOf(this.#levels));
       return ok({ file: new File([sound], name, { type: sound.type }), facts });
     } catch (error) {
       this.#track?.stop();
@@ -88,6 +83,10 @@ export class Recording {
       void context.close();
     };
   }
+}
+
+export function recordingFacts(name: string, wave: Uint8Array): FileFacts {
+  return { name, media: 'sound', width: 0, height: 0, preview: wave };
 }
 
 /** All that the microphone hears until it is switched off. */

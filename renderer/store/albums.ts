@@ -60,7 +60,7 @@ function tileOf(index: number, count: number): Tile {
 }
 
 /** The first picture may have a text and answer something, and the others have nothing but themselves. */
-function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
+export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
   return (
     isPicture(row) &&
     isPicture(above) &&

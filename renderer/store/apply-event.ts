@@ -44,7 +44,6 @@ import {
   withViewport,
   withWaiting,
 } from './conversation.ts';
-import type { OwnFile } from './own-files.ts';
 import { loadedRow, placeOf } from './references.ts';
 import { isAlone, isSelf } from './selectors.ts';
 
@@ -83,7 +82,10 @@ export type ChatEvent =
   | { readonly kind: 'people-compared'; readonly compared: readonly PersonKey[] }
   | { readonly kind: 'notice-dismissed' }
   | { readonly kind: 'turn-dismissed' }
-  | { readonly kind: 'own-files-changed'; readonly files: readonly OwnFile[] };
+  | {
+      readonly kind: 'unsent-changed';
+      readonly unsent: Partial<Pick<ChatState, 'discarded' | 'ownFiles' | 'typedLists'>>;
+    };
 
 const NOTHING_SEEN: Attention = {
   looking: false,
@@ -125,6 +127,8 @@ const NO_GROUP = {
 export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   ownFiles: [],
+  discarded: null,
+  typedLists: new Map(),
   settingsUnsaved: 0,
   dialog: null,
   app: {
@@ -168,8 +172,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applyRows(state, event.payload);
     case 'file-changed':
       return applyFile(state, event.payload);
-    case 'own-files-changed':
-      return { ...state, ownFiles: event.files };
+    case 'unsent-changed':
+      return { ...state, ...event.unsent };
     case 'error-reported':
       return { ...state, notice: event.payload };
     case 'list-turned':
@@ -303,8 +307,8 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, ownFiles, settingsUnsaved } = state;
-  const outside = { app, ownFiles, settingsUnsaved };
+  const { dialog, discarded, ownFiles, settingsUnsaved, typedLists } = state;
+  const outside = { app, discarded, ownFiles, settingsUnsaved, typedLists };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { aim, compared, draft, notice, phase, presence, status, waiting } = snapshot;
   const conversation = conversationIn(snapshot.conversation, waiting);

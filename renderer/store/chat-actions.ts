@@ -8,7 +8,9 @@ import type { Place } from '../../shared/view/row.ts';
 import type { Asks } from './asks.ts';
 import type { Dialog } from './chat-state.ts';
 import type { ChoiceActions } from './choice.ts';
+import type { TypedList } from './list-form.ts';
 import type { OwnFileActions } from './own-files.ts';
+import type { TextRow } from './rows.ts';
 import type { SentFileActions } from './sent-files.ts';
 
 export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFileActions {
@@ -20,6 +22,10 @@ export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFi
   readonly editLast: () => void;
   /** Saves the unsent text soon, or at once if it is empty. */
   readonly keepDraft: (text: string) => void;
+  /** Keeps what stands in the form for a list; null forgets it. */
+  readonly keepTypedList: (key: string, typed: TypedList | null) => void;
+  /** Asks to which group a message shall be forwarded. A picture takes its whole album along. */
+  readonly forwardMessage: (message: TextRow) => Promise<void>;
   /** Loads a message that another one refers to, if it is not among the loaded rows. */
   readonly needMessage: (message: MessageId) => void;
   /** Shows a message, as {@link ChatActions.goTo} does. */

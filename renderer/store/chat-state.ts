@@ -22,7 +22,8 @@ import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { Look } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { Conversation } from './conversation.ts';
-import type { OwnFile } from './own-files.ts';
+import type { TypedList } from './list-form.ts';
+import type { OwnFile, Recorded } from './own-files.ts';
 
 /** Before the first snapshot, or when it could not be had; and while no group is selected. */
 export type LocalPhase =
@@ -127,6 +128,10 @@ export interface ChatState {
   readonly files: ReadonlyMap<string, FileState>;
   /** Files that this user is about to send, in all groups. */
   readonly ownFiles: readonly OwnFile[];
+  /** The recording that was discarded last, while that can be undone. */
+  readonly discarded: Recorded | null;
+  /** Forms for lists that were closed half filled, by group, topic and form. */
+  readonly typedLists: ReadonlyMap<string, TypedList>;
   /** Null unless somebody is choosing messages. */
   readonly choice: Choice | null;
   /** Messages that others refer to, or that are chosen, however far from the loaded rows; null for one that is not here. */

@@ -18,6 +18,7 @@ import type { ChatState } from './chat-state.ts';
 import { createChoice } from './choice.ts';
 import { createRunner } from './commands.ts';
 import { createDraftSaver } from './draft-saver.ts';
+import { createForwarding } from './forwarding.ts';
 import { OwnFiles } from './own-files.ts';
 import { PAGE_SIZE, finalRowAt, isPageComplete, pageOf, within } from './conversation.ts';
 import { editOf, lastOwn, messageWith } from './references.ts';
@@ -48,9 +49,12 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
   const stopMarks = tellWhatIsRead(bridge, store);
   const asks = createAsks(bridge, () => store.getState().app.selected);
   const draft = createDraftSaver(asks, store);
-  const ownFiles = new OwnFiles({ asks, store, apply }).actions;
+  const files = new OwnFiles({ asks, store, apply });
+  const ownFiles = files.actions;
+  const changes = createActions(asks, store, apply);
   const means = {
-    ...createActions(asks, store, apply),
+    ...changes,
+    forwardMessage: createForwarding(asks, store, changes.openDialog),
     ...createWays(bridge, store, apply),
     ...createChoice(asks, store, apply, ownFiles.report),
   };
@@ -59,6 +63,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
     if (kind === 'command-chosen') run(payload);
   });
   feed.refresh();
+  const stopFiles = files.start();
   return {
     store,
     actions: {
@@ -77,6 +82,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
       feed.close();
       draft.close();
       loader.close();
+      stopFiles();
       stopMarks();
       stopCommands();
     },
@@ -103,6 +109,7 @@ function createActions(
   | 'chooseSettings'
   | 'dismissNotice'
   | 'dismissTurn'
+  | 'keepTypedList'
   | 'noteCompared'
   | 'openDialog'
   | 'sendMessage'
@@ -125,6 +132,12 @@ function createActions(
       void asks.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
     sendMessage: (args) => asks.sendMessage({ ...args, ...topicFor(store.getState(), args.re) }),
+    keepTypedList: (key, typed) => {
+      const typedLists = new Map(store.getState().typedLists);
+      if (typed === null) typedLists.delete(key);
+      else typedLists.set(key, typed);
+      apply({ kind: 'unsent-changed', unsent: { typedLists } });
+    },
     dismissTurn: () => apply({ kind: 'turn-dismissed' }),
     setLooking: (looking) => apply({ kind: 'attention-changed', looking }),
     openDialog: (dialog) => apply({ kind: 'dialog-opened', dialog }),

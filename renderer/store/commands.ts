@@ -5,14 +5,20 @@ import { TEXT_SIZES } from '../../shared/ipc/contract.ts';
 import type { AppView, GroupRef, Settings } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
 import type { ChatActions } from './chat-actions.ts';
-import { forwardOf, newestMessage } from './references.ts';
+import { newestMessage } from './references.ts';
 import { canSpeak, countedIn, isQuiet, otherGroups, removerIn } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
 /** What commands are made of. */
 type Means = Pick<
   ChatActions,
-  'announceGroup' | 'beginChoice' | 'chooseSettings' | 'openDialog' | 'openSearch' | 'selectGroup'
+  | 'announceGroup'
+  | 'beginChoice'
+  | 'chooseSettings'
+  | 'forwardMessage'
+  | 'openDialog'
+  | 'openSearch'
+  | 'selectGroup'
 >;
 
 /** Whether there is anything for a command to do now. */
@@ -110,8 +116,7 @@ export function createRunner(store: StoreApi<ChatState>, means: Means): (command
         return;
       case 'forward': {
         const newest = newestMessage(state);
-        if (newest === null) return;
-        openDialog(forwardOf([newest], state.status));
+        if (newest !== null) void means.forwardMessage(newest);
         return;
       }
       case 'select-messages':

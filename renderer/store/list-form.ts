@@ -15,6 +15,12 @@ export interface TypedOption {
   readonly seats: string;
 }
 
+export interface TypedList {
+  readonly question: string;
+  readonly options: readonly TypedOption[];
+  readonly isSingle: boolean;
+}
+
 /** The form that a text like `/poll Where do we eat?` asks for; null for any other text. */
 export function formIn(text: string): { readonly kind: Look; readonly question: string } | null {
   const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];

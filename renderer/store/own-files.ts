@@ -5,14 +5,18 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import { FILE_BYTES_MAX, PIECE_BYTES } from '../../shared/files/pieces.ts';
+import type { StoredDraftFile } from '../../shared/ipc/draft-files.ts';
 import type { MessageId, NodeError, TopicId } from '../../shared/model.ts';
 import type { Result } from '../../shared/result.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { recordingFacts } from '../sound/recording.ts';
 import type { ChatEvent } from './apply-event.ts';
 import type { Asks } from './asks.ts';
 import type { ChatState } from './chat-state.ts';
 import { asFile, bodyOf, type FileFacts, factsOf } from './file-facts.ts';
+import { onLastWords } from './last-words.ts';
+import { StoredFiles } from './stored-files.ts';
 import { type DraftPlace, draftPlaceIn, isDraftShown, topicFor } from './topics.ts';
 
 export interface OwnFile extends DraftPlace {
@@ -26,6 +30,8 @@ export interface OwnFile extends DraftPlace {
   readonly taken: number | null;
   /** It was changed, moved or deleted since it stands here, and can't be read any more. */
   readonly isLost: boolean;
+  /** It exists nowhere else. */
+  readonly isRecording: boolean;
 }
 
 /** Before more files than this stand above the composer, somebody is asked. Together they have one card. */
@@ -53,6 +59,10 @@ export interface OwnFileActions {
   readonly keepUnchanged: (isUnchanged: boolean) => void;
   /** Puts a recording above the composer of its group, to be heard and sent. */
   readonly keepRecording: (recorded: Recorded) => void;
+  /** Offers to bring a recording back that was discarded; null ends the offer. */
+  readonly noteDiscarded: (recorded: Recorded | null) => void;
+  /** Resolves when the disk has all files that wait. */
+  readonly untilFilesStored: () => Promise<void>;
   /** Sends a recording by itself. */
   readonly sendRecording: (recorded: Recorded & Pick<Words, 're'>) => Promise<void>;
   /** Takes one off again, also while it is on its way. */
@@ -75,6 +85,7 @@ export class OwnFiles {
   readonly #store: StoreApi<ChatState>;
   readonly #apply: (event: ChatEvent) => void;
   readonly #facts = new Map<number, Promise<FileFacts>>();
+  readonly #stored: StoredFiles;
   #last = 0;
   #looking: Promise<unknown> = Promise.resolve();
   /** The app takes one file at a time. */
@@ -84,6 +95,20 @@ export class OwnFiles {
     this.#asks = asks;
     this.#store = store;
     this.#apply = apply;
+    this.#stored = new StoredFiles(asks);
+  }
+
+  /** Brings back the files of the last run, and stores those of this one. Answers the function that ends it. */
+  start(): () => void {
+    void this.#stored.restore((stored, file) => this.#restore(stored, file));
+    const stopMirror = this.#store.subscribe(({ ownFiles }, before) => {
+      if (ownFiles !== before.ownFiles) this.#stored.mirror(ownFiles);
+    });
+    const stopLastWords = onLastWords(() => this.#stored.untilStored());
+    return () => {
+      stopMirror();
+      stopLastWords();
+    };
   }
 
   get actions(): OwnFileActions {
@@ -91,8 +116,11 @@ export class OwnFiles {
       attachFiles: (files, group, isMeant = false) => this.#attachAll(files, group, isMeant),
       keepUnchanged: (isUnchanged) => this.#keepUnchanged(isUnchanged),
       keepRecording: (recorded) => void this.#keepRecording(recorded),
+      noteDiscarded: (recorded) =>
+        this.#apply({ kind: 'unsent-changed', unsent: { discarded: recorded } }),
+      untilFilesStored: () => this.#stored.untilStored(),
       sendRecording: (recorded) => this.#sendRecording(recorded),
-      detachFile: (id) => this.#detach(id),
+      detachFile: (id) => this.#takeOff(id),
       sendFiles: (words) => this.#send(words),
       report: (message) => this.#report(message),
     };
@@ -120,11 +148,37 @@ export class OwnFiles {
 
   #add(attached: readonly OwnFile[]): void {
     const { ownFiles } = this.#store.getState();
-    this.#apply({ kind: 'own-files-changed', files: [...ownFiles, ...attached] });
+    this.#apply({ kind: 'unsent-changed', unsent: { ownFiles: [...ownFiles, ...attached] } });
   }
 
-  #keepRecording({ facts, file, ...place }: Recorded): OwnFile {
-    const recorded = { ...this.#attach(place, file, Promise.resolve(facts)), facts };
+  #restore(
+    { group, isUnchanged, key, name, topic, wave }: StoredDraftFile,
+    file: File | null,
+  ): void {
+    const place = { group, topic };
+    let restored: OwnFile;
+    if (file === null) {
+      const gone = Promise.reject(new Error('only its name was stored'));
+      restored = { ...this.#attach(place, new File([], name), gone), isLost: true };
+    } else if (wave === null) {
+      restored = { ...this.#attach(place, file, this.#lookInto(file)), isUnchanged };
+    } else {
+      restored = this.#recording({
+        ...place,
+        file,
+        facts: recordingFacts(name, Uint8Array.from(wave)),
+      });
+    }
+    this.#stored.adopt(restored, key);
+    this.#add([restored]);
+  }
+
+  #recording({ facts, file, ...place }: Recorded): OwnFile {
+    return { ...this.#attach(place, file, Promise.resolve(facts)), facts, isRecording: true };
+  }
+
+  #keepRecording(sound: Recorded): OwnFile {
+    const recorded = this.#recording(sound);
     this.#add([recorded]);
     return recorded;
   }
@@ -138,6 +192,14 @@ export class OwnFiles {
     this.#change((file) =>
       isDraftShown(state, file) && file.taken === null ? { ...file, isUnchanged } : file,
     );
+  }
+
+  #takeOff(id: number): void {
+    const own = this.#store.getState().ownFiles.find((file) => file.id === id);
+    this.#detach(id);
+    if (own?.isRecording !== true || own.facts === null) return;
+    const { facts, file, group, topic } = own;
+    this.#apply({ kind: 'unsent-changed', unsent: { discarded: { facts, file, group, topic } } });
   }
 
   #detach(id: number): void {
@@ -161,7 +223,13 @@ export class OwnFiles {
     const where = isDraftShown(state, place) ? topicFor(state, words.re) : topic && { topic };
     const sent = this.#turn.then(() => this.#sendAll(group, files, { ...words, ...where }));
     this.#turn = sent;
-    return sent;
+    if (words.text === '') return sent;
+    // Until the first file is sent, nothing else holds its caption.
+    const stop = onLastWords(async () => {
+      if (files.every(({ id }) => this.#facts.has(id)))
+        await this.#asks.returnToDraft({ group, topic, text: words.text });
+    });
+    return sent.finally(stop);
   }
 
   #report(message: string): void {
@@ -177,12 +245,13 @@ export class OwnFiles {
       (known) => this.#put(id, { facts: known }),
       () => undefined,
     );
-    return { id, ...place, file, facts: null, isUnchanged: false, taken: null, isLost: false };
+    const flags = { isUnchanged: false, isLost: false, isRecording: false };
+    return { id, ...place, file, facts: null, taken: null, ...flags };
   }
 
   #change(next: (file: OwnFile) => OwnFile | null): void {
     const files = this.#store.getState().ownFiles.flatMap((file) => next(file) ?? []);
-    this.#apply({ kind: 'own-files-changed', files });
+    this.#apply({ kind: 'unsent-changed', unsent: { ownFiles: files } });
   }
 
   #put(id: number, part: Partial<OwnFile>): void {

@@ -12,13 +12,15 @@ export interface SentFileActions {
   readonly saveFileOf: (message: MessageId) => Promise<void>;
   /** Has another program open a copy of it. */
   readonly openFileOf: (message: MessageId) => Promise<void>;
+  /** Drags a copy of it out of the window. */
+  readonly dragFileOf: (message: MessageId) => Promise<void>;
   /** Puts the picture of a message on the clipboard. */
   readonly copyPictureOf: (message: MessageId) => Promise<void>;
 }
 
 /** `report` shows why something did not work. */
 export function createSentFiles(
-  asks: Pick<Asks, 'copyPicture' | 'openFile' | 'saveFile'>,
+  asks: Pick<Asks, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
   store: StoreApi<ChatState>,
   report: (message: string) => void,
 ): SentFileActions {
@@ -30,6 +32,10 @@ export function createSentFiles(
     openFileOf: async (message) => {
       const opened = await asks.openFile({ message });
       if (!opened.ok) report(opened.error.message);
+    },
+    dragFileOf: async (message) => {
+      const dragged = await asks.dragFile({ message });
+      if (!dragged.ok) report(dragged.error.message);
     },
     copyPictureOf: async (message) => {
       const { selected } = store.getState().app;

@@ -174,6 +174,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     exportConversation: () => ok('/home/ann/Lake weekend.html'),
     copyText: () => true,
     hasTray: () => answers.hasTray,
+    getDraftFiles: () => [],
   };
 
   function answer(name: RequestName, args: never): unknown {

@@ -58,6 +58,7 @@ import type {
   PageLook,
   Snapshot,
 } from './contract.ts';
+import { draftFile, type StoredDraftFile } from './draft-files.ts';
 
 /** A picture on the clipboard has at most this many. */
 export const COPIED_PIXELS_MAX = 16_000_000;
@@ -311,6 +312,20 @@ export const COMPUTER_REQUESTS = {
   saveFile: inGroup({ message }, outcome<string | null>),
   /** Has another program open a copy of the file of a message, to which nobody can write. */
   openFile: inGroup({ message }, outcome<null>),
+  /** Starts to drag such a copy out of the window, if the mouse button is still down when the copy is made. */
+  dragFile: inGroup({ message }, outcome<null>),
+  /** Stores the description of a file that waits in a draft, or a newer one. False if the disk refuses. */
+  keepDraftFile: inGroup(draftFile, (): boolean => false),
+  /** Appends the next bytes of it. False if they are too many, or the disk is nearly full. */
+  addToDraftFile: inGroup({ key: place, bytes: bytes(PIECE_BYTES) }, (): boolean => false),
+  /** A piece of it, from this offset on. */
+  readDraftFile: inGroup(
+    { key: place, at: integer(0, Number.MAX_SAFE_INTEGER) },
+    orNull<Uint8Array>,
+  ),
+  dropDraftFile: inGroup({ key: place }, done),
+  /** Those of all groups, the oldest first. */
+  getDraftFiles: ask({}, orNone<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */
   copyPicture: ask(
     {

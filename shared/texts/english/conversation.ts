@@ -139,6 +139,7 @@ export const conversation = {
     wrote: (name: string) => `${name} wrote:`,
     title: 'Forward to',
     placeholder: 'Forward to which group?',
+    several: (messages: number) => `Forward ${count(messages)} messages to which group?`,
     notHere: (files: number) =>
       plural(files, {
         one: 'One of the files is not all here yet. Get it first.',
@@ -322,6 +323,14 @@ export const conversation = {
     },
   },
 
+  /** The size of the picture in the viewer. */
+  zoom: {
+    in: 'Zoom in',
+    out: 'Zoom out',
+    size: 'Size of the picture',
+    percent: (percent: number) => `${percent}%`,
+  },
+
   gallery: {
     title: 'Photos and files',
     pictures: 'Photos and videos',
@@ -349,6 +358,8 @@ export const conversation = {
     recording: 'Recording',
     cancel: 'Cancel the recording',
     cancelHint: 'Cancel (Escape)',
+    discarded: 'The recording was discarded.',
+    undo: 'Undo',
     stop: 'Stop and listen',
     question: 'Record with the microphone?',
     agree: 'Record',

@@ -140,6 +140,7 @@ export const conversation = {
     wrote: (name: string) => `${name} schrieb:`,
     title: 'Weiterleiten an',
     placeholder: 'An welche Gruppe?',
+    several: (messages: number) => `${count(messages)} Nachrichten an welche Gruppe?`,
     notHere: (files: number) =>
       plural(files, {
         one: 'Eine Datei ist noch nicht ganz hier. Lade sie zuerst.',
@@ -314,6 +315,13 @@ export const conversation = {
     },
   },
 
+  zoom: {
+    in: 'Vergrößern',
+    out: 'Verkleinern',
+    size: 'Größe des Bildes',
+    percent: (percent: number) => `${percent} %`,
+  },
+
   gallery: {
     title: 'Fotos und Dateien',
     pictures: 'Fotos und Videos',
@@ -339,6 +347,8 @@ export const conversation = {
     recording: 'Aufnahme',
     cancel: 'Aufnahme verwerfen',
     cancelHint: 'Verwerfen (Esc)',
+    discarded: 'Die Aufnahme wurde verworfen.',
+    undo: 'Rückgängig',
     stop: 'Anhalten und anhören',
     question: 'Mit dem Mikrofon aufnehmen?',
     agree: 'Aufnehmen',

@@ -1,0 +1,29 @@
+/** Files that wait in a draft, as the app stores them so that they survive quitting. */
+import * as v from 'valibot';
+import { FILE_BYTES_MAX } from '../files/pieces.ts';
+import { PREVIEW_BYTES_MAX } from '../record/attachment.ts';
+import { integer, line, listOf, place, topic } from './checks.ts';
+
+/** The app copies this many bytes of all waiting files together, and recordings beyond that. Of the others it keeps the names. */
+export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
+
+/** What is stored beside the bytes. */
+export const draftFile = {
+  /** Chosen by the page. Later files have higher keys. */
+  key: place,
+  topic: v.optional(topic),
+  name: line,
+  type: line,
+  size: integer(0, FILE_BYTES_MAX),
+  isUnchanged: v.boolean(),
+  /** The bytes of a recording's waveform picture; null for other files. */
+  wave: v.nullable(listOf(integer(0, 255), PREVIEW_BYTES_MAX)),
+};
+
+export type DraftFile = v.InferOutput<v.ObjectSchema<typeof draftFile, undefined>>;
+
+export interface StoredDraftFile extends DraftFile {
+  readonly group: string;
+  /** False if only its name is left: it was too large, or the copy was cut short. */
+  readonly isWhole: boolean;
+}
