@@ -18,6 +18,7 @@ import { useCover } from './top-dialog.ts';
 import { type AttachmentProps, isWhole, Transfer, useFileState } from './transfer.tsx';
 import { mayMove } from './use-moving.ts';
 import { VideoPlayer } from './video.tsx';
+import { ZoomedPicture } from './zoomed-picture.tsx';
 import './viewer.css';
 
 /** The viewer over the conversation, which leads to the pictures above and below. */
@@ -77,9 +78,9 @@ export function Viewer(props: ViewerProps) {
   const show = (other: MessageId | null): void => {
     if (other !== null) onShow(other);
   };
-  const onKeyDown = ({ ctrlKey, key, metaKey, target }: KeyboardEvent): void => {
-    // There the arrows lead through the video.
-    if (target instanceof HTMLVideoElement) return;
+  const onKeyDown = ({ ctrlKey, defaultPrevented, key, metaKey, target }: KeyboardEvent): void => {
+    // There the arrows lead through the video, or move an enlarged picture.
+    if (target instanceof HTMLVideoElement || defaultPrevented) return;
     if (key === 'ArrowLeft') show(before);
     else if (key === 'ArrowRight') show(after);
     else if (key === 'c' && (ctrlKey || metaKey) && file?.media === 'picture') {
@@ -133,10 +134,9 @@ function Shown(props: AttachmentProps) {
   }
   if (isWhole(state) && !isRefused) {
     return (
-      <img
-        src={addressOf(group, message, isMoving ? ['large', 'moving'] : ['large'])}
-        alt={words}
-        draggable={false}
+      <ZoomedPicture
+        {...{ message, state, words }}
+        address={addressOf(group, message, isMoving ? ['large', 'moving'] : ['large'])}
         onError={() => setRefused(true)}
       />
     );

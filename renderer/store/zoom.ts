@@ -1,0 +1,94 @@
+/** The geometry of zooming and panning a picture in the viewer. Pure. Lengths are CSS pixels, from the frame's centre. */
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The point is where the picture's centre is. */
+export interface Zoom extends Point {
+  /** 1 while all of the picture is shown. */
+  readonly factor: number;
+}
+
+export interface Sizes {
+  readonly frame: Point;
+  /** The picture at the factor 1. */
+  readonly fitted: Point;
+  /** The factor at which a pixel of the picture is a CSS pixel; 1 for one that fits as it is. */
+  readonly actual: number;
+}
+
+export const CENTRE: Point = { x: 0, y: 0 };
+export const FITTED: Zoom = { factor: 1, ...CENTRE };
+
+/** A pixel of the picture is drawn at most this large. */
+const PIXEL_MAX = 8;
+
+export function factorMax({ actual }: Sizes): number {
+  return actual * PIXEL_MAX;
+}
+
+/** Moves the picture, but no edge of it further in than the frame's. A side that fits stays centred. */
+export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: Sizes): Zoom {
+  const within = (offset: number, side: keyof Point): number => {
+    const room = (fitted[side] * factor - frame[side]) / 2;
+    return room > 0 ? Math.min(room, Math.max(-room, offset)) : 0;
+  };
+  return { factor, x: within(x + by.x, 'x'), y: within(y + by.y, 'y') };
+}
+
+/** Zooms so that what is under `anchor` stays there. */
+export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: Sizes): Zoom {
+  const factor = Math.min(factorMax(sizes), Math.max(1, zoom.factor * times));
+  const grown = factor / zoom.factor;
+  const by = { x: (zoom.x - anchor.x) * (grown - 1), y: (zoom.y - anchor.y) * (grown - 1) };
+  return panned({ ...zoom, factor }, by, sizes);
+}
+
+/** From the whole picture to its actual size, or to twice the size if that is more; and back. */
+export function toggled(zoom: Zoom, anchor: Point, sizes: Sizes): Zoom {
+  return zoom.factor > 1 ? FITTED : zoomed(zoom, Math.max(2, sizes.actual), anchor, sizes);
+}
+
+/** Follows one pointer that drags, or two that pinch, from where they were to where they are. */
+export function followed(
+  zoom: Zoom,
+  before: readonly Point[],
+  now: readonly Point[],
+  sizes: Sizes,
+): Zoom {
+  const [from, to] = [spanOf(before), spanOf(now)];
+  const times = from.length > 0 && to.length > 0 ? to.length / from.length : 1;
+  return panned(zoomed(zoom, times, from, sizes), { x: to.x - from.x, y: to.y - from.y }, sizes);
+}
+
+/** The middle of the first two points, and their distance. */
+function spanOf([a = CENTRE, b = a]: readonly Point[]): Point & { readonly length: number } {
+  return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2, length: Math.hypot(a.x - b.x, a.y - b.y) };
+}
+
+const STEP = 1.5;
+/** An arrow key moves the picture this far, and a page key by this share of the frame. */
+const ARROW_PX = 80;
+const PAGE_SHARE = 0.9;
+
+/** What a key does; null if it is not for the picture. Arrows pan only while the picture is enlarged. */
+export function afterKey(zoom: Zoom, key: string, sizes: Sizes): Zoom | null {
+  if (key === '+' || key === '=') return zoomed(zoom, STEP, CENTRE, sizes);
+  if (key === '-') return zoomed(zoom, 1 / STEP, CENTRE, sizes);
+  if (key === '0') return FITTED;
+  const page = sizes.frame.y * PAGE_SHARE;
+  const moves: Readonly<Record<string, Point>> = {
+    ArrowLeft: { x: ARROW_PX, y: 0 },
+    ArrowRight: { x: -ARROW_PX, y: 0 },
+    ArrowUp: { x: 0, y: ARROW_PX },
+    ArrowDown: { x: 0, y: -ARROW_PX },
+    PageUp: { x: 0, y: page },
+    PageDown: { x: 0, y: -page },
+    Home: { x: Infinity, y: Infinity },
+    End: { x: -Infinity, y: -Infinity },
+  };
+  const by = moves[key];
+  return by === undefined || zoom.factor === 1 ? null : panned(zoom, by, sizes);
+}
