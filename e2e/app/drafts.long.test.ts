@@ -124,6 +124,7 @@ test('the viewer zooms by double click, keys, wheel and pinch, and pans', async 
   expect(await findings(ada)).toEqual([]);
   await keyboard.press('0');
   await times(fitted.width).toBeCloseTo(1);
+  await mouse.move(x, y);
   await mouse.wheel(0, -120);
   await times(fitted.width).toBeCloseTo(Math.SQRT2);
   const screen = await ada.page.context().newCDPSession(ada.page);
