@@ -186,7 +186,8 @@ async function runWindows(plans) {
   sayIfUnsandboxed();
   say('Close the windows, or press Ctrl-C here, to end.');
   const children = await startAll(plans, (plan) => {
-    const first = plan.id === 1 && !existsSync(plan.folder) ? ['--start-group'] : [];
+    const first =
+      plan.id === 1 && !existsSync(plan.folder) ? ['--start-group', '--group-name', 'Cluster'] : [];
     const tile = ['--tile', `${plan.id}/${plans.length}`];
     const { command, args, env } = openCommand([...peerArguments(plan), ...tile, ...first]);
     return spawn(command, args, {

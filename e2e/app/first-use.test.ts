@@ -1,0 +1,51 @@
+/** The README's first use in three windows, started with nothing but id, host, port and seed. */
+import { expect, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
+import { freePort } from '../free-port.ts';
+import { desk } from './own-desk.ts';
+import { settled } from './settled.ts';
+
+const factsOf = (app) =>
+  app.page.getByRole('region', { name: t.status.title }).getByRole('definition').allInnerTexts();
+
+test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when it is back', async () => {
+  const ports = { 1: await freePort(), 2: await freePort(), 3: await freePort() };
+  const joining = (id) => [
+    ...['--id', String(id), '--host', '127.0.0.1', '--port', String(ports[id])],
+    ...['--seed', `1:127.0.0.1:${ports[1]}`],
+  ];
+  const one = await desk.open();
+  await one.startGroup({ id: 1, name: 'Ada', port: ports[1] });
+  await one.untilOpen();
+  const [two, three] = await Promise.all([2, 3].map((id) => desk.open({ args: joining(id) })));
+  await settled([one, two, three], { leader: 3 });
+  const follows = (id) => [
+    t.hood.named('Ada', 1),
+    t.hood.roles.follower,
+    expect.stringContaining(t.status.id(id)),
+    `127.0.0.1:${ports[1]}`,
+  ];
+  await expect.poll(() => factsOf(one)).toEqual(follows(3));
+  await expect.poll(() => factsOf(three)).toContain(t.hood.roles.leader);
+
+  await three.kill();
+  await settled([one, two], { leader: 2, voters: 3 });
+  await expect.poll(() => factsOf(one)).toEqual(follows(2));
+
+  const back = await desk.open({ data: three.data, args: joining(3) });
+  await settled([one, two, back], { leader: 3 });
+
+  // Both elections have taken a number, and the next message says so.
+  await one.say('Who leads?');
+  const message = one.conversation.getByRole('article').filter({ hasText: 'Who leads?' });
+  await expect.poll(() => one.messages('final')).toEqual(['Who leads?']);
+  await message.hover();
+  const explained = () => message.getByText(/^#\d+$/).getAttribute('title');
+  await expect.poll(explained).toContain(t.gap.cause('election', 2).replace(/^\d+/, ''));
+  await one.photograph('first-use');
+
+  await one.page.setViewportSize({ width: 400, height: 700 });
+  const role = one.page.getByRole('banner').getByText(t.hood.roles.follower);
+  expect(await role.innerText()).toContain(t.status.leads(''));
+  await one.photograph('first-use-narrow');
+});
