@@ -5,6 +5,7 @@ import type { Kind } from './kind.ts';
 export const kinds = {
   messages: async () => (await import('./messages.ts')).messages(),
   files: async () => (await import('./files.ts')).files(),
+  media: async () => (await import('./media.ts')).media(),
   records: async () => (await import('./records.ts')).records(),
   sessions: async () => (await import('./sessions.ts')).sessions(),
   pieces: async () => (await import('./pieces.ts')).pieces(),

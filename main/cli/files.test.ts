@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
+import { LOCATED, PIXELS, tiff } from '../../shared/files/testing/samples.ts';
 import type { Peer } from '../node/peer.ts';
-import { cleanedPiecesAt, sendFileAt } from './files.ts';
+import { sendFileAt } from './files.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -12,13 +13,49 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-async function sent(bytes: Uint8Array): Promise<Buffer> {
-  const path = join(folder, 'file');
-  writeFileSync(path, bytes);
+/** What a peer is given for a file with these bytes. */
+async function send(bytes: Uint8Array | string, options = {}) {
+  const path = join(folder, 'IMG_1.JPG');
+  writeFileSync(path, bytes, 'latin1');
   const pieces: Uint8Array[] = [];
-  for await (const piece of cleanedPiecesAt(path, bytes.length)) pieces.push(piece);
-  return Buffer.concat(pieces);
+  const steps: unknown[] = [];
+  const intake = {
+    add: async (piece: Uint8Array) => pieces.push(piece) > 0,
+    drop: async () => steps.push('dropped'),
+    end: async () => 'digest',
+  };
+  const files = { hasRoom: async () => true, take: async () => intake };
+  const peer = { files, speech: { sendFile: (file: unknown) => steps.push(file) } };
+  const said = { text: '', onWarning: () => steps.push('warned'), ...options };
+  const outcome = await sendFileAt(peer as unknown as Peer, path, said, 1);
+  return { outcome, steps, bytes: Buffer.concat(pieces) };
 }
+
+const sent = async (bytes: Uint8Array): Promise<Buffer> => (await send(bytes)).bytes;
+
+test('a photo has its size in the record, so that windows show it', async () => {
+  const { steps } = await send(photoOf(4_000, 3_000, 20), { isUnchanged: true });
+  expect(steps).toMatchObject([{ media: 'picture', width: 4_000, height: 3_000 }]);
+});
+
+test.each(Object.entries(LOCATED))(
+  '%s loses its place unless it goes unchanged',
+  async (_, file) => {
+    const { bytes, steps } = await send(file, { isStrict: true });
+    expect([bytes.includes(PLACE), bytes.includes(PIXELS)]).toEqual([false, true]);
+    expect(steps).toMatchObject([{ digest: 'digest' }]);
+    expect((await send(file, { isUnchanged: true })).bytes.toString('latin1')).toBe(file);
+  },
+);
+
+test('a file that keeps its place goes after a warning, or is refused on request', async () => {
+  const raw = tiff(50706);
+  expect((await send(raw)).steps).toMatchObject(['warned', { media: 'file' }]);
+  expect(await send(raw, { isStrict: true })).toMatchObject({
+    outcome: { ok: false, error: { message: expect.stringContaining('where it was taken') } },
+    steps: ['dropped'],
+  });
+});
 
 test('a photo from a path loses its place, also one of several pieces', async () => {
   for (const photo of [photoOf(4_000, 3_000), photoOf(4_000, 3_000, 20)]) {

@@ -1,11 +1,11 @@
 /** Files between this computer's disk and the group, by their paths. */
-import { createReadStream } from 'node:fs';
 import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { cleaned, CLEANED_BYTES_MAX, mayBePhoto } from '../../shared/files/cleaning.ts';
-import { HEAD_BYTES, kindOf, mediaOf } from '../../shared/files/kinds.ts';
+import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
+import { stripMetadata } from '../../shared/files/cleaning.ts';
 import { fileNameOf } from '../../shared/files/names.ts';
-import { PIECE_BYTES } from '../../shared/files/pieces.ts';
+import { FILE_BYTES_MAX, PIECE_BYTES } from '../../shared/files/pieces.ts';
+import { probe } from '../../shared/files/probe.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { markAsForeign } from '../files/marks.ts';
 import { piecesOf, type WholeFile } from '../files/whole-file.ts';
@@ -16,9 +16,15 @@ import type { Context } from '../node/speech.ts';
 /** What is said with a file. */
 interface SaidWithFile extends Context {
   readonly text: string;
-  /** A photo keeps what tells where it was taken. */
+  /** A photo or a video keeps what tells where it was taken. */
   readonly isUnchanged?: boolean;
+  /** A file that may keep its location is refused. */
+  readonly isStrict?: boolean;
+  /** Hears before a file goes that it may keep its location. */
+  readonly onWarning?: (message: string) => void;
 }
+
+const TOO_LARGE = 'a file can have 4 GB at most';
 
 /** Sends the file at this path, perhaps with a text. */
 export async function sendFileAt(
@@ -38,53 +44,57 @@ export async function sendFileAt(
 async function sendCopy(
   peer: Peer,
   path: string,
-  { isUnchanged = false, ...said }: SaidWithFile,
+  { isStrict = false, isUnchanged = false, onWarning, ...said }: SaidWithFile,
   ref: unknown,
 ): Promise<SendOutcome> {
   const facts = await stat(path).catch(() => null);
   if (facts === null) return badCommand(`there is no file ${path}`);
   if (!facts.isFile()) return badCommand(`${path} is no file`);
+  if (facts.size > FILE_BYTES_MAX) return badCommand(TOO_LARGE);
   if (!(await peer.files.hasRoom(facts.size))) {
     return badCommand(`this computer’s disk has no room for ${path}`);
   }
   const intake = await peer.files.take();
   if (intake === null) return badCommand('the group is not open yet');
-  let head: Uint8Array | null = null;
-  try {
-    for await (const bytes of isUnchanged ? piecesAt(path) : cleanedPiecesAt(path, facts.size)) {
-      head ??= bytes.slice(0, HEAD_BYTES);
-      if (await intake.add(bytes)) continue;
-      await intake.drop();
-      return await badCommand('a file can have 4 GB at most');
+  const copied = await withSourceAt(path, async (original) => {
+    const { metadata, parts } = isUnchanged
+      ? ({ metadata: 'none', parts: [[0, original.size]] } as const)
+      : await stripMetadata(original);
+    if (metadata === 'kept') {
+      const warning = `${path} may tell where it was taken: not all of its metadata can be stripped`;
+      if (isStrict) return warning;
+      onWarning?.(warning);
     }
-  } catch (error) {
+    const sent = assemble(original, parts);
+    for (let at = 0; at < sent.size; at += PIECE_BYTES) {
+      if (!(await intake.add(await readRange(sent, at, PIECE_BYTES)))) return TOO_LARGE;
+    }
+    return probe(sent);
+  }).catch((error: unknown) => `${path} can’t be read: ${String(error)}`);
+  if (typeof copied === 'string') {
     await intake.drop();
-    return badCommand(`${path} can’t be read: ${String(error)}`);
+    return badCommand(copied);
   }
   const { size } = intake;
   const digest = await intake.end();
   const name = fileNameOf(basename(path));
-  const media = mediaOf(head === null ? null : kindOf(head));
-  const file = { digest, size, media, width: 0, height: 0, name, preview: new Uint8Array(0) };
+  const file = { digest, size, ...copied, name, preview: new Uint8Array(0) };
   return peer.speech.sendFile(file, said, ref);
 }
 
-function piecesAt(path: string): AsyncIterable<Uint8Array> {
-  return createReadStream(path, { highWaterMark: PIECE_BYTES }) as AsyncIterable<Uint8Array>;
-}
-
-/** The same of a photo without its place and camera, and of any other file as it is. */
-export async function* cleanedPiecesAt(path: string, size: number): AsyncIterable<Uint8Array> {
-  const photo: Uint8Array[] = [];
-  let isPhoto: boolean | null = null;
-  for await (const piece of piecesAt(path)) {
-    isPhoto ??= size <= CLEANED_BYTES_MAX && mayBePhoto(piece);
-    if (isPhoto) photo.push(piece);
-    else yield piece;
+async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {
+  const file = await open(path);
+  try {
+    const { size } = await file.stat();
+    const read: ByteSource['read'] = async (from, length) => {
+      const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, from);
+      if (bytesRead === 0 && from < size) throw new Error('it is shorter than its size says');
+      return buffer.subarray(0, bytesRead);
+    };
+    return await use({ size, read });
+  } finally {
+    await file.close();
   }
-  const whole = Buffer.concat(photo);
-  const sent = cleaned(whole) ?? whole;
-  for (let at = 0; at < sent.length; at += PIECE_BYTES) yield sent.subarray(at, at + PIECE_BYTES);
 }
 
 /** Writes the file of a message to a new path. The answer says why it could not; null if it did. */

@@ -102,9 +102,9 @@ test('a WebP picture keeps its pixels and rotation, and says no longer what is g
   expect(text(turned)).not.toContain(SECRET);
 });
 
-test('what is damaged, or no such picture, is not taken for clean', () => {
+test('a picture that ends before its pixels, or another file, is not taken for clean', () => {
   const whole = jpeg(1);
-  const end = text(whole).indexOf('ftyp');
+  const end = text(whole).indexOf('\xff\xda');
   for (let length = 0; length < end; length++) {
     expect(cleaned(whole.subarray(0, length))).toBeNull();
   }

@@ -1,4 +1,6 @@
-/** Where the first frame of a GIF picture lies, and how large it is drawn. Reads behind the last byte throw a RangeError. */
+/** The blocks of a GIF picture. Reads behind the last byte throw a RangeError. */
+import { ByteWriter } from '../protocol/byte-writer.ts';
+import { indexOfLatin1, latin1At, unlessMalformed, viewOf } from './bytes.ts';
 import type { Size } from './webp.ts';
 
 /** Bytes up to the colours, and those with which a frame and the whole picture begin and end. */
@@ -6,12 +8,56 @@ const HEAD = 13;
 const [EXTENSION, FRAME] = [0x21, 0x2c];
 export const GIF_END = 0x3b;
 
+export function isGif(head: Uint8Array): boolean {
+  return /^GIF8[79]a/.test(latin1At(head, 0, 6));
+}
+
+/** Timing, plain text, the number of loops, and the colour profile. Comments and XMP are extensions, too. */
+const KEPT_EXTENSIONS = [
+  '\xf9',
+  '\x01',
+  '\xff\vNETSCAPE2.0',
+  '\xff\vANIMEXTS1.0',
+  '\xff\vICCRGBG1012',
+];
+
+/** Like a decoder, this skips stray zeros, and stops at an unknown block. Null if no frame comes before that. */
+export function stripGif(bytes: Uint8Array): Uint8Array | null {
+  const view = viewOf(bytes);
+  const out = new ByteWriter();
+  let at = HEAD + coloursIn(view.getUint8(10));
+  let hasFrame = false;
+  out.bytes(bytes.subarray(0, at));
+  for (;;) {
+    while (bytes[at] === 0) at++;
+    const [from, isFrame] = [at, bytes[at] === FRAME];
+    if (!isFrame && bytes[at] !== EXTENSION) break;
+    const end = unlessMalformed(() =>
+      isFrame ? endOfFrame(view, from) : behindBlocks(view, from + 2),
+    );
+    if (end === null && !isFrame) break;
+    const block = bytes.subarray(at, end ?? bytes.length);
+    const label = latin1At(block, 1, 13);
+    if (isFrame || KEPT_EXTENSIONS.some((kept) => label.startsWith(kept))) out.bytes(block);
+    // A frame that has lost bytes may have swallowed an extension.
+    if (end === null) return indexOfLatin1(block, 'XMP DataXMP') < 0 ? out.peek() : null;
+    hasFrame ||= isFrame;
+    at = end;
+  }
+  out.u8(GIF_END);
+  return hasFrame ? out.peek() : null;
+}
+
 /** Null if something else stands where the first frame should begin. */
 export function frameOfGif(view: DataView): { readonly at: number; readonly end: number } | null {
   const at = beginningOfFrame(view);
   if (view.getUint8(at) !== FRAME) return null;
+  return { at, end: endOfFrame(view, at) };
+}
+
+function endOfFrame(view: DataView, at: number): number {
   // Its place, its own colours, and how it is packed.
-  return { at, end: behindBlocks(view, at + 11 + coloursIn(view.getUint8(at + 9))) };
+  return behindBlocks(view, at + 11 + coloursIn(view.getUint8(at + 9)));
 }
 
 /** A first frame that is larger than the picture says of itself is drawn all the same, and whole. */

@@ -1,9 +1,13 @@
 /** What a file is by its first bytes, whatever its name says: only what Chromium shows or plays. */
-import type { Media } from '../record/attachment.ts';
-import { sizeOfGif } from './gif.ts';
+import { brandsOf } from './boxes.ts';
+import { type ByteSource, latin1At, readRange, unlessMalformed, viewOf } from './bytes.ts';
+import { isGif, sizeOfGif } from './gif.ts';
+import { headerOfHeif, heifFormatOf } from './heif.ts';
+import { headerOfJpeg, isJpeg } from './jpeg.ts';
+import { isPng } from './png.ts';
 import { type Size, sizeOfWebp } from './webp.ts';
 
-/** As many first bytes as {@link kindOf} needs. The size of a JPEG picture stands behind its colours and small copies. */
+/** As many first bytes as {@link kindOf} needs of nearly every file. */
 export const HEAD_BYTES = 256 * 1024;
 
 /** With more pixels a picture could take the memory of the window: it is drawn only if somebody asks for it. */
@@ -34,59 +38,45 @@ const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = 
   [8, 'WAVE', 'audio/wav'],
 ];
 
-/** Pictures that are kept in the same kind of box as videos, and that Chromium plays nowhere. */
-const BOXED_PICTURE = /^ftyp(?:avif|avis|heic|heix|heif|hevc|mif1|msf1)/;
-
 /** Null for everything that is only to be saved, such as programs, pages and drawings with scripts. */
 export function kindOf(head: Uint8Array): Kind | null {
-  const picture = pictureIn(head);
+  const picture = unlessMalformed(() => pictureIn(head));
   if (picture !== null) return picture;
-  if (BOXED_PICTURE.test(signsIn(head, 4, 8))) return null;
-  const played = PLAYED.find(([at, signs]) => signsIn(head, at, signs.length) === signs);
+  // Pictures in the container of videos, which Chromium plays nowhere.
+  if (heifFormatOf(head) !== null || brandsOf(head)[0] === 'crx ') return null;
+  const played = PLAYED.find(([at, signs]) => latin1At(head, at, signs.length) === signs);
   return played === undefined ? null : { type: played[2], size: null };
 }
 
-/** What a record says of a file of this kind. */
-export function mediaOf(kind: Kind | null): Media {
-  if (kind === null) return 'file';
-  if (kind.size !== null) return 'picture';
-  return kind.type.startsWith('audio/') ? 'sound' : 'video';
+/** A JPEG file may have 16 MB of colour profile before its size, and depth maps. */
+const JPEG_HEAD_BYTES_MAX = 64 * 1024 * 1024;
+
+/** The first bytes of a file, as many as {@link kindOf} needs of this one. */
+export async function headOf(source: ByteSource): Promise<Uint8Array> {
+  for (let length = HEAD_BYTES; ; length *= 4) {
+    const head = await readRange(source, 0, length);
+    const isAll = length >= Math.min(source.size, JPEG_HEAD_BYTES_MAX);
+    if (isAll || !isJpeg(head) || headerOfJpeg(head) !== null) return head;
+  }
 }
 
 function pictureIn(head: Uint8Array): Kind | null {
-  const view = new DataView(head.buffer, head.byteOffset, head.length);
-  if (signsIn(head, 0, 8) === '\x89PNG\r\n\x1a\n' && head.length >= 24) {
-    return { type: 'image/png', size: { width: view.getUint32(16), height: view.getUint32(20) } };
-  }
-  if (/^GIF8[79]a/.test(signsIn(head, 0, 6)) && head.length >= 10) {
-    return { type: 'image/gif', size: sizeOfGif(view) };
-  }
-  if (signsIn(head, 0, 3) === '\xff\xd8\xff') {
-    const size = sizeOfJpeg(view);
-    return size === null ? null : { type: 'image/jpeg', size };
-  }
-  const size = sizeOfWebp(head);
-  return size === null ? null : { type: 'image/webp', size };
+  const view = viewOf(head);
+  const picture = (format: string, size: Size | null | undefined): Kind | null =>
+    size ? { type: `image/${format}`, size } : null;
+  if (isPng(head)) return picture('png', { width: view.getUint32(16), height: view.getUint32(20) });
+  if (isGif(head)) return picture('gif', sizeOfGif(view));
+  if (isJpeg(head)) return picture('jpeg', headerOfJpeg(head)?.size);
+  if (heifFormatOf(head) === 'avif') return picture('avif', headerOfHeif(head)?.size);
+  if (latin1At(head, 0, 2) === 'BM') return picture('bmp', sizeOfBmp(view));
+  return picture('webp', sizeOfWebp(head));
 }
 
-function signsIn(bytes: Uint8Array, at: number, length: number): string {
-  return String.fromCharCode(...bytes.subarray(at, at + length));
-}
-
-/** Marks of a part that tells the size: of each way to pack a picture, but for three numbers that mean something else. */
-function tellsSize(mark: number): boolean {
-  return mark >= 0xc0 && mark <= 0xcf && mark !== 0xc4 && mark !== 0xc8 && mark !== 0xcc;
-}
-
-/** Goes from part to part: each says how long it is. */
-function sizeOfJpeg(view: DataView): Size | null {
-  let at = 2;
-  while (at + 9 <= view.byteLength) {
-    if (view.getUint8(at) !== 0xff) return null;
-    const mark = view.getUint8(at + 1);
-    if (tellsSize(mark)) return { height: view.getUint16(at + 5), width: view.getUint16(at + 7) };
-    // Marks may be filled up with further ones.
-    at += mark === 0xff ? 1 : 2 + view.getUint16(at + 2);
-  }
-  return null;
+/** The length of the second header names the version, and tells a bitmap from a text that begins with "BM". */
+function sizeOfBmp(view: DataView): Size | null {
+  const length = view.getUint32(14, true);
+  if (length === 12) return { width: view.getUint16(18, true), height: view.getUint16(20, true) };
+  if (![16, 40, 52, 56, 64, 108, 124].includes(length)) return null;
+  // A negative height means that the rows are stored from the top.
+  return { width: view.getUint32(18, true), height: Math.abs(view.getInt32(22, true)) };
 }

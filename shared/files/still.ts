@@ -3,10 +3,9 @@
  * Nothing is decoded for that. Pure.
  */
 
+import { brandsOf } from './boxes.ts';
+import { latin1At, latin1Bytes, type Part, viewOf } from './bytes.ts';
 import { frameOfGif, GIF_END } from './gif.ts';
-
-/** Bytes of the file, from one to before another, or bytes that it does not have. */
-export type Part = readonly [from: number, to: number] | Uint8Array;
 
 /**
  * What is left of it, one part behind the other. Null for a picture that does not move, or is damaged; `more` if the first
@@ -20,6 +19,7 @@ export function firstFrameOf(
   const view = new DataView(head.buffer, head.byteOffset, head.length);
   try {
     if (type === 'image/gif') return partsOfGif(view);
+    if (type === 'image/avif') return partsOfAvif(head, size);
     if (type === 'image/png') return partsOfPng(view, size);
     return type === 'image/webp' ? partsOfWebp(view) : null;
   } catch (error) {
@@ -31,6 +31,13 @@ export function firstFrameOf(
 function partsOfGif(view: DataView): readonly Part[] | null {
   const frame = frameOfGif(view);
   return frame === null ? null : [[0, frame.end], Uint8Array.of(GIF_END)];
+}
+
+/** Without the brand of a sequence, a decoder shows the still image that the file has beside its frames. */
+function partsOfAvif(head: Uint8Array, size: number): readonly Part[] | null {
+  if (!brandsOf(head).includes('avis')) return null;
+  const ftyp = latin1At(head, 0, Math.min(256, viewOf(head).getUint32(0)));
+  return [latin1Bytes(ftyp.replaceAll('avis', 'avif')), [ftyp.length, size]];
 }
 
 const [PNG_MOVES, PNG_PIXELS] = [0x61_63_54_4c, 0x49_44_41_54];

@@ -1,4 +1,7 @@
-/** The size of a WebP picture by its own header. Nothing else of it is read here. */
+/** The chunks of a WebP picture. */
+import { ByteWriter } from '../protocol/byte-writer.ts';
+import { latin1At, latin1Bytes, viewOf } from './bytes.ts';
+import { exifWith, orientationIn } from './exif.ts';
 
 const RIFF = 0x52_49_46_46;
 const WEBP = 0x57_45_42_50;
@@ -38,4 +41,69 @@ export function sizeOfWebp(bytes: Uint8Array): Size | null {
 
 function uint24(view: DataView, at: number): number {
   return view.getUint16(at, true) | (view.getUint8(at + 2) << 16);
+}
+
+export function isWebp(head: Uint8Array): boolean {
+  return latin1At(head, 0, 4) === 'RIFF' && latin1At(head, 8, 4) === 'WEBP';
+}
+
+/** Each with its type, length and padding. The last one may be cut off. */
+function* chunksOf(bytes: Uint8Array): Generator<readonly [type: string, chunk: Uint8Array]> {
+  const view = viewOf(bytes);
+  const last = Math.min(bytes.length, 8 + view.getUint32(4, true));
+  for (let at = 12; at + 8 <= last;) {
+    const length = view.getUint32(at + 4, true);
+    const end = at + 8 + length + (length % 2);
+    yield [latin1At(bytes, at, 4), bytes.subarray(at, end)];
+    at = end;
+  }
+}
+
+export interface WebpTraits {
+  readonly orientation: number | null;
+  readonly isAnimated: boolean;
+  readonly isLossless: boolean;
+}
+
+/** It needs the whole file: the Exif data follows the pixels. */
+export function traitsOfWebp(bytes: Uint8Array): WebpTraits {
+  const traits = { orientation: null as number | null, isAnimated: false, isLossless: false };
+  for (const [type, chunk] of chunksOf(bytes)) {
+    if (type === 'EXIF') traits.orientation = orientationIn(chunk.subarray(8));
+    traits.isAnimated ||= type === 'ANMF';
+    traits.isLossless ||= type === 'VP8L';
+  }
+  return traits;
+}
+
+const KEPT = /^(?:VP8 |VP8L|VP8X|ALPH|ANIM|ANMF|ICCP)$/;
+/** Where the first chunk says which others there are. */
+const FLAGS_AT = 20;
+const [EXIF_FLAG, XMP_FLAG] = [0x08, 0x04];
+
+/** Null if it is too damaged to tell the image from the metadata. */
+export function stripWebp(
+  bytes: Uint8Array,
+  orientation = traitsOfWebp(bytes).orientation,
+): Uint8Array | null {
+  const out = new ByteWriter();
+  out.bytes(bytes.subarray(0, 12));
+  for (const [type, chunk] of chunksOf(bytes)) {
+    if (!/^[\w ]{4}$/.test(type)) return null;
+    if (!KEPT.test(type)) continue;
+    if (chunk.length < 8 + viewOf(chunk).getUint32(4, true)) return null;
+    out.bytes(chunk);
+    if (chunk.length % 2 === 1) out.u8(0);
+  }
+  if (orientation !== null) {
+    const exif = exifWith(orientation);
+    out.bytes(Uint8Array.of(...latin1Bytes('EXIF'), exif.length, 0, 0, 0, ...exif));
+  }
+  const whole = out.peek();
+  viewOf(whole).setUint32(4, whole.length - 8, true);
+  if (latin1At(whole, 12, 4) === 'VP8X') {
+    const flags = (whole[FLAGS_AT] ?? 0) & ~(EXIF_FLAG | XMP_FLAG);
+    whole[FLAGS_AT] = flags | (orientation === null ? 0 : EXIF_FLAG);
+  }
+  return whole;
 }
