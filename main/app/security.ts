@@ -40,6 +40,12 @@ export const PAGE_URL = `${PAGE_ORIGIN}/index.html`;
 /** Address of the page that shows the protocol at work. */
 export const SIGHT_URL = `${PAGE_ORIGIN}/sight.html`;
 
+/** The only worker of the page: the HEIC decoder. */
+const HEIC_WORKER_URL = `${PAGE_ORIGIN}/heic-worker.js`;
+
+/** That worker alone may compile WebAssembly. It loads nothing and connects to nothing. */
+const HEIC_WORKER_POLICY = "default-src 'none'; script-src 'wasm-unsafe-eval'";
+
 /** Everything the page needs is beside it, but for files that it shows; it connects to nothing and evaluates no text. */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -49,7 +55,7 @@ export const CONTENT_SECURITY_POLICY = [
   `media-src blob: ${FILES_ORIGIN}`,
   "font-src 'self'",
   "connect-src 'none'",
-  "worker-src 'none'",
+  `worker-src ${HEIC_WORKER_URL}`,
   "frame-src 'none'",
   "object-src 'none'",
   "base-uri 'none'",
@@ -106,7 +112,8 @@ export function servePage(folder: string, findFile: FindFile, log: Logger): void
       return new Response(await readFile(path), {
         headers: {
           'content-type': type,
-          'content-security-policy': CONTENT_SECURITY_POLICY,
+          'content-security-policy':
+            url.href === HEIC_WORKER_URL ? HEIC_WORKER_POLICY : CONTENT_SECURITY_POLICY,
           'x-content-type-options': 'nosniff',
           'cache-control': 'no-cache',
         },

@@ -4,6 +4,7 @@ import { type Answers, type COMPUTER_REQUESTS, REQUESTS } from '../../shared/ipc
 import type { MessageId } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { isAnimated } from '../files/still-file.ts';
 import type { Home } from '../home/home.ts';
 import type { Participant } from '../home/participant.ts';
 import { saveFile } from './file-saving.ts';
@@ -20,7 +21,7 @@ interface SentFileOptions {
 
 type SentFileAnswers = Pick<
   Answers<typeof COMPUTER_REQUESTS>,
-  'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'
+  'copyPicture' | 'dragFile' | 'isAnimated' | 'openFile' | 'saveFile'
 >;
 
 export function createSentFiles(options: SentFileOptions): SentFileAnswers {
@@ -56,6 +57,10 @@ export function createSentFiles(options: SentFileOptions): SentFileAnswers {
       if (!lent.ok) return lent;
       startDrag(lent.value);
       return ok(null);
+    },
+    isAnimated: async ({ group, message }) => {
+      const file = home.get(group)?.participant?.files.whole(message) ?? null;
+      return file !== null && isAnimated(file);
     },
     copyPicture: async ({ height, pixels, width }) => {
       if (pixels.length !== 4 * width * height) return false;

@@ -26,13 +26,11 @@ import './attachment.css';
 export function AttachedFile(props: AttachmentProps) {
   const { file, message } = props;
   const state = useFileState(message, file);
-  const isPicture = file.media === 'picture' && file.width > 0 && file.height > 0;
-  if (isPicture) return <Picture {...props} state={state} />;
   const Player = PLAYERS[file.media];
   return <Player {...props} state={state} />;
 }
 
-const PLAYERS = { picture: FileLine, file: FileLine, sound: Sound, video: Video };
+const PLAYERS = { picture: Picture, file: FileLine, sound: Sound, video: Video };
 
 function Picture(props: StatedProps) {
   const { file, isReachable, message, state } = props;
@@ -40,12 +38,17 @@ function Picture(props: StatedProps) {
   const group = useChat(({ app }) => app.selected);
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
   const words = t.files.named(t.files.media.picture, file.name);
-  const { isMoving, ...signs } = useMoving(file.name);
+  const { isAnimated, isMoving, ...signs } = useMoving(props);
   const dragOut = useDragOut(props);
   // The viewer shows it all the same.
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
+  // The headless peers of older versions tell neither size nor thumbnail.
+  const isUnsized = file.width === 0 || file.height === 0;
+  if (isUnsized && (drawn === 'never' || (state !== undefined && !isWhole(state))))
+    return <FileLine {...props} />;
   return (
     <figure
+      data-unsized={isUnsized}
       className="picture"
       style={props.isTile === true ? undefined : frameOf(file)}
       {...dragOut}
@@ -66,6 +69,7 @@ function Picture(props: StatedProps) {
             <span className="sr-only">{words}</span>
           ) : (
             <img
+              data-drawn={drawn === 'yes'}
               src={addressOf(group, message, isMoving ? ['moving'] : [])}
               alt={words}
               decoding="async"
@@ -74,7 +78,7 @@ function Picture(props: StatedProps) {
               onError={() => setDrawn('never')}
             />
           )}
-          {!isMoving && /\.gif$/i.test(file.name) && (
+          {isAnimated && !isMoving && (
             <span className="picture-moves" aria-hidden>
               {t.files.gif}
             </span>

@@ -3,7 +3,6 @@ import { File as FileIcon, Files, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
-import { mayTellPlace } from '../store/file-facts.ts';
 import { MANY, type OwnFile } from '../store/own-files.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { isDraftShown } from '../store/topics.ts';
@@ -36,22 +35,28 @@ export function FileCards({ files }: { readonly files: readonly OwnFile[] }) {
 /** Whether the files tell where they were taken, and a way to let photos do that. */
 function Place({ files }: { readonly files: readonly OwnFile[] }) {
   const { keepUnchanged } = useActions();
-  const pictures = files.filter(({ facts }) => facts?.media === 'picture');
-  const isUnchanged = pictures.some((picture) => picture.isUnchanged);
+  const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
+  const changed = files.filter(
+    ({ facts }) => facts?.media === 'picture' || facts?.metadata === 'stripped',
+  );
+  const isUnchanged = changed.some((file) => file.isUnchanged);
+  const [kept, ...more] = files.filter(({ facts }) => facts?.metadata === 'kept');
   return (
     <div className="file-place">
-      {pictures.length > 0 && (
+      {changed.length > 0 && (
         <label>
           <input
             type="checkbox"
             checked={isUnchanged}
             onChange={({ target }) => keepUnchanged(target.checked)}
           />
-          {t.files.unchanged}
+          {hasPictures ? t.files.unchanged : t.files.allUnchanged}
         </label>
       )}
       {isUnchanged && <span>{t.files.tellsPlace}</span>}
-      {files.some(({ file }) => mayTellPlace(file.name)) && <span>{t.files.othersTellPlace}</span>}
+      {kept !== undefined && (
+        <span role="alert">{t.files.keepsPlace(oneLine(kept.file.name), more.length)}</span>
+      )}
     </div>
   );
 }

@@ -15,8 +15,9 @@ import { useDragOut } from './use-drag-out.ts';
 
 const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
-export function FileLine(props: StatedProps) {
-  const { file, isReachable, message, state } = props;
+/** `note` says why it is only a line. */
+export function FileLine(props: StatedProps & { readonly note?: string }) {
+  const { file, isReachable, message, note, state } = props;
   const { openFileOf } = useActions();
   const dragOut = useDragOut(props);
   const Icon = ICONS[file.media];
@@ -43,6 +44,7 @@ export function FileLine(props: StatedProps) {
         <span className="file-size">
           {state?.isWanted === true ? <TransferWords of={state} /> : t.files.size(file.size)}
         </span>
+        {note !== undefined && <span className="file-note">{note}</span>}
       </div>
       {isWhole(state) && <SaveButton {...props} />}
       {state !== undefined && !isWhole(state) && <TransferButton {...props} state={state} />}

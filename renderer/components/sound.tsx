@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from 'react';
 import { type Attachment, isVoice } from '../../shared/record/attachment.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { measureDuration } from '../sound/duration.ts';
 import {
   changeSpeed,
   end,
@@ -123,8 +124,10 @@ function useLength(address: string | null): Length {
     const sound = new Audio();
     sound.preload = 'metadata';
     sound.addEventListener('loadedmetadata', () => {
-      lengths.set(address, sound.duration);
-      setLength(sound.duration);
+      measureDuration(sound, (seconds) => {
+        lengths.set(address, seconds);
+        setLength(seconds);
+      });
     });
     sound.addEventListener('error', () => setLength('never'));
     sound.src = address;

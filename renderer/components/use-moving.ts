@@ -2,21 +2,32 @@
  * Pictures that move do so only while somebody points at them, and never in a window that nobody works in. So there is never
  * more than one.
  */
-import { useState } from 'react';
-import { useChat } from '../store/store-context.tsx';
+import { useEffect, useState } from 'react';
+import { useActions, useChat } from '../store/store-context.tsx';
 import { useFocused } from './conversation-hooks.ts';
+import { isWhole, type StatedProps } from './transfer.tsx';
 
-/** Whether a picture may move, by its name. Others are not asked for a second time. */
-export function mayMove(name: string): boolean {
-  return /\.(?:gif|webp)$/i.test(name);
+type Shown = Pick<StatedProps, 'file' | 'message' | 'state'>;
+
+/** Whether a picture has several frames. The app reads that from its bytes, once all of them are here. */
+export function useAnimated({ file, message, state }: Shown): boolean {
+  const { isAnimated } = useActions();
+  const [animated, setAnimated] = useState<string | null>(null);
+  const isAsked = file.media === 'picture' && isWhole(state);
+  useEffect(() => {
+    if (isAsked) void isAnimated({ message }).then((is) => is && setAnimated(message));
+  }, [isAnimated, isAsked, message]);
+  return animated === message;
 }
 
-export function useMoving(name: string) {
+export function useMoving(shown: Shown) {
   const [isPointed, setPointed] = useState(false);
+  const isAnimated = useAnimated(shown);
   const isFocused = useFocused();
   const isCovered = useChat(({ dialog }) => dialog !== null);
   return {
-    isMoving: isPointed && isFocused && !isCovered && mayMove(name),
+    isAnimated,
+    isMoving: isPointed && isFocused && !isCovered && isAnimated,
     onPointerEnter: () => setPointed(true),
     onPointerLeave: () => setPointed(false),
   };

@@ -2,6 +2,7 @@
 import { Maximize2, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../shared/texts/texts.ts';
+import { measureDuration } from '../sound/duration.ts';
 import { release, takeTurn } from '../sound/player.ts';
 import { addressOf } from '../store/file-address.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
@@ -25,7 +26,7 @@ export function Video(props: StatedProps) {
   const [length, setLength] = useState<Length>(null);
   /** Somebody wants to see it; if it is not here yet, it plays as soon as it is. */
   const [isOn, setOn] = useState(false);
-  if (length === 'never') return <FileLine {...props} />;
+  if (length === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
   const isHere = isWhole(state);
   const start = (): void => {
     setOn(true);
@@ -135,10 +136,16 @@ export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlaye
       controlsList="nodownload"
       disablePictureInPicture
       tabIndex={isOn && isReachable ? 0 : -1}
-      onLoadedMetadata={({ currentTarget }) => {
-        const { duration } = currentTarget;
-        onLength(duration);
-        if (!isOn) currentTarget.currentTime = Math.min(FRAME_AT, duration / 2);
+      onLoadedMetadata={({ currentTarget: video }) => {
+        // Chromium skips a video track that it can't decode, and would play the sound under a black box.
+        if (video.videoWidth === 0) {
+          onLength('never');
+          return;
+        }
+        measureDuration(video, (seconds) => {
+          onLength(seconds);
+          if (!video.controls) video.currentTime = Math.min(FRAME_AT, seconds / 2);
+        });
       }}
       onPlay={({ currentTarget }) => takeTurn(currentTarget)}
       onError={() => onLength('never')}

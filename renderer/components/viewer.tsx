@@ -16,7 +16,7 @@ import { useMessage } from './quote.tsx';
 import { useReturnFocus } from './return-focus.ts';
 import { useCover } from './top-dialog.ts';
 import { type AttachmentProps, isWhole, Transfer, useFileState } from './transfer.tsx';
-import { mayMove } from './use-moving.ts';
+import { useAnimated } from './use-moving.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
 import './viewer.css';
@@ -121,7 +121,8 @@ function Shown(props: AttachmentProps) {
   const state = useFileState(message, file);
   const [isRefused, setRefused] = useState(false);
   const words = t.files.named(t.files.media[file.media], file.name);
-  const isMoving = useFocused() && mayMove(file.name);
+  const isAnimated = useAnimated({ file, message, state });
+  const isMoving = useFocused() && isAnimated;
   if (isWhole(state) && !isRefused && file.media === 'video') {
     return (
       <VideoPlayer

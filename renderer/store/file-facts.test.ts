@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
+import { latin1Bytes } from '../../shared/files/bytes.ts';
+import { heif, tiff } from '../../shared/files/testing/samples.ts';
 import { bodyOf, factsOf } from './file-facts.ts';
 
 test.each([
@@ -8,7 +10,7 @@ test.each([
   ['a portrait, with how far away everything was', photoOf(4_000, 3_000, 5)],
 ])('no photo tells where it was taken: %s', async (_, bytes) => {
   const photo = new File([bytes], 'IMG_2041.jpg', { type: 'image/jpeg' });
-  const body = await bodyOf(photo, await factsOf(photo));
+  const body = await bodyOf(photo);
   const sent = new TextDecoder('latin1').decode(await body.arrayBuffer());
   expect(sent).not.toContain(PLACE);
   expect(sent.startsWith('ÿØ')).toBe(true);
@@ -16,5 +18,15 @@ test.each([
 
 test('other files are sent as they are', async () => {
   const file = new File([PLACE], 'notes.txt');
-  expect(await bodyOf(file, await factsOf(file))).toBe(file);
+  expect(await bodyOf(file)).toBe(file);
+});
+
+test.each([
+  ['a HEIC photo that can’t be converted', heif(), 'stripped'],
+  ['a raw file', tiff(50706), 'kept'],
+  ['a text', PLACE, 'none'],
+])('content, not the name, says what becomes of the metadata: %s', async (_, content, metadata) => {
+  const file = new File([latin1Bytes(content) as BlobPart], 'IMG_2041.JPG');
+  expect(await factsOf(file)).toMatchObject({ media: 'file', name: file.name, metadata });
+  expect((await (await bodyOf(file)).text()).includes(PLACE)).toBe(metadata !== 'stripped');
 });

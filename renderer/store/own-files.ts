@@ -281,15 +281,17 @@ export class OwnFiles {
     return said.ok ? '' : left.text;
   }
 
-  /** Null if somebody has taken it off meanwhile. */
+  /** Null if somebody has taken it off meanwhile. A text says why it waits. */
   async #sendOne(
-    { file, group, id, isUnchanged }: OwnFile,
+    { facts: shown, file, group, id, isUnchanged }: OwnFile,
     words: Words,
-  ): Promise<Result<MessageId, NodeError> | null> {
+  ): Promise<Result<MessageId, NodeError> | string | null> {
     const seen = await this.#facts.get(id);
     if (seen === undefined) return null;
-    const facts = isUnchanged && seen.media === 'picture' ? asFile(seen) : seen;
-    const body = isUnchanged ? file : await bodyOf(file, facts);
+    // Enter came before the warning could be shown.
+    if (shown === null && seen.metadata === 'kept') return t.files.heldBack(oneLine(file.name));
+    const { metadata: _, ...facts } = isUnchanged && seen.media === 'picture' ? asFile(file) : seen;
+    const body = isUnchanged ? file : await bodyOf(file);
     const begun = await this.#asks.beginFile({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += PIECE_BYTES) {

@@ -1,4 +1,5 @@
 /** What a record says of a sound or a video: this page plays it, and takes a frame of it. */
+import type { Probed } from '../../shared/files/probe.ts';
 import { PIXELS_MAX } from '../../shared/record/attachment.ts';
 import { release } from '../sound/player.ts';
 import type { FileFacts } from './file-facts.ts';
@@ -11,8 +12,9 @@ const PATIENCE_MS = 20_000;
 
 const FILE = { media: 'file', width: 0, height: 0, preview: NO_PREVIEW } as const;
 
-/** What Chromium can't play is a file to save. */
-export async function playedFacts(file: File): Promise<Omit<FileFacts, 'name'>> {
+/** A video stays one if Chromium can't decode it: other members may. A sound that it can't play is a file to save. */
+export async function playedFacts(file: Blob, probed: Probed): Promise<Omit<FileFacts, 'name'>> {
+  const undecoded = probed.media === 'video' ? { ...probed, preview: NO_PREVIEW } : null;
   const address = URL.createObjectURL(file);
   const player = document.createElement('video');
   player.muted = true;
@@ -21,7 +23,8 @@ export async function playedFacts(file: File): Promise<Omit<FileFacts, 'name'>> 
     player.src = address;
     await next(player, 'loadeddata');
     const { duration, videoHeight: height, videoWidth: width } = player;
-    if (width === 0) return { ...FILE, media: 'sound' };
+    // Chromium skips a video track that it can't decode, and plays the sound without an error.
+    if (width === 0) return undecoded ?? { ...FILE, media: 'sound' };
     if (Math.max(width, height) > PIXELS_MAX) return FILE;
     player.currentTime = Math.min(FRAME_AT, duration / 2);
     await next(player, 'seeked');
@@ -30,7 +33,7 @@ export async function playedFacts(file: File): Promise<Omit<FileFacts, 'name'>> 
     frame.close();
     return { media: 'video', width, height, preview };
   } catch {
-    return FILE;
+    return undecoded ?? FILE;
   } finally {
     release(player);
     URL.revokeObjectURL(address);

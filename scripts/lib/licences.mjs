@@ -30,12 +30,23 @@ function dictionaries() {
   ];
 }
 
+/** Vite does not list what a worker bundles. The LGPL asks for the source, and for the GPL beside it. @returns {Part} */
+function heicDecoder() {
+  const decoder = ofPackage('libheif-js');
+  const source = [
+    'It contains libheif and libde265, and is the file dist/renderer/heic-worker.js. To use another version, build Lockstep with it.',
+    `Its source: https://www.npmjs.com/package/libheif-js/v/${decoder.version},`,
+    'https://github.com/strukturag/libheif and https://github.com/strukturag/libde265',
+  ].join('\n');
+  return { ...decoder, text: `${source}\n\n${decoder.text}\n\n${ownText('GPL-3')}` };
+}
+
 /** What is in the desktop app. */
 export function licencesOfApp() {
   const runtime =
     'For Electron and Chromium, on which Lockstep runs, see LICENSE.electron.txt and LICENSES.chromium.html beside it.';
   const bundled = ['main', 'preload', 'renderer'].flatMap(bundledIn);
-  return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries()])}`;
+  return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries(), heicDecoder()])}`;
 }
 
 /** What is in the headless peer for servers. */

@@ -310,6 +310,8 @@ export const COMPUTER_REQUESTS = {
   ),
   /** Asks where to, and saves the file of a message there. The path; null if somebody thought better of it. */
   saveFile: inGroup({ message }, outcome<string | null>),
+  /** Whether the file of a message is a picture of several frames. */
+  isAnimated: inGroup({ message }, (): boolean => false),
   /** Has another program open a copy of the file of a message, to which nobody can write. */
   openFile: inGroup({ message }, outcome<null>),
   /** Starts to drag such a copy out of the window, if the mouse button is still down when the copy is made. */

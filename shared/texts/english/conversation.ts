@@ -305,7 +305,14 @@ export const conversation = {
     after: 'The next picture',
     unchanged: 'Send photos unchanged, as files',
     tellsPlace: 'They may tell where and when they were taken.',
-    othersTellPlace: 'Videos and pictures of this kind may tell where and when they were taken.',
+    allUnchanged: 'Send unchanged',
+    keepsPlace: (name: string, more: number) =>
+      more === 0
+        ? `“${name}” may tell where and when it was taken. Lockstep can’t remove that.`
+        : `“${name}” and ${more} more may tell where and when they were taken. Lockstep can’t remove that.`,
+    heldBack: (name: string) =>
+      `“${name}” was not sent yet: it may tell where it was taken. Send it again if that is fine.`,
+    notPlayed: 'This video can’t be played here. Open it in another program.',
     saveAs: 'Save the File',
     notHere: 'Not all of this file is here yet.',
     fetch: (size: number) => `Get it (${fileSize(size)})`,

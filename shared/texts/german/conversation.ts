@@ -296,8 +296,14 @@ export const conversation = {
     after: 'Nächstes Bild',
     unchanged: 'Fotos unverändert als Dateien senden',
     tellsPlace: 'Sie können verraten, wo und wann sie aufgenommen wurden.',
-    othersTellPlace:
-      'Videos und Bilder dieser Art können verraten, wo und wann sie aufgenommen wurden.',
+    allUnchanged: 'Unverändert senden',
+    keepsPlace: (name: string, more: number) =>
+      more === 0
+        ? `„${name}“ kann Ort und Zeit der Aufnahme verraten. Lockstep kann das nicht entfernen.`
+        : `„${name}“ und ${more} weitere können Ort und Zeit der Aufnahme verraten. Lockstep kann das nicht entfernen.`,
+    heldBack: (name: string) =>
+      `„${name}“ wurde noch nicht gesendet: Die Datei kann den Ort der Aufnahme verraten. Sende sie erneut, wenn dir das recht ist.`,
+    notPlayed: 'Dieses Video lässt sich hier nicht abspielen. Öffne es in einem anderen Programm.',
     saveAs: 'Datei speichern',
     notHere: 'Diese Datei ist noch nicht ganz hier.',
     fetch: (size: number) => `Laden (${fileSize(size)})`,
