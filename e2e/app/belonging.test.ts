@@ -58,8 +58,7 @@ test(
     await eve.joinByLink(another);
     await eve.page.getByText(t.form.inviteRevoked).waitFor();
 
-    await ada.page.getByRole('button', { name: t.invite.readOut }).click();
-    const read = ada.page.locator('.to-read dd');
+    const read = ada.page.getByRole('region', { name: t.code.title }).getByRole('definition');
     await read.first().waitFor();
     const [address = '', code = ''] = await read.allInnerTexts();
     await ada.photograph('code');

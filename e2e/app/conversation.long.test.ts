@@ -6,10 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import { t } from '../../shared/texts/texts.ts';
+import type { App } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { ANY, like } from './text-patterns.ts';
 
 let app: App;
 let groups = 0;
@@ -27,7 +27,7 @@ async function beginAnew(): Promise<void> {
   // A test that failed may have left larger text.
   await app.page.keyboard.press('Control+0');
   await resize(1280, 820);
-  await expect.poll(() => app.situation(), patient).toContain('Nobody else is here yet');
+  await expect.poll(() => app.situation()).toContain(t.situation.established.first);
 }
 
 async function resize(width: number, height: number): Promise<void> {
@@ -35,14 +35,14 @@ async function resize(width: number, height: number): Promise<void> {
     ({ BrowserWindow }, [w, h]) => BrowserWindow.getAllWindows()[0]?.setContentSize(w ?? 0, h ?? 0),
     [width, height],
   );
-  await expect.poll(() => app.page.evaluate(() => window.innerHeight), patient).toBe(height);
+  await expect.poll(() => app.page.evaluate(() => window.innerHeight)).toBe(height);
 }
 
 test('the words of an empty conversation cover nothing in a small window', async () => {
   await beginAnew();
   await resize(640, 480);
   const note = app.page.getByRole('note').last();
-  const words = app.page.getByRole('button', { name: 'Invite people' });
+  const words = app.page.getByRole('button', { name: t.invite.title });
   const [below, above] = [await note.boundingBox(), await words.boundingBox()];
   expect((above?.y ?? 0) + (above?.height ?? 0)).toBeLessThan(below?.y ?? 0);
 });
@@ -50,44 +50,44 @@ test('the words of an empty conversation cover nothing in a small window', async
 test('who writes while reading further up sees what they have written', async () => {
   await beginAnew();
   for (let i = 1; i <= 8; i += 1) await app.say(`${i}\n`.repeat(12));
-  await expect.poll(async () => (await app.messages('final')).length, patient).toBe(8);
-  await app.page.getByRole('log', { name: 'Conversation' }).press('Home');
-  const jump = app.page.getByRole('button', { name: 'Jump to latest' });
+  await expect.poll(async () => (await app.messages('final')).length).toBe(8);
+  await app.conversation.press('Home');
+  const jump = app.page.getByRole('button', { name: t.conversation.toLatest });
   await jump.waitFor();
   await app.say('here I am');
-  await expect.poll(() => jump.count(), patient).toBe(0);
+  await expect.poll(() => jump.count()).toBe(0);
   const text = app.conversation.getByText('here I am');
-  const composer = app.page.getByRole('textbox', { name: 'Message' });
+  const composer = app.composer;
   const bottom = async () => {
     const box = await text.boundingBox();
     return box === null ? Infinity : box.y + box.height;
   };
-  await expect.poll(bottom, patient).toBeLessThan((await composer.boundingBox())?.y ?? 0);
+  await expect.poll(bottom).toBeLessThan((await composer.boundingBox())?.y ?? 0);
 });
 
 test('larger text leaves the newest message on screen, also where everything had room before', async () => {
   await beginAnew();
   await app.say('Shall we meet tomorrow at eight in front of the library?');
-  await expect.poll(async () => (await app.messages('final')).length, patient).toBe(1);
+  await expect.poll(async () => (await app.messages('final')).length).toBe(1);
   await resize(480, 640);
   const width = () => app.page.evaluate(() => window.innerWidth);
   for (const next of [436, 384, 320, 274, 240]) {
     await app.page.keyboard.press('Control+=');
-    await expect.poll(width, patient).toBe(next);
+    await expect.poll(width).toBe(next);
   }
-  const list = app.page.getByRole('log', { name: 'Conversation' });
+  const list = app.conversation;
   const below = () =>
     list.evaluate((e) => Math.round(e.scrollHeight - e.clientHeight - e.scrollTop));
-  await expect.poll(below, patient).toBeLessThan(2);
-  expect(await app.page.getByRole('button', { name: 'Jump to latest' }).count()).toBe(0);
+  await expect.poll(below).toBeLessThan(2);
+  expect(await app.page.getByRole('button', { name: t.conversation.toLatest }).count()).toBe(0);
   await app.page.keyboard.press('Control+0');
-  await expect.poll(width, patient).toBe(480);
+  await expect.poll(width).toBe(480);
 });
 
 test('undo takes back what was put into the message, and leaves what was typed before it', async () => {
   await beginAnew();
   const { keyboard } = app.page;
-  const composer = app.page.getByRole('textbox', { name: 'Message' });
+  const composer = app.composer;
   const undone = async (): Promise<string> => {
     await keyboard.press('Control+z');
     return composer.inputValue();
@@ -106,7 +106,7 @@ test('undo takes back what was put into the message, and leaves what was typed b
   await composer.fill('');
   await keyboard.type('/invite');
   await keyboard.press('Enter');
-  await app.page.getByRole('dialog', { name: 'Invite people' }).waitFor();
+  await app.page.getByRole('dialog', { name: t.invite.title }).waitFor();
   await keyboard.press('Escape');
   await composer.click();
   expect([await composer.inputValue(), await undone()]).toEqual(['', '/invite']);
@@ -117,7 +117,7 @@ test('several messages are copied with names and times, and of code the code alo
   await beginAnew();
   await app.say('one **two**');
   await app.say('```bash\necho  three\n\necho four\n```');
-  await expect.poll(async () => (await app.messages('final')).length, patient).toBe(2);
+  await expect.poll(async () => (await app.messages('final')).length).toBe(2);
   const code = app.conversation.locator('pre');
   await code.evaluate((element) => window.getSelection()?.selectAllChildren(element));
   await app.page.keyboard.press('Control+c');
@@ -138,7 +138,7 @@ test.runIf(process.platform === 'linux')(
     await beginAnew();
     await app.say('Is it late?');
     const time = app.conversation.locator('article time');
-    await expect.poll(() => time.innerText(), patient).toMatch(/^\d\d:\d\d$/);
+    await expect.poll(() => time.innerText()).toMatch(/^\d\d:\d\d$/);
     const about = await time.getAttribute('title');
     expect(about).toMatch(/^[A-Z][a-z]+day, \d+ [A-Z][a-z]+ \d{4} at \d\d:\d\d:\d\d$/);
   },
@@ -176,12 +176,14 @@ test('each line runs as it is written, code from left to right, and a name turns
   ] as const;
   for (const [at, [text, parts]] of talk.entries()) {
     await app.say(text);
-    await expect.poll(async () => (await app.messages('final')).length, patient).toBe(at + 1);
+    await expect.poll(async () => (await app.messages('final')).length).toBe(at + 1);
     expect(await fromLeft(app.conversation.locator('article .text').last(), parts)).toEqual(parts);
   }
   // The heading has the name as a part that is isolated.
   await app.enterNewGroup('\u2068חוג!\u2069');
-  const named = app.conversation.getByRole('note').filter({ hasText: 'named the group' });
+  const named = app.conversation
+    .getByRole('note')
+    .filter({ hasText: like(t.rows.groupName(ANY, ANY)) });
   expect(await fromLeft(named, ['Ada', '!', 'ח', '”'])).toEqual(['Ada', '!', 'ח', '”']);
 });
 
@@ -190,45 +192,49 @@ test('a long message is unfolded where it begins, and folded without losing it',
   const { page } = app;
   const lines = Array.from({ length: 120 }, (_, i) => `line ${i + 1}`);
   await app.say(lines.join('\n'));
+  const showAll = t.message.showAll(lines.join('\n').length);
   // More than a window is high.
   for (const text of [lines.slice(0, 20).join('\n'), 'after that']) await app.say(text);
-  await expect.poll(async () => (await app.messages('final')).length, patient).toBe(3);
-  const list = page.getByRole('log', { name: 'Conversation' });
+  await expect.poll(async () => (await app.messages('final')).length).toBe(3);
+  const list = app.conversation;
   const below = () =>
     list.evaluate((e) => Math.round(e.scrollHeight - e.clientHeight - e.scrollTop));
-  await expect.poll(below, patient).toBe(0);
+  await expect.poll(below).toBe(0);
   const top = () => list.evaluate((element) => element.scrollTop);
   const before = await top();
-  await page.getByRole('button', { name: 'Show all' }).press('Enter');
-  await page.getByRole('button', { name: 'Jump to latest' }).waitFor();
+  await page.getByRole('button', { name: showAll }).press('Enter');
+  await page.getByRole('button', { name: t.conversation.toLatest }).waitFor();
   expect(await top()).toBe(before);
-  const less = page.getByRole('button', { name: 'Show less' });
+  const less = page.getByRole('button', { name: t.message.showLess });
   await less.press('Enter');
-  const all = page.getByRole('button', { name: 'Show all' });
-  await expect.poll(() => all.evaluate((e) => document.activeElement === e), patient).toBe(true);
+  const all = page.getByRole('button', { name: showAll });
+  await expect.poll(() => all.evaluate((e) => document.activeElement === e)).toBe(true);
   const [button, frame] = [await all.boundingBox(), await list.boundingBox()];
   expect(button?.y).toBeGreaterThanOrEqual(frame?.y ?? Infinity);
   expect(button?.y).toBeLessThan((frame?.y ?? 0) + (frame?.height ?? 0));
 
   // It also unfolds there while the list is on its way to the end.
   await list.press('Home');
-  await page.getByRole('button', { name: 'Jump to latest' }).waitFor();
+  await page.getByRole('button', { name: t.conversation.toLatest }).waitFor();
   // Both in one frame: no hand is that quick, but a message that arrives starts the same way to the end.
-  const [landed, later] = await list.evaluate(async (element) => {
-    const press = async (name: string) => {
-      const buttons = [...document.querySelectorAll('button')];
-      buttons.find((button) => button.textContent.startsWith(name))?.click();
-      await Promise.resolve();
-    };
-    const frame = () => new Promise(requestAnimationFrame);
-    await press('Jump to latest');
-    const top = element.scrollTop;
-    await press('Show all');
-    for (let i = 0; i < 10; i += 1) await frame();
-    return [top, element.scrollTop];
-  });
+  const [landed, later] = await list.evaluate(
+    async (element, [jump, unfold]) => {
+      const press = async (name: string) => {
+        const buttons = [...document.querySelectorAll('button')];
+        buttons.find((button) => button.textContent.startsWith(name))?.click();
+        await Promise.resolve();
+      };
+      const frame = () => new Promise(requestAnimationFrame);
+      await press(jump);
+      const top = element.scrollTop;
+      await press(unfold);
+      for (let i = 0; i < 10; i += 1) await frame();
+      return [top, element.scrollTop];
+    },
+    [t.conversation.toLatest, showAll] as const,
+  );
   expect(landed).toBeGreaterThan(0);
-  await page.getByRole('button', { name: 'Show less' }).waitFor();
+  await page.getByRole('button', { name: t.message.showLess }).waitFor();
   expect(later).toBe(landed);
 });
 
@@ -244,20 +250,20 @@ test('who deletes a message is asked once, and its text is gone, also after a re
   await beginAnew();
   await app.say('a slip of the tongue');
   await app.say('what stays');
-  await expect.poll(async () => (await app.messages('final')).length, patient).toBe(2);
+  await expect.poll(async () => (await app.messages('final')).length).toBe(2);
   const slip = app.page.getByRole('article').filter({ hasText: 'a slip of the tongue' });
   expect(filesWith(app.data, 'a slip of the tongue')).not.toEqual([]);
   await slip.hover();
-  await slip.getByRole('button', { name: 'More actions' }).click();
-  await app.page.getByRole('menuitem', { name: 'Delete…' }).click();
+  await slip.getByRole('button', { name: t.message.moreActions }).click();
+  await app.page.getByRole('menuitem', { name: t.message.delete }).click();
   await app.photograph('delete');
-  await app.page.getByRole('button', { name: 'Delete for everybody' }).click();
-  await app.conversation.getByText('Deleted.').waitFor();
+  await app.page.getByRole('button', { name: t.deletion.delete }).click();
+  await app.conversation.getByText(t.rows.erased).waitFor();
   expect(await app.page.getByText('a slip of the tongue').count()).toBe(0);
-  await expect.poll(() => filesWith(app.data, 'a slip of the tongue'), patient).toEqual([]);
+  await expect.poll(() => filesWith(app.data, 'a slip of the tongue')).toEqual([]);
   await app.page.reload();
   await app.conversation.getByText('what stays').waitFor();
-  await app.conversation.getByText('Deleted.').waitFor();
+  await app.conversation.getByText(t.rows.erased).waitFor();
   expect(await app.page.getByText('a slip of the tongue').count()).toBe(0);
 });
 
@@ -323,10 +329,10 @@ async function onScreen(list: Locator): Promise<{ seqs: readonly number[]; gap: 
 
 test('a long conversation is there wherever one scrolls', async () => {
   await showQuiet(0);
-  const list = app.page.getByRole('log', { name: 'Conversation' });
+  const list = app.conversation;
   const fills = async () => (await onScreen(list)).seqs.length;
   const last = 300 * QUIET_ROWS;
-  await expect.poll(fills, patient).toBeGreaterThan(6);
+  await expect.poll(fills).toBeGreaterThan(6);
   expect((await onScreen(list)).seqs.at(-1)).toBe(last);
 
   const passed = new Set<number>();
@@ -338,11 +344,11 @@ test('a long conversation is there wherever one scrolls', async () => {
     await app.page.mouse.wheel(0, -300);
     return passed.size;
   };
-  await expect.poll(scrolled, { ...patient, interval: 30 }).toBe(QUIET_ROWS);
+  await expect.poll(scrolled, { interval: 30 }).toBe(QUIET_ROWS);
   await list.press('End');
-  await expect.poll(async () => (await onScreen(list)).seqs.at(-1), patient).toBe(last);
+  await expect.poll(async () => (await onScreen(list)).seqs.at(-1)).toBe(last);
   await list.press('Home');
-  await expect.poll(async () => (await onScreen(list)).seqs[0], patient).toBe(300);
+  await expect.poll(async () => (await onScreen(list)).seqs[0]).toBe(300);
 });
 
 test('whoever selects a long conversation copies all of it, also what is not drawn', async () => {
@@ -354,34 +360,36 @@ test('whoever selects a long conversation copies all of it, also what is not dra
   const first = app.conversation.getByText('message 1', { exact: true });
 
   await app.conversation.getByText(`message ${QUIET_ROWS}`).click();
-  await app.page.getByRole('log', { name: 'Conversation' }).hover();
+  await app.conversation.hover();
   const scrolled = async (): Promise<number> => {
     await mouse.wheel(0, -3000);
     return first.count();
   };
-  await expect.poll(scrolled, patient).toBe(1);
+  await expect.poll(scrolled).toBe(1);
   await first.click({ modifiers: ['Shift'], position: { x: 1, y: 8 } });
   await keyboard.press('Control+c');
-  await expect.poll(said, patient).toEqual(all);
+  await expect.poll(said).toEqual(all);
 
   await app.electron.evaluate(({ clipboard }) => clipboard.clear());
   await keyboard.press('Control+a');
   await keyboard.press('Control+c');
-  await expect.poll(said, patient).toEqual(all);
-  expect(await app.page.evaluate(() => window.getSelection()?.toString())).not.toContain('People');
+  await expect.poll(said).toEqual(all);
+  expect(await app.page.evaluate(() => window.getSelection()?.toString())).not.toContain(
+    t.people.title,
+  );
 });
 
 test('what was missed is counted, and stands below its divider', async () => {
   await showQuiet(20);
-  const list = app.page.getByRole('log', { name: 'Conversation' });
-  const divider = app.page.getByRole('separator', { name: 'New since you looked' });
+  const list = app.conversation;
+  const divider = app.page.getByRole('separator', { name: t.conversation.freshAloud });
   const first = divider.locator('xpath=following::article[1]');
   const missed = String(300 * (QUIET_ROWS - 19));
-  await expect.poll(() => first.getAttribute('data-seq'), patient).toBe(missed);
+  await expect.poll(() => first.getAttribute('data-seq')).toBe(missed);
   const fromTop = async (): Promise<number> =>
     ((await divider.boundingBox())?.y ?? Infinity) - ((await list.boundingBox())?.y ?? 0);
-  await expect.poll(fromTop, patient).toBeLessThan(100);
+  await expect.poll(fromTop).toBeLessThan(100);
   expect(await fromTop()).toBeGreaterThanOrEqual(0);
-  expect(await app.page.title()).toBe('(20) Lockstep');
+  expect(await app.page.title()).toBe(t.groups.windowTitle(20));
   await app.photograph('quiet-weeks');
 });

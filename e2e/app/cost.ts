@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
+import { t } from '../../shared/texts/texts.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { processorMsOf } from '../usage.ts';
@@ -36,7 +37,7 @@ const desk = new Desk();
 const clusters: Cluster[] = [];
 try {
   const first = await desk.open();
-  await first.page.getByRole('button', { name: 'Start a group' }).waitFor();
+  await first.page.getByRole('button', { name: t.start.start.door }).waitFor();
   for (let at = 0; at < groups; at += 1) await enterGroup(first);
   await first.closeWindow();
   const uses = await measure(await startAgain(first.data));

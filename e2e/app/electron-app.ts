@@ -21,14 +21,13 @@ import { openDisplay } from '../../scripts/lib/display.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
 import { must } from '../../shared/assert.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { WINDOW_POLL } from '../setup/poll.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
 const screenshots = process.env['LOCKSTEP_SCREENSHOTS'] ?? null;
-/**
- * Longest wait for anything a window shows, milliseconds. On two cores that had the work of sixteen, it took 15,000.
- */
-export const PATIENCE_MS = 45_000;
+/** Longest wait for anything a window shows, milliseconds. */
+export const PATIENCE_MS: number = WINDOW_POLL.timeout;
 
 /** The tests read English, whatever this machine speaks. A later word of the same command line counts. */
 const ENGLISH = '--lang=en-US';
@@ -80,7 +79,7 @@ export class Desk {
       args: [ENGLISH, repository, '--data', root, ...args],
       cwd: repository,
       env: { ...(await this.#environment()), ...env },
-      timeout: 30_000,
+      timeout: PATIENCE_MS,
     });
     const app = new App(electron, root, await electron.firstWindow());
     this.#apps.push(app);
@@ -95,7 +94,7 @@ export class Desk {
       executablePath: executable(),
       args: [`--user-data-dir=${data}`, join(repository, 'e2e', 'app', 'browser'), address],
       env: await this.#environment(),
-      timeout: 30_000,
+      timeout: PATIENCE_MS,
     });
     const app = new App(electron, data, await electron.firstWindow());
     this.#apps.push(app);
@@ -380,7 +379,7 @@ export class App {
     await this.#close(0);
     const question = (): Promise<string> =>
       this.electron.evaluate(() => (globalThis as { question?: string }).question ?? '');
-    await expect.poll(question, { timeout: PATIENCE_MS }).not.toBe('');
+    await expect.poll(question).not.toBe('');
     return question();
   }
 
@@ -401,6 +400,14 @@ export class App {
       const now = Date.now.bind(Date);
       Date.now = () => now() + ahead;
     }, byMs);
+  }
+
+  /** Moves the monotonic clock of the main process ahead, so that a wait of so many milliseconds is over. */
+  async skipWait(ms: number): Promise<void> {
+    await this.electron.evaluate((_, ahead) => {
+      const now = performance.now.bind(performance);
+      performance.now = () => now() + ahead;
+    }, ms);
   }
 
   /** SIGTERM, as a session that ends sends it; answers the exit code. */

@@ -3,12 +3,11 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createCertificate } from '../../main/links/certificate.ts';
+import { t } from '../../shared/texts/texts.ts';
 import { findings } from './axe.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import type { App } from './electron-app.ts';
 import { desk } from './own-desk.ts';
 import { meet } from './two-people.ts';
-
-const patient = { timeout: PATIENCE_MS };
 
 const PAGE = `<!doctype html><html><head><meta charset="utf-8"><title>Not this one</title>
 <meta property="og:title" content="Lake cabin &ndash; five beds, a boat &amp; a stove">
@@ -85,22 +84,22 @@ async function drawPicture({ page }: App): Promise<Buffer> {
 test('Ada adds a preview to a link, and Ben sees it without asking the site', async () => {
   const [ada, ben] = await openTwo();
   picture = await drawPicture(ada);
-  const field = ada.page.getByRole('textbox', { name: 'Message' });
-  const add = ada.page.getByRole('button', { name: 'Add a preview' });
+  const field = ada.composer;
+  const add = ada.page.getByRole('button', { name: t.links.add });
   const text = 'How about https://cabins.example/lake?beds=5';
 
   // Nobody is offered what they have not asked for.
   await field.fill(text);
   expect(await add.count()).toBe(0);
-  await ada.page.getByRole('button', { name: 'Settings' }).click();
-  await ada.page.getByRole('checkbox', { name: /^Offer previews/ }).check();
+  await ada.page.getByRole('button', { name: t.settings.title }).click();
+  await ada.page.getByRole('checkbox', { name: t.settings.linkPreviews }).check();
   await ada.photograph('link-settings');
   await ada.page.keyboard.press('Escape');
   await add.waitFor();
   await ada.photograph('link-offer');
   expect(asked).toEqual([]);
   await add.click();
-  const toSend = ada.page.getByRole('group', { name: 'Preview to send' });
+  const toSend = ada.page.getByRole('group', { name: t.links.toSend });
   await toSend.getByText('Lake cabin – five beds, a boat & a stove').waitFor();
   expect(asked).toEqual(['cabins.example/lake?beds=5', 'cabins.example/lake.png']);
   await ada.photograph('link-to-send');
@@ -111,7 +110,7 @@ test('Ada adds a preview to a link, and Ben sees it without asking the site', as
     await card.getByText('Cabins by the water').waitFor();
     const width = card.locator('img').evaluate((image: HTMLImageElement) => image.naturalWidth);
     expect(await width).toBeGreaterThan(60);
-    await expect.poll(() => app.messages('final'), patient).toEqual([text]);
+    await expect.poll(() => app.messages('final')).toEqual([text]);
   }
   await ben.photograph('link-preview');
   expect(await findings(ben)).toEqual([]);

@@ -2,16 +2,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
 import { findings } from './axe.ts';
 import { freePort } from '../free-port.ts';
-import { type App, PATIENCE_MS, pressAt } from './electron-app.ts';
+import { type App, pressAt } from './electron-app.ts';
 import { desk } from './own-desk.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { settled } from './settled.ts';
 
 /** What the panel says of a person. */
 function person(app: App, name: string): Promise<string> {
-  const people = app.page.getByRole('tabpanel', { name: 'People' });
+  const people = app.page.getByRole('tabpanel', { name: t.people.title });
   return people.getByRole('listitem').filter({ hasText: name }).innerText();
 }
 
@@ -20,52 +20,54 @@ test('people see who writes and has read, forward messages, name their group, sa
   const port = await freePort();
   await ada.startGroup({ id: 7, name: 'Ada', port: await freePort() }, 'Family');
   await ada.untilOpen();
-  await ada.page.getByRole('button', { name: 'New group' }).click();
+  await ada.page.getByRole('button', { name: t.words.newGroup }).click();
   await ada.startGroup({ id: 2, name: 'Ada', port }, 'Lake weekend');
   await ada.page.getByRole('heading', { name: 'Lake weekend' }).waitFor();
   await ben.joinGroup({ id: 1, name: 'Ben', port: await freePort() }, `127.0.0.1:${port}`);
   await ben.untilOpen();
+  await settled([ada, ben], { leader: 2 });
   await ada.page.bringToFront();
   await ada.say('Who drives, @all?');
-  await expect.poll(() => ben.messages('final'), patient).toEqual(['Who drives, @all?']);
+  await expect.poll(() => ben.messages('final')).toEqual(['Who drives, @all?']);
 
-  const field = ben.page.getByRole('textbox', { name: 'Message' });
+  const field = ben.composer;
   await field.pressSequentially('I do');
-  await ada.page.getByText('Ben is writing…').waitFor();
+  await ada.page.getByText(t.composer.writing(['Ben'])).waitFor();
   await ada.photograph('writing');
   await field.press('Enter');
-  await expect.poll(() => ada.messages('final'), patient).toEqual(['Who drives, @all?', 'I do']);
-  await expect.poll(() => ada.page.getByText('is writing').count(), patient).toBe(0);
+  await expect.poll(() => ada.messages('final')).toEqual(['Who drives, @all?', 'I do']);
+  await expect.poll(() => ada.page.getByText(t.composer.writing(['Ben'])).count()).toBe(0);
 
-  await expect.poll(() => person(ada, 'Ben'), patient).toContain('has read everything');
-  await pressAt(ada.page.getByRole('article').first(), 'More actions');
-  await ada.page.getByRole('menuitem', { name: 'Details' }).click();
-  await ada.page.getByRole('dialog').getByText('Read by').waitFor();
+  await expect.poll(() => person(ada, 'Ben')).toContain(t.people.hasReadAll);
+  await pressAt(ada.page.getByRole('article').first(), t.message.moreActions);
+  await ada.page.getByRole('menuitem', { name: t.words.details }).click();
+  await ada.page.getByRole('dialog').getByText(t.about.readBy).waitFor();
   await ada.photograph('read-by');
   await ada.page.keyboard.press('Escape');
 
-  await ben.page.getByRole('button', { name: 'Settings' }).click();
-  await ben.page.getByLabel('How far everybody has read').uncheck();
+  await ben.page.getByRole('button', { name: t.settings.title }).click();
+  await ben.page.getByLabel(t.settings.showReading).uncheck();
   await ben.photograph('settings');
   await ben.page.keyboard.press('Escape');
-  await expect.poll(() => person(ada, 'Ben'), patient).not.toContain('has read');
-  await expect.poll(() => person(ben, 'Ada'), patient).not.toContain('has read');
+  const receipt = new RegExp(`${t.people.hasReadAll}|${t.people.hasReadSome}`);
+  await expect.poll(() => person(ada, 'Ben')).not.toMatch(receipt);
+  await expect.poll(() => person(ben, 'Ada')).not.toMatch(receipt);
 
   // The names in it call nobody in the other group.
-  await pressAt(ada.page.getByRole('article').first(), 'More actions');
-  await ada.page.getByRole('menuitem', { name: 'Forward…' }).click();
+  await pressAt(ada.page.getByRole('article').first(), t.message.moreActions);
+  await ada.page.getByRole('menuitem', { name: t.message.forward }).click();
   await ada.page.getByRole('option', { name: 'Family' }).waitFor();
   await ada.photograph('forward');
   expect(await findings(ada)).toEqual([]);
   await ada.page.keyboard.type('fam');
   await ada.page.keyboard.press('Enter');
   await ada.page.getByRole('heading', { name: 'Family' }).waitFor();
-  await expect.poll(() => ada.messages('final'), patient).toEqual(['Who drives, @all?']);
+  await expect.poll(() => ada.messages('final')).toEqual(['Who drives, @all?']);
   expect(await ada.conversation.locator('.mention').count()).toBe(0);
 
   // Several messages go at once, in their order, and one question deletes all of them.
   const { keyboard: keys } = ada.page;
-  const select = async (first: string): Promise<void> => {
+  const select = async (first: string, messages: number): Promise<void> => {
     await keys.press('Control+Shift+A');
     // The newest has the keyboard.
     await keys.press('Space');
@@ -73,27 +75,31 @@ test('people see who writes and has read, forward messages, name their group, sa
       .getByText(first)
       .first()
       .click({ modifiers: ['Shift'] });
-    await ada.page.getByText(/^[23] selected$/).waitFor();
+    await ada.page.getByText(t.choice.chosen(messages)).waitFor();
   };
   await ada.group('Lake weekend').click();
   await ada.conversation.getByText('I do').waitFor();
-  await select('Who drives');
+  await select('Who drives', 2);
   await ada.photograph('selected');
   expect(await findings(ada)).toEqual([]);
-  await ada.page.getByRole('button', { name: 'Forward…' }).click();
+  await ada.page.getByRole('button', { name: t.message.forward }).click();
   await keys.type('fam');
   await keys.press('Enter');
   await ada.page.getByRole('heading', { name: 'Family' }).waitFor();
   const question = 'Who drives, @all?';
   await expect
-    .poll(() => ada.messages('final'), patient)
-    .toEqual([question, question, expect.stringMatching(/^Ben wrote:\s+I do$/)]);
-  await select('Who drives');
-  await ada.page.getByRole('button', { name: 'Delete…' }).click();
-  await ada.page.getByRole('dialog', { name: 'Delete 3 messages?' }).waitFor();
+    .poll(() => ada.messages('final'))
+    .toEqual([
+      question,
+      question,
+      expect.stringMatching(new RegExp(`^${t.forwarding.wrote('Ben')}\\s+I do$`)),
+    ]);
+  await select('Who drives', 3);
+  await ada.page.getByRole('button', { name: t.message.delete }).click();
+  await ada.page.getByRole('dialog', { name: t.deletion.title(3, 3) }).waitFor();
   await ada.photograph('delete-selected');
-  await ada.page.getByRole('button', { name: 'Delete for everybody' }).click();
-  await expect.poll(() => ada.conversation.getByText('Deleted.').count(), patient).toBe(3);
+  await ada.page.getByRole('button', { name: t.deletion.delete }).click();
+  await expect.poll(() => ada.conversation.getByText(t.rows.erased).count()).toBe(3);
 
   // They name their group, find their way in it, save it, and leave it.
   await ada.group('Lake weekend').click();
@@ -104,17 +110,17 @@ test('people see who writes and has read, forward messages, name their group, sa
     await keyboard.type(command);
     await keyboard.press('Enter');
   };
-  await choose('rename');
-  await ben.page.getByRole('dialog', { name: 'Rename group' }).waitFor();
+  await choose(t.commands['name-group']);
+  await ben.page.getByRole('dialog', { name: t.renaming.group.title }).waitFor();
   await keyboard.type('Cabin weekend');
   await keyboard.press('Enter');
   await ada.page.getByRole('heading', { name: 'Cabin weekend' }).waitFor();
-  await choose('change your name');
-  await ben.page.getByRole('dialog', { name: 'Change your name' }).waitFor();
+  await choose(t.commands['name-self']);
+  await ben.page.getByRole('dialog', { name: t.renaming.self.title }).waitFor();
   await keyboard.type('Benny');
   await keyboard.press('Enter');
   await ada.page
-    .getByRole('tabpanel', { name: 'People' })
+    .getByRole('tabpanel', { name: t.people.title })
     .getByRole('button', { name: 'Benny' })
     .waitFor();
 
@@ -122,34 +128,34 @@ test('people see who writes and has read, forward messages, name their group, sa
   await ada.conversation.getByRole('link', { name: `#${asked?.seq}` }).click();
   const sought = ada.conversation.locator('[data-sought]');
   await sought.getByText('Who drives, @all?').waitFor();
-  await choose('search the');
+  await choose(t.commands.search);
   await keyboard.type(new Date().toLocaleDateString('sv'));
-  await ben.page.getByRole('option', { name: /started the group/ }).waitFor();
+  await ben.page.getByRole('option', { name: t.rows.founded('Ada') }).waitFor();
   await keyboard.press('Enter');
-  await ben.conversation.locator('[data-sought]').getByText('Ada started the group').waitFor();
+  await ben.conversation.locator('[data-sought]').getByText(t.rows.founded('Ada')).waitFor();
 
   for (const [form, beginning] of [
-    ['Web page', '<!doctype html>'],
-    ['Text', 'Cabin weekend'],
+    [t.export.forms.page.name, '<!doctype html>'],
+    [t.export.forms.text.name, 'Cabin weekend'],
   ] as const) {
     const path = join(desk.folder, form);
     await ben.electron.evaluate(({ dialog }, filePath) => {
       dialog.showSaveDialog = async () => ({ canceled: false, filePath });
     }, path);
-    await choose('export');
-    const exporting = ben.page.getByRole('dialog', { name: /^Export/ });
+    await choose(t.commands.export);
+    const exporting = ben.page.getByRole('dialog', { name: t.export.title('Cabin weekend') });
     await exporting.getByRole('radio', { name: form }).check();
-    await exporting.getByRole('button', { name: 'Save…' }).click();
-    await exporting.getByText(`Saved as ${path}`).waitFor();
+    await exporting.getByRole('button', { name: t.export.save }).click();
+    await exporting.getByText(t.export.savedAs(path)).waitFor();
     await keyboard.press('Escape');
     const saved = readFileSync(path, 'utf8');
     expect([saved.startsWith(beginning), saved.includes('Who drives')]).toEqual([true, true]);
   }
 
-  await choose('leave this');
-  await ben.page.getByRole('button', { name: 'Leave', exact: true }).click();
-  await ben.page.getByRole('button', { name: 'I have an invitation' }).waitFor();
-  await ada.conversation.getByText('Benny left').waitFor();
-  await expect.poll(() => readdirSync(join(ben.data, 'groups')), patient).toEqual([]);
+  await choose(t.commands['leave-group']);
+  await ben.page.getByRole('button', { name: t.leaving.leave, exact: true }).click();
+  await ben.page.getByRole('button', { name: t.start.invite.door }).waitFor();
+  await ada.conversation.getByText(t.rows.departed('Benny')).waitFor();
+  await expect.poll(() => readdirSync(join(ben.data, 'groups'))).toEqual([]);
   expect([ada, ben].flatMap((app) => app.complaints)).toEqual([]);
 });

@@ -7,7 +7,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CDPSession } from '@playwright/test';
 import { root } from '../../scripts/lib/paths.mjs';
+import { t } from '../../shared/texts/texts.ts';
+import { english as protocol } from '../../playground/texts/en.ts';
 import { type App, Desk } from './electron-app.ts';
+import { supported } from './story-texts.ts';
 
 /** Stands for the photo that Noah sends; it is drawn, so that it belongs to nobody. */
 const PHOTO = 'lake.svg';
@@ -56,9 +59,9 @@ async function planTheWeekend(): Promise<App> {
   await follow(noah, 'Noah', invitation);
   await follow(sara, 'Sara', invitation);
   await follow(dina, 'Dina', invitation);
-  await mia.conversation.getByText('Dina joined').waitFor();
+  await mia.conversation.getByText(t.rows.joined(['Dina'])).waitFor();
   await dina.kill();
-  await mia.page.getByRole('banner').getByText('3 online, 1 away').waitFor();
+  await mia.page.getByRole('banner').getByText(t.situation.here(3, 1)).waitFor();
   const people = { Mia: mia, Noah: noah, Sara: sara };
   for (const [index, [author, text]] of talk.entries()) {
     if (text === PHOTO) await sendPhoto(people[author], 'The view from the hut');
@@ -83,26 +86,26 @@ async function sendPhoto({ page }: App, text: string): Promise<void> {
   const buffer = Buffer.from(photo.slice(photo.indexOf(',') + 1), 'base64');
   const file = { name: 'Lake.jpg', mimeType: 'image/jpeg', buffer };
   await page.locator('input[type=file]').setInputFiles(file);
-  await page.getByRole('textbox', { name: 'Message' }).fill(text);
+  await page.getByRole('textbox', { name: t.composer.field }).fill(text);
   await page.keyboard.press('Enter');
 }
 
 /** Starts a group and answers its invitation. */
 async function start(app: App, name: string, groupName: string): Promise<string> {
   const { page } = app;
-  await showCard(app, name, 'Start a group');
-  await page.getByLabel('Name of the group').fill(groupName);
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await showCard(app, name, t.start.start.door);
+  await page.getByLabel(t.start.groupName).fill(groupName);
+  await page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   await page.getByRole('heading', { name: groupName, exact: true }).waitFor();
-  await page.getByRole('button', { name: 'Invite', exact: true }).click();
-  const invitation = await page.getByLabel('Invite link', { exact: true }).inputValue();
+  await page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  const invitation = await page.getByLabel(t.invite.link, { exact: true }).inputValue();
   await page.keyboard.press('Escape');
   return invitation;
 }
 
 /** Follows an invitation. */
 async function follow(app: App, name: string, invitation: string): Promise<void> {
-  await showCard(app, name, 'I have an invitation');
+  await showCard(app, name, t.start.invite.door);
   await app.joinByLink(invitation);
   await app.untilOpen();
 }
@@ -110,13 +113,13 @@ async function follow(app: App, name: string, invitation: string): Promise<void>
 /** The card for this way into a group, filled in as far as it is the same for all; nobody outside this machine is let in. */
 async function showCard(app: App, name: string, way: string): Promise<void> {
   const { page } = app;
-  const more = page.getByRole('button', { name: 'New group' });
+  const more = page.getByRole('button', { name: t.words.newGroup });
   if (await more.isVisible()) await more.click();
-  await app.chooseWay(way, 'Your name');
-  await page.getByLabel('Your name').fill(name);
-  await page.getByRole('button', { name: 'Advanced' }).click();
-  await page.getByLabel('Listen host').fill('127.0.0.1');
-  await page.getByLabel('Listen port').fill('0');
+  await app.chooseWay(way, t.start.name);
+  await page.getByLabel(t.start.name).fill(name);
+  await page.getByRole('button', { name: t.start.advanced }).click();
+  await page.getByLabel(t.start.host).fill('127.0.0.1');
+  await page.getByLabel(t.start.port).fill('0');
 }
 
 /** The playground after its first election. */
@@ -124,11 +127,14 @@ async function loseALeader(): Promise<App> {
   const file = join(root, 'dist', 'playground', 'index.html');
   const playground = await desk.browse(pathToFileURL(file).href);
   const { page } = playground;
-  await page.getByLabel('Speed').selectOption({ label: 'fast' });
-  await page.getByRole('button', { name: 'Crash Cleo' }).last().click();
-  await page.getByText('All is calm').waitFor();
-  await page.getByText('Ada would follow Ben').click();
-  await page.getByRole('button', { name: 'Next message' }).click();
+  await page.getByLabel(protocol.speed).selectOption({ label: protocol.speeds[0.2] ?? '' });
+  await page
+    .getByRole('button', { name: protocol.crash('Cleo') })
+    .last()
+    .click();
+  await page.getByText(protocol.calm).waitFor();
+  await page.getByText(supported('Ada', 'Ben')).click();
+  await page.getByRole('button', { name: protocol.stepOn }).click();
   return playground;
 }
 

@@ -13,11 +13,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { root } from '../../scripts/lib/paths.mjs';
 import { german } from '../../playground/texts/de.ts';
 import { tour } from '../../playground/tour.ts';
+import { english as protocol } from '../../playground/texts/en.ts';
 import { findings } from './axe.ts';
 import { PATIENCE_MS } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
+import { lostElection, MAY_I_LEAD, QUORUM_STORED } from './story-texts.ts';
 
-const patient = { timeout: PATIENCE_MS };
 const file = join(root, 'dist', 'playground', 'index.html');
 
 let server: Server | null = null;
@@ -70,18 +71,23 @@ test('from a file: the first step of the tour by keyboard, message by message', 
   await open(pathToFileURL(file).href);
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
-  const story = page.getByRole('region', { name: 'What happened' });
-  await page.getByRole('button', { name: 'Crash Cleo' }).last().focus();
+  const story = page.getByRole('region', { name: protocol.story });
+  await page
+    .getByRole('button', { name: protocol.crash('Cleo') })
+    .last()
+    .focus();
   await page.keyboard.press('Enter');
-  await story.getByText('Ben leads.').waitFor(patient);
+  await story.getByText(`${protocol.elections.result('Ben', true)}.`).waitFor();
   await page.keyboard.press('Home');
-  await story.getByText('Ben leads.').waitFor({ ...patient, state: 'detached' });
-  const caption = page.getByText('Ben → Ada');
+  await story
+    .getByText(`${protocol.elections.result('Ben', true)}.`)
+    .waitFor({ state: 'detached' });
+  const caption = page.getByText(protocol.arrow('Ben', 'Ada'));
   while (!(await caption.isVisible())) await page.keyboard.press('ArrowRight');
-  expect(await page.getByText('may I lead?', { exact: true }).count()).toBeGreaterThan(0);
+  expect(await page.getByText(MAY_I_LEAD, { exact: true }).count()).toBeGreaterThan(0);
   // Without this message Ada never hears that Ben stands.
   await page.keyboard.press('Delete');
-  await story.getByText('You take a message away').waitFor(patient);
+  await story.getByText(lostElection('Ben', 'Ada')).waitFor();
   expect(await findings({ page })).toEqual([]);
   expect(requests).toEqual([]);
   expect(complaints).toEqual([]);
@@ -90,54 +96,57 @@ test('from a file: the first step of the tour by keyboard, message by message', 
 test('on a projector, with everything made larger, each button can be pressed', async () => {
   await open(pathToFileURL(file).href);
   await page.setViewportSize({ width: 853, height: 533 });
-  await page.getByRole('button', { name: 'Free play' }).click();
+  await page.getByRole('button', { name: protocol.free.title }).click();
   const ofPeers = page.locator('.lane-act');
-  await expect.poll(() => ofPeers.count(), patient).toBe(20);
+  await expect.poll(() => ofPeers.count()).toBe(20);
   // A trial finds out whether something else lies over the button.
   for (const button of await ofPeers.all()) await button.click({ trial: true });
-  await page.getByRole('checkbox', { name: 'Text' }).click({ trial: true });
+  await page.getByRole('checkbox', { name: protocol.asText }).click({ trial: true });
 });
 
 test('from a web server: a link opens the same run at the same moment', async () => {
   await open(await serve());
-  await page.getByRole('button', { name: 'Free play' }).click();
-  await page.getByRole('button', { name: 'Say something as Ada' }).click();
+  await page.getByRole('button', { name: protocol.free.title }).click();
+  await page.getByRole('button', { name: protocol.say('Ada') }).click();
   await page.getByRole('textbox').fill('is this on?');
   await page.keyboard.press('Enter');
-  const story = page.getByRole('region', { name: 'What happened' });
-  const final = story.getByText('a quorum: final.');
+  const story = page.getByRole('region', { name: protocol.story });
+  const final = story.getByText(QUORUM_STORED);
   while (!(await final.isVisible()))
-    await page.getByRole('button', { name: 'Next message' }).click();
+    await page.getByRole('button', { name: protocol.stepOn }).click();
   const told = await story.innerText();
-  await page.getByRole('button', { name: 'Copy a link' }).click();
-  await page.getByRole('status').getByText('It opens this run').waitFor(patient);
+  await page.getByRole('button', { name: protocol.share }).click();
+  await page
+    .getByRole('status')
+    .getByText(new RegExp(`${protocol.copied}|${protocol.inAddress}`))
+    .waitFor();
   const link = page.url();
   await page.goto('about:blank');
   await page.goto(link);
-  await final.waitFor(patient);
+  await final.waitFor();
   expect(await story.innerText()).toBe(told);
   await page.goto(link.slice(0, -8));
   await page.reload();
-  await page.getByText('This is no run of the playground').waitFor(patient);
+  await page.getByText(protocol.notARun).waitFor();
 });
 
 test('each step of the tour does what its buttons say, in German, too', async () => {
   expect(statSync(file).size).toBeLessThan(1_000_000);
   await open(pathToFileURL(file).href);
-  await page.getByRole('combobox', { name: 'Language' }).selectOption('Deutsch');
-  const story = page.getByRole('region', { name: 'Was passiert ist' });
+  await page.getByRole('combobox', { name: protocol.language }).selectOption(protocol.languages.de);
+  const story = page.getByRole('region', { name: german.story });
   for (const [at, { id, tries }] of tour().entries()) {
     const words = german.lessons[id];
     await page.getByRole('heading', { name: words.title }).waitFor();
     for (const place of tries.keys()) {
       const told = await story.innerText();
       await page.locator('.lesson-tries button').nth(place).click();
-      await expect.poll(() => story.innerText(), patient).not.toBe(told);
+      await expect.poll(() => story.innerText()).not.toBe(told);
     }
     await page.getByText(words.question).click();
     await page.getByText(words.answer).waitFor();
     if (at < tour().length - 1)
-      await page.getByRole('button', { name: 'Weiter', exact: true }).click();
+      await page.getByRole('button', { name: german.next, exact: true }).click();
   }
   expect(complaints).toEqual([]);
 });
@@ -145,12 +154,13 @@ test('each step of the tour does what its buttons say, in German, too', async ()
 test('on a phone: one thing at a time, and a thumb reaches everything', async () => {
   await open(pathToFileURL(file).href);
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('real time');
-  await page.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Crash Cleo' }).click();
-  await page.getByRole('button', { name: 'Ada writes' }).click(patient);
-  await page.getByRole('heading', { name: 'Ada could lead as well' }).waitFor(patient);
+  await page.getByRole('button', { name: protocol.more }).click();
+  await page.getByRole('combobox', { name: protocol.speed }).selectOption(protocol.speeds[1] ?? '');
+  await page.getByRole('button', { name: protocol.close }).click();
+  await page.getByRole('button', { name: protocol.crash('Cleo') }).click();
+  const [, writes = ''] = protocol.lessons.bully.tries;
+  await page.getByRole('button', { name: writes }).click();
+  await page.getByRole('heading', { name: protocol.lessons.bully.question }).waitFor();
   expect(await findings({ page })).toEqual([]);
   for (const size of [
     { width: 360, height: 740 },
@@ -161,7 +171,11 @@ test('on a phone: one thing at a time, and a thumb reaches everything', async ()
     // The last one has parts of its own.
     for (const part of [
       ...parts,
-      ...(await page.getByRole('tab', { name: /^(Elections|Links)$/ }).all()),
+      ...(await page
+        .getByRole('tab', {
+          name: new RegExp(`^(${protocol.tabs.elections}|${protocol.tabs.links})$`),
+        })
+        .all()),
     ]) {
       await part.click();
       expect(await page.evaluate(troubleOnPhone), await part.innerText()).toEqual([]);

@@ -12,6 +12,9 @@ import { formatInvite } from '../../main/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../main/keys/testing/groups.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { onSite } from '../../shared/invites/link.ts';
+import { must } from '../../shared/assert.ts';
+import { english } from '../../site/texts/english.ts';
+import { german } from '../../site/texts/german.ts';
 import { findings } from './axe.ts';
 import { desk } from './shared-desk.ts';
 
@@ -84,6 +87,17 @@ async function visit(
   await page.goto(address);
 }
 
+/** A text of the site with the names of the invitation in it. */
+function filled(text: string): string {
+  return text.replace('{by}', 'Ada').replace('{group}', '<b>Lake</b> weekend');
+}
+
+/** The last instruction for getting past a system's warning. */
+function lastStep({ steps }: typeof english.downloads.asks.mac): string {
+  const { press, words } = must(steps.at(-1), 'a warning has steps');
+  return words.replace('{press}', press);
+}
+
 /** How far parts of the page reach beyond the window, in pixels. */
 function beyond(): Promise<number> {
   return page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - innerWidth));
@@ -91,14 +105,14 @@ function beyond(): Promise<number> {
 
 test('an invitation says who invites to what, and is copied whole', async () => {
   await visit(onSite(site, link));
-  await page.getByRole('heading', { name: 'Ada invites you to “<b>Lake</b> weekend”' }).waitFor();
-  const download = page.getByRole('link', { name: 'Download for Windows' });
+  await page.getByRole('heading', { name: filled(english.invitation.byNameNamed) }).waitFor();
+  const download = page.getByRole('link', { name: english.downloads.files.windows.long });
   expect(await download.getAttribute('href')).toMatch(/\/download\/v[\d.]+\/Lockstep-.+\.exe$/);
-  const open = page.getByRole('link', { name: 'Open in Lockstep' });
+  const open = page.getByRole('link', { name: english.invitation.openButton });
   expect(await open.getAttribute('href')).toBe(link);
-  await page.getByText('Nothing happens?').click();
-  await page.getByRole('button', { name: 'Copy invitation' }).click();
-  await page.getByText('Copied. Now paste it').waitFor();
+  await page.getByText(english.invitation.paste).click();
+  await page.getByRole('button', { name: english.invitation.copyButton }).click();
+  await page.getByText(english.invitation.copied).waitFor();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
   expect(await findings({ page })).toEqual([]);
 });
@@ -106,59 +120,59 @@ test('an invitation says who invites to what, and is copied whole', async () => 
 test('after the download it says what the system will ask, and what to press', async () => {
   await visit(onSite(site, link), { width: 360 });
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
-  await page.getByRole('link', { name: 'Download for Windows' }).click();
-  await page.getByText('Run anyway').waitFor();
-  await page.getByText('Unsure? Ask Ada.').filter({ visible: true }).waitFor();
+  await page.getByRole('link', { name: english.downloads.files.windows.long }).click();
+  await page.getByText(lastStep(english.downloads.asks.windows)).waitFor();
+  await page.getByText(filled(english.downloads.unsure)).filter({ visible: true }).waitFor();
   expect([await beyond(), await findings({ page })]).toEqual([0, []]);
 });
 
 test('on a Mac it says before the download which Macs it is for, and then every step', async () => {
   await visit(onSite(site, link), { system: 'Macintosh; Intel Mac OS X 10_15_7' });
-  await page.getByText('Intel Macs have no download yet').waitFor();
+  await page.getByText(english.downloads.whichMacs).waitFor();
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
-  await page.getByRole('link', { name: 'Download for Mac' }).click();
-  await page.getByText('enter your Mac’s password').waitFor();
+  await page.getByRole('link', { name: english.downloads.files.mac.long }).click();
+  await page.getByText(lastStep(english.downloads.asks.mac)).waitFor();
 });
 
 test('on a phone it offers to send the link on, and says if that works in one network only', async () => {
   await visit(onSite(site, link), { system: 'Linux; Android 14; Mobile', width: 360 });
-  await page.getByRole('button', { name: 'Send this link to myself' }).waitFor();
-  await page.getByText('works only on the same Wi-Fi').waitFor();
+  await page.getByRole('button', { name: english.invitation.sendButton }).waitFor();
+  await page.getByText(english.invitation.onlyNear).waitFor();
   expect([await beyond(), await findings({ page })]).toEqual([0, []]);
 });
 
 test('a laptop shows both steps at once', async () => {
   await visit(onSite(`${site}/de`, link));
-  const open = await page.getByRole('link', { name: 'In Lockstep öffnen' }).boundingBox();
+  const open = await page.getByRole('link', { name: german.invitation.openButton }).boundingBox();
   expect((open?.y ?? Infinity) + (open?.height ?? 0)).toBeLessThan(LAPTOP_HEIGHT);
 });
 
 test('somebody who reads German gets there on a small screen, also without JavaScript', async () => {
   await visit(onSite(site, link), { languages: 'de-AT,en', width: 360 });
-  const title = 'Ada lädt dich zu „<b>Lake</b> weekend“ ein';
+  const title = filled(german.invitation.byNameNamed);
   await page.getByRole('heading', { name: title }).waitFor();
   expect(await beyond()).toBe(0);
   await visit(onSite(`${site}/de`, link), { width: 360, hasScripts: false });
-  await page.getByText('Kopiere die ganze Nachricht').waitFor();
-  await page.getByRole('link', { name: 'Windows' }).waitFor();
-  await page.getByRole('link', { name: 'Ubuntu' }).waitFor();
+  await page.getByText(german.invitation.byHand).waitFor();
+  await page.getByRole('link', { name: german.downloads.files.windows.short }).waitFor();
+  await page.getByRole('link', { name: german.downloads.files.debian.short }).waitFor();
   expect(await page.getByRole('button').count()).toBe(0);
   expect(await beyond()).toBe(0);
 });
 
 test('of an invitation that was cut it says so, and whom to ask', async () => {
   await visit(onSite(site, link.slice(0, -5)));
-  await page.getByRole('alert').getByText('Ask the person who sent it').waitFor();
-  expect(await page.getByText('Open in Lockstep').isVisible()).toBe(false);
+  await page.getByRole('alert').getByText(english.invitation.damagedWords).waitFor();
+  expect(await page.getByText(english.invitation.openButton).isVisible()).toBe(false);
 });
 
 test('the front page has a picture and the download, and all of the site is small', async () => {
   await visit(`${site}/`, { width: 360 });
-  await page.getByRole('link', { name: 'Download for Windows' }).waitFor();
-  const sources = page.getByRole('link', { name: 'Source code' });
+  await page.getByRole('link', { name: english.downloads.files.windows.long }).waitFor();
+  const sources = page.getByRole('link', { name: english.source });
   expect(await sources.getAttribute('href')).toBe('https://github.com/choir/lockstep');
-  await page.getByRole('figure', { name: 'An example' }).waitFor();
-  const picture = page.getByRole('img', { name: 'The window of Lockstep' });
+  await page.getByRole('figure', { name: english.front.example }).waitFor();
+  const picture = page.getByRole('img', { name: english.front.picture });
   expect(await picture.evaluate((image: HTMLImageElement) => image.decode())).toBeUndefined();
   expect([await beyond(), await findings({ page })]).toEqual([0, []]);
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
