@@ -342,7 +342,8 @@ export class App {
   }
 
   /** Chooses how the app looks, in its settings. */
-  async chooseTheme(theme: 'light' | 'dark'): Promise<void> {
+  async chooseTheme(name: 'light' | 'dark' | 'Light' | 'Dark'): Promise<void> {
+    const theme = name.toLowerCase() as Lowercase<typeof name>;
     await this.page.getByRole('button', { name: t.settings.title }).click();
     await this.page.getByRole('radio', { name: t.settings.themes[theme] }).check();
     await this.page.keyboard.press('Escape');
