@@ -5,6 +5,7 @@
  * Nothing here decides when to build: scripts/build.mjs does.
  */
 import react from '@vitejs/plugin-react';
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig, Plugin } from 'vite';
 import { defaultExclude, defineConfig } from 'vitest/config';
@@ -18,8 +19,8 @@ const root = fileURLToPath(new URL('.', import.meta.url));
 const nodeTarget = 'node20.18';
 /** Where each target names the packages that it has bundled, for scripts/lib/licences.mjs. */
 const license = { fileName: 'licences.json' };
-/** Unless told, Vitest leaves one core free, which is half of a small machine. */
-const allCores = '100%';
+/** Tests also wait for disks and timers, so one worker more than there are cores keeps these busy. */
+const allCores = availableParallelism() + 1;
 /** Tests of functions and components wait for no clock, but may meet a busy machine. Milliseconds. */
 const BUSY_MS = 60_000;
 /** What every Vitest project has. */
@@ -262,7 +263,7 @@ export default defineConfig({
           name: 'processes',
           ...testsIn('e2e/processes/**/*.test.ts'),
           pool: 'forks',
-          maxWorkers: 2,
+          maxWorkers: 3,
           testTimeout: 180_000,
           hookTimeout: 180_000,
         },

@@ -62,6 +62,11 @@ test('no test is focused or switched off', () => {
   expect(placesOf(/\b(?:test|it|describe)\.(?:only|skip|todo|fails)\b/, tests)).toEqual([]);
 });
 
+test('no test retries, or asserts on elapsed time', () => {
+  const tests = code.filter((file) => file.includes('.test.') || file === 'vite.config.ts');
+  expect(placesOf(/\bretry: |expect\((?:performance|Date)\.now\(\) - /, tests)).toEqual([]);
+});
+
 test('lint rules are switched off with a reason', () => {
   const bare = code
     .filter((file) => file !== thisFile)

@@ -825,7 +825,7 @@ describe('the details', () => {
     await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Hello?');
     expect(offer()).toBeNull();
     await userEvent.keyboard('{Enter}');
-    await waitFor(() => expect(offer()).not.toBeNull(), { timeout: 5_000 });
+    await waitFor(() => expect(offer()).not.toBeNull());
     await userEvent.click(screen.getByRole('button', { name: 'How?' }));
     const keep = 'Keep Lockstep running on this computer';
     await userEvent.click(screen.getByRole('checkbox', { name: keep }));
@@ -1196,7 +1196,7 @@ describe('searching', () => {
     const edited = { row: textRow(60, { text: 'another pelican' }), marks: [] };
     const again = [{ row, marks: [] }, edited, ...many.slice(1, 49)];
     fake.answers.found = { hits: again, isComplete: true };
-    await screen.findByText('another pelican', {}, { timeout: 5_000 });
+    await screen.findByText('another pelican');
     expect(screen.getByText('54 found.')).toBeDefined();
   });
 });

@@ -134,21 +134,31 @@ export class Cluster {
   }
 
   /**
-   * Waits until the group is at rest (`isSettled`) under its highest running peer. Call it before asserting anything
+   * Waits until the group is at rest (`look`) under its highest running peer. Call it before asserting anything
    * about the group as a whole.
    */
   async settled(limitMs = patienceMs): Promise<void> {
     const deadline = Date.now() + limitMs;
     for (;;) {
-      const peers = this.running();
-      const isAnnounced = peers.every((peer) => !this.#newcomers.has(peer) || hasAnnounced(peer));
-      const statuses = await Promise.all(peers.map((peer) => peer.status()));
-      if (isAnnounced && isSettled(statuses, 'highest')) return;
+      if ((await this.look('highest')).isSettled) return;
       if (Date.now() > deadline) {
         throw new Error(`not settled within ${limitMs} ms\n${this.describe()}`);
       }
-      await peers[0]?.change(50);
+      await this.running()[0]?.change(50);
     }
+  }
+
+  /** Asks every running peer for its status. The group is at rest if they agree and none has a write ahead of it. */
+  async look(
+    leader: 'highest' | 'any',
+  ): Promise<{ readonly isSettled: boolean; readonly statuses: readonly StatusEvent[] }> {
+    const peers = this.running();
+    // Before the statuses: these count a message as pending only once it is stored.
+    const isIdle = peers.every(
+      (peer) => peer.unanswered.size === 0 && (!this.#newcomers.has(peer) || hasAnnounced(peer)),
+    );
+    const statuses = await Promise.all(peers.map((peer) => peer.status()));
+    return { isSettled: isIdle && isAgreed(statuses, leader), statuses };
   }
 
   /** Waits until the status of every running peer satisfies `accepts`. */
@@ -194,7 +204,7 @@ export class Cluster {
 }
 
 /** True if all have one established leader, one list of voters that includes them, one history, and nothing pending. */
-export function isSettled(statuses: readonly StatusEvent[], leader: 'highest' | 'any'): boolean {
+export function isAgreed(statuses: readonly StatusEvent[], leader: 'highest' | 'any'): boolean {
   const ids = statuses.map(({ id }) => id);
   const views = new Set(statuses.map((s) => [s.leader, s.epoch, s.commit, s.hash].join(' ')));
   return (

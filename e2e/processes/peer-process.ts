@@ -177,6 +177,8 @@ export class PeerProcess {
   readonly final: FinalEvent[] = [];
   /** Ids of accepted messages by ref. */
   readonly accepted = new Map<unknown, string>();
+  /** String refs of the `send` and `delete` commands that the peer has neither accepted nor refused yet. */
+  readonly unanswered = new Set<string>();
   /** Lines of stdout that were no JSON object: always a fault. */
   readonly garbage: string[] = [];
   stderr = '';
@@ -229,6 +231,9 @@ export class PeerProcess {
 
   /** Writes commands, one JSON line each, in one piece. */
   send(...commands: readonly object[]): void {
+    for (const { cmd, ref } of commands as readonly { cmd?: string; ref?: unknown }[]) {
+      if ((cmd === 'send' || cmd === 'delete') && typeof ref === 'string') this.unanswered.add(ref);
+    }
     this.child.stdin?.write(commands.map((command) => `${JSON.stringify(command)}\n`).join(''));
   }
 
@@ -387,6 +392,7 @@ export class PeerProcess {
     if (event.event === 'final') this.final.push(event);
     else this.events.push(event);
     if (event.event === 'accepted') this.accepted.set(event.ref, event.message);
+    if ('ref' in event && typeof event.ref === 'string') this.unanswered.delete(event.ref);
   }
 
   #notify(): void {

@@ -61,6 +61,7 @@ export class SlowDisk {
 
   /** From now on a transaction never ends, and nothing but the end of the process ends its thread. */
   hang(): void {
+    for (const end of ['never', 'hangs']) rmSync(`${this.#control}.${end}`, { force: true });
     execFileSync('mkfifo', [`${this.#control}.never`]);
     writeFileSync(this.#control, 'never');
   }

@@ -6,7 +6,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../shared/random.ts';
-import { Cluster, isSettled, type StartOptions, startTogether } from './cluster.ts';
+import { Cluster, isAgreed, type StartOptions, startTogether } from './cluster.ts';
 import { Histories } from './histories.ts';
 import { type PeerProcess, type StatusEvent, patienceMs } from './peer-process.ts';
 import { type Wiring, loopback } from './wiring.ts';
@@ -137,21 +137,21 @@ export class Trial<W extends Wiring> {
   }
 
   /**
-   * Waits until the group `isSettled` and every accepted message is final. The checkers judge all that is told
+   * Waits until the group is at rest (`Cluster.look`) and every accepted message is final. The checkers judge all that is told
    * meanwhile. Empty when all is well.
    */
   async comesToRest(limitMs: number, leader: 'highest' | 'any'): Promise<Faults> {
     const deadline = Date.now() + limitMs;
     for (;;) {
       const peers = this.cluster.running();
-      const statuses = await Promise.all(peers.map((peer) => peer.status()));
+      const { isSettled, statuses } = await this.cluster.look(leader);
       const faults = [...this.histories.check()];
       const [first] = peers;
-      if (this.histories.gap !== null && first !== undefined && isSettled(statuses, 'any')) {
+      if (this.histories.gap !== null && first !== undefined && isAgreed(statuses, 'any')) {
         faults.push(...(await this.histories.fillGap(first)));
       }
       if (faults.length > 0) return faults;
-      if (isSettled(statuses, leader) && this.histories.counts().open === 0) return [];
+      if (isSettled && this.histories.counts().open === 0) return [];
       if (Date.now() > deadline) return [this.#unrest(statuses, limitMs)];
       await peers[0]?.change(50);
     }

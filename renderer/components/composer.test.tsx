@@ -13,9 +13,6 @@ afterEach(cleanup);
 
 const conversation = snapshot({ conversation: conversationOf([textRow(1)]) });
 
-/** How long a busy machine may take to load all emoji. */
-const loading = { timeout: 20_000 };
-
 function field(): Promise<HTMLTextAreaElement> {
   return screen.findByRole('textbox', { name: 'Message' });
 }
@@ -69,41 +66,32 @@ test('the letter after a chosen name stands behind it, however soon it comes', a
   expect(composer.selectionStart).toBe('So @Ben Okafor '.length);
 });
 
-test(
-  'an emoji is found by the code of other chats, and by its name; the second colon takes it',
-  { timeout: 30_000 },
-  async () => {
-    renderApp(createFakeBridge({ snapshot: conversation }));
-    const composer = await field();
-    await userEvent.type(composer, 'Done :tada');
-    // All their names have to be read first.
-    const offers = await screen.findByRole('listbox', { name: 'Emoji' }, { timeout: 20_000 });
-    expect(within(offers).getAllByRole('option')[0]?.textContent).toBe('🎉party popper');
-    await userEvent.type(composer, ': at 12:30 :sloth{Enter}');
-    expect(composer.value).toBe('Done 🎉 at 12:30 🦥');
-  },
-);
+test('an emoji is found by the code of other chats, and by its name; the second colon takes it', async () => {
+  renderApp(createFakeBridge({ snapshot: conversation }));
+  const composer = await field();
+  await userEvent.type(composer, 'Done :tada');
+  // All their names have to be read first.
+  const offers = await screen.findByRole('listbox', { name: 'Emoji' });
+  expect(within(offers).getAllByRole('option')[0]?.textContent).toBe('🎉party popper');
+  await userEvent.type(composer, ': at 12:30 :sloth{Enter}');
+  expect(composer.value).toBe('Done 🎉 at 12:30 🦥');
+});
 
-test(
-  'Enter sends a smiley or a time as it is; Tab takes what the list offers for it',
-  { timeout: 30_000 },
-  async () => {
-    const fake = createFakeBridge({ snapshot: conversation });
-    renderApp(fake);
-    const composer = await field();
-    for (const text of ['well :lol', 'at 10 :30', 'oh :)']) {
-      await userEvent.type(composer, text);
-      if (text !== 'oh :)')
-        await screen.findByRole('listbox', { name: 'Emoji' }, { timeout: 20_000 });
-      await userEvent.keyboard('{Enter}');
-      expect(fake.requests.findLast(({ name }) => name === 'sendMessage')?.args).toMatchObject({
-        text,
-      });
-    }
-    await userEvent.type(composer, 'well :lol{Tab}');
-    expect(composer.value).toBe('well 😄');
-  },
-);
+test('Enter sends a smiley or a time as it is; Tab takes what the list offers for it', async () => {
+  const fake = createFakeBridge({ snapshot: conversation });
+  renderApp(fake);
+  const composer = await field();
+  for (const text of ['well :lol', 'at 10 :30', 'oh :)']) {
+    await userEvent.type(composer, text);
+    if (text !== 'oh :)') await screen.findByRole('listbox', { name: 'Emoji' });
+    await userEvent.keyboard('{Enter}');
+    expect(fake.requests.findLast(({ name }) => name === 'sendMessage')?.args).toMatchObject({
+      text,
+    });
+  }
+  await userEvent.type(composer, 'well :lol{Tab}');
+  expect(composer.value).toBe('well 😄');
+});
 
 test('cells of a spreadsheet leave no empty line', async () => {
   renderApp(createFakeBridge({ snapshot: conversation }));
@@ -190,21 +178,17 @@ describe('letters that are typed elsewhere', () => {
     for (const key of ['s', 'l', 'o', 't', 'h', 'Enter']) {
       fireEvent.keyDown(document.activeElement ?? quick, { key });
     }
-    await waitFor(() => expect(composer.value).toBe('🦥'), loading);
+    await waitFor(() => expect(composer.value).toBe('🦥'));
   });
 
-  test('look for an emoji while the choice of them is open', { timeout: 30_000 }, async () => {
+  test('look for an emoji while the choice of them is open', async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
     await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
     const quick = await screen.findByRole('button', { name: '🎉' });
     act(() => quick.focus());
     await userEvent.keyboard('sl');
-    const search = await screen.findByRole<HTMLInputElement>(
-      'searchbox',
-      { name: 'Search emoji' },
-      loading,
-    );
+    const search = await screen.findByRole<HTMLInputElement>('searchbox', { name: 'Search emoji' });
     await userEvent.keyboard('oth');
     expect([search.value, composer.value]).toEqual(['sloth', '']);
   });
@@ -214,9 +198,9 @@ describe('letters that are typed elsewhere', () => {
     const composer = await field();
     await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
     await userEvent.click(await screen.findByRole('button', { name: 'All emoji' }));
-    const search = await screen.findByRole('searchbox', { name: 'Search emoji' }, loading);
+    const search = await screen.findByRole('searchbox', { name: 'Search emoji' });
     fireEvent.change(search, { target: { value: 'qqq' } });
-    await screen.findByText('No emoji found.', undefined, loading);
+    await screen.findByText('No emoji found.');
     fireEvent.change(search, { target: { value: 'sloth' } });
     fireEvent.keyDown(search, { key: 'Enter' });
     expect(composer.value).toBe('🦥');
