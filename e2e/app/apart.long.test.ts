@@ -1,13 +1,15 @@
 /** People who do not meet at first, or not for days: nobody ends up alone without a word, and nobody is given up too early. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { MISSING_MS } from '../../shared/coming-along.ts';
+import { t } from '../../shared/texts/texts.ts';
 import { freePort } from '../free-port.ts';
 import { clockAhead } from '../processes/wrong-clock.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
 import { linkFrom } from './two-people.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { settled } from './settled.ts';
+import { ANY, like } from './text-patterns.ts';
 
 /** The app of somebody at home, whose computer knows nothing of the others'. */
 function openAt(home: string, port: number, more: readonly string[] = []): Promise<App> {
@@ -32,16 +34,16 @@ test('whoever has strangers at the address of his invitation is told so, and com
   const neighbour = await cluster.startPeer(2, ['--name', 'Eve', ...at], { env, joinBy: [] });
   const bill = await openAt('Bill', await freePort());
   await bill.joinByLink(link);
-  await bill.page.getByRole('heading', { name: 'You need another invitation' }).waitFor();
+  await bill.page.getByRole('heading', { name: t.joining.tooFar.title }).waitFor();
   await bill.photograph('apart-strangers');
   await neighbour.quit();
-  await bill.page.getByText('Details').click();
-  await bill.page.getByText(`127.0.0.1:${port} does not answer`).waitFor();
+  await bill.page.getByText(t.words.details).click();
+  await bill.page.getByText(t.errors.deadEnds.silent(`127.0.0.1:${port}`)).waitFor();
   await bill.photograph('apart-nobody');
 
   await cluster.startPeer(1);
   await bill.untilOpen();
-  await expect.poll(() => bill.messages('final'), patient).toEqual(['Who comes along?']);
+  await expect.poll(() => bill.messages('final')).toEqual(['Who comes along?']);
   await bill.photograph('apart-in');
 });
 
@@ -51,7 +53,7 @@ test('nobody is asked to give somebody up because he has not come back yet', asy
   await ann.say('Who comes along?');
   const joinBy = ['--invite', await linkFrom(ann)];
   const bill = await cluster.startPeer(2, ['--name', 'Bill'], { joinBy });
-  await expect.poll(() => ann.voters(), patient).toContain('2 of 2');
+  await settled([ann], { leader: 2, connected: 2 });
   await ann.closeWindow();
   bill.send({ cmd: 'send', text: 'Me!' });
   await bill.quit();
@@ -68,18 +70,19 @@ test('nobody is asked to give somebody up because he has not come back yet', asy
   for (const app of [back, carl]) {
     const shown = await app.page.innerText('body');
     expect(shown).toContain('Bill');
-    expect(shown).not.toMatch(/never come back|gone on/i);
+    const { beside, offer, without } = t.goingOn;
+    for (const text of [offer, without(ANY), without(null), beside(ANY), beside(null)]) {
+      expect(shown).not.toMatch(like(text));
+    }
   }
 
   const third = await cluster.startPeer(2);
   const all = ['Who comes along?', 'Me!', 'Hello Ann!'];
   for (const app of [back, carl]) {
-    await expect
-      .poll(async () => (await app.messages('final')).toSorted(), patient)
-      .toEqual(all.toSorted());
+    await expect.poll(async () => (await app.messages('final')).toSorted()).toEqual(all.toSorted());
   }
   const heard = () => new Set([...bill.texts(), ...third.texts()]);
-  await expect.poll(heard, patient).toEqual(new Set(all));
+  await expect.poll(heard).toEqual(new Set(all));
   await carl.photograph('apart-all');
 });
 
@@ -89,28 +92,28 @@ const DAY_MS = 24 * HOUR_MS;
 test('somebody who comes back after the others went on is asked to come along, and has everything', async () => {
   const ann = await openAt('Ann', await freePort(), ['--id', '1']);
   await ann.moveClock(-11 * DAY_MS);
-  await ann.page.getByRole('button', { name: 'Start a group' }).click();
-  await ann.page.getByRole('button', { name: 'Start', exact: true }).click();
+  await ann.page.getByRole('button', { name: t.start.start.door }).click();
+  await ann.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   await ann.untilOpen();
   await ann.say('Who comes along?');
   const bill = await openAt('Bill', await freePort(), ['--id', '2']);
   await bill.moveClock(-11 * DAY_MS);
   await bill.joinByLink(await linkFrom(ann));
   await bill.untilOpen();
-  await expect.poll(() => ann.voters(), patient).toContain('2 of 2');
+  await settled([ann, bill], { leader: 2 });
   await ann.closeWindow();
   const own = ['I bring the tent.', 'And the stove.', 'And soup.', 'And a map.'];
   for (const text of own) await bill.say(text);
-  await expect.poll(() => bill.messages('final'), patient).toEqual(['Who comes along?', ...own]);
+  await expect.poll(() => bill.messages('final')).toEqual(['Who comes along?', ...own]);
   await bill.closeWindow();
 
   // Nobody has heard of Bill for a week.
   const alone = await comeBack(ann, 'Ann');
   await alone.untilOpen();
   await alone.moveClock(-3 * DAY_MS);
-  await alone.page.getByRole('button', { name: 'What if they never come back?' }).click();
-  await alone.page.getByRole('button', { name: 'Go on', exact: true }).click();
-  await alone.page.getByText('Ann went on with the group').waitFor();
+  await alone.page.getByRole('button', { name: t.goingOn.offer }).click();
+  await alone.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
+  await alone.page.getByText(t.rows.wentOn('Ann')).waitFor();
   await alone.say('I go alone.');
   await alone.photograph('apart-gone-on');
 
@@ -118,25 +121,26 @@ test('somebody who comes back after the others went on is asked to come along, a
   await alone.moveClock(3 * DAY_MS);
   const back = await comeBack(bill, 'Bill');
   await back.untilOpen();
+  await back.skipWait(MISSING_MS);
   const asked = back.page.getByRole('alert').filter({
-    hasText: 'Ann has gone on with the group while you were away',
+    hasText: t.goingOn.without('Ann'),
   });
   await asked.waitFor();
   await back.photograph('apart-asked');
-  await asked.getByRole('button', { name: 'Come along' }).click();
+  await asked.getByRole('button', { name: t.goingOn.comeAlong }).click();
   const all = ['Who comes along?', 'I go alone.', ...own];
-  const told = 'Ann went on with the group, without those who were away';
+  const told = t.rows.wentOn('Ann');
   for (const app of [alone, back]) {
-    await expect.poll(() => app.messages('final'), patient).toEqual(all);
+    await expect.poll(() => app.messages('final')).toEqual(all);
     await app.page.getByText(told).waitFor();
   }
   // What Ann has said meanwhile is new to him, and nothing else.
   const shown = await back.conversation.innerText();
-  const news = shown.slice(shown.indexOf('New\n'));
+  const news = shown.slice(shown.indexOf(`${t.conversation.fresh}\n`));
   expect([news.includes('I go alone.'), news.includes('Who comes along?')]).toEqual([true, false]);
   await back.photograph('apart-along');
   await back.say('Sorry, I was on a train.');
-  await expect.poll(() => alone.messages('final'), patient).toContain('Sorry, I was on a train.');
+  await expect.poll(() => alone.messages('final')).toContain('Sorry, I was on a train.');
 });
 
 test('what somebody with a slow clock writes stands at the time when it was written', async () => {
@@ -146,11 +150,11 @@ test('what somebody with a slow clock writes stands at the time when it was writ
   const env = clockAhead(-26 * HOUR_MS);
   const bill = await cluster.startPeer(2, ['--name', 'Bill'], { joinBy, env });
   await ann.say('When do you come?');
-  await expect.poll(() => bill.texts(), patient).toEqual(['When do you come?']);
+  await expect.poll(() => bill.texts()).toEqual(['When do you come?']);
   bill.send({ cmd: 'send', text: 'I am at the door.' });
-  await expect.poll(() => ann.messages('final'), patient).toContain('I am at the door.');
+  await expect.poll(() => ann.messages('final')).toContain('I am at the door.');
   await ann.photograph('apart-slow-clock');
-  expect(await ann.conversation.innerText()).not.toContain('Not signed');
+  expect(await ann.conversation.innerText()).not.toMatch(like(t.message.unsigned(ANY).join('')));
   // Ann’s window shows the same after a restart.
   await ann.closeWindow();
   const back = await comeBack(ann, 'Ann');

@@ -6,12 +6,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { missingDesktop } from '../../scripts/set-up/system-libraries.mjs';
+import { t } from '../../shared/texts/texts.ts';
 import { BusProgram } from './bus-program.ts';
 import { freePort } from '../free-port.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { ANY_NUMBER, like } from './text-patterns.ts';
 
 const missing = missingDesktop().map(([name]) => name);
 const canPlay = process.platform === 'linux' && missing.length === 0;
@@ -58,17 +58,17 @@ test.skipIf(!canPlay)(
     await app.group('Lake weekend').waitFor();
     await desktop.until(/^icon /);
     // The tool that drives the page makes it believe that somebody looks at it, also while its window is hidden.
-    await app.page.getByRole('button', { name: 'New group', exact: true }).click();
+    await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
     await closeWindow(app);
-    await desktop.until(/^notification \d+ Lockstep keeps running \|/);
+    await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.goesOn.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
 
     ben.send({ cmd: 'send', text: 'Who <b>drives</b>?' });
     const said = await desktop.until(/Lake weekend \| Ben: Who ‹b>drives‹\/b>\?$/);
     expect(await ben.status()).toMatchObject({ voters: [1, 2] });
     desktop.say(`click ${said.split(' ')[1]}`);
-    await expect.poll(() => isVisible(app), patient).toBe(true);
-    await expect.poll(() => app.messages('final'), patient).toEqual(['Who <b>drives</b>?']);
+    await expect.poll(() => isVisible(app)).toBe(true);
+    await expect.poll(() => app.messages('final')).toEqual(['Who <b>drives</b>?']);
 
     await app.page.evaluate(async () => {
       const { lockstep } = window as unknown as {
@@ -83,8 +83,8 @@ test.skipIf(!canPlay)(
     const file = join(env.XDG_CONFIG_HOME, 'autostart', 'lockstep.desktop');
     expect(readFileSync(file, 'utf8')).toMatch(`"--data" "${app.data}" "--hidden"\n`);
     await app.electron.evaluate(({ app: itself }) => itself.quit()).catch(() => undefined);
-    await expect.poll(() => app.isUp(), patient).toBe(false);
-    await expect.poll(async () => (await ben.status()).voters, patient).toEqual([1]);
+    await expect.poll(() => app.isUp()).toBe(false);
+    await expect.poll(async () => (await ben.status()).voters).toEqual([1]);
 
     desktop.forget();
     const hidden = await desk.open({ data: app.data, args: ['--hidden'], env });
@@ -92,7 +92,7 @@ test.skipIf(!canPlay)(
     await desktop.until(/^icon /);
     expect(await isVisible(hidden)).toBe(false);
     expect(await desk.startAgain(hidden, [])).toBe(0);
-    await expect.poll(() => isVisible(hidden), patient).toBe(true);
+    await expect.poll(() => isVisible(hidden)).toBe(true);
   },
 );
 
@@ -107,20 +107,18 @@ test.skipIf(!canPlay)(
     const who = ['--name', 'Ada', '--host', '127.0.0.1'];
     const app = await desk.open({ args: who, env: await onDesktop() });
     await app.joinByLink(invite);
-    await app.page.getByText('You join automatically when Ben is online').waitFor();
+    await app.page.getByText(t.joining.needed.computer('Ben')).waitFor();
     await app.say('Hello, this is Ada.');
-    await app.page.getByText('goes out when you are in').waitFor();
+    await app.page.getByText(t.joining.early.waits).waitFor();
     await app.photograph('waiting-at-the-door');
     await closeWindow(app);
-    await desktop.until(/^notification \d+ Lockstep keeps waiting for your group \|/);
+    await desktop.until(like(`notification ${ANY_NUMBER} ${t.joining.goesOn.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);
 
     await cluster.startPeer(1);
-    const said = await desktop.until(/Lake weekend \| You are in!/);
+    const said = await desktop.until(like(`Lake weekend | ${t.joining.isIn}`));
     desktop.say(`click ${said.split(' ')[1]}`);
-    await expect.poll(() => isVisible(app), patient).toBe(true);
-    await expect
-      .poll(() => app.messages('final'), patient)
-      .toEqual(['Who drives?', 'Hello, this is Ada.']);
+    await expect.poll(() => isVisible(app)).toBe(true);
+    await expect.poll(() => app.messages('final')).toEqual(['Who drives?', 'Hello, this is Ada.']);
   },
 );

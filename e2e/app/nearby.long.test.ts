@@ -3,13 +3,11 @@
  * elsewhere.
  */
 import { expect, onTestFinished, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
 import { farThingsOf } from '../processes/far-things.ts';
 import { openPublicNetwork } from '../../main/links/testing/public-network.ts';
-import { PATIENCE_MS } from './electron-app.ts';
 import { desk } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
-
-const patient = { timeout: PATIENCE_MS };
 
 test('friends come in from here and from elsewhere, and nobody is sent an invitation that does not work there', async () => {
   const network = await openPublicNetwork();
@@ -23,56 +21,59 @@ test('friends come in from here and from elsewhere, and nobody is sent an invita
   });
   await ada.untilOpen();
   await ada.say('The lake is frozen.');
-  await ada.page.getByRole('button', { name: 'Invite' }).first().click();
+  await ada.page.getByRole('button', { name: t.header.invite }).first().click();
   await ada.photograph('invite-where');
-  const link = ada.page.getByLabel('Invite link', { exact: true });
+  const link = ada.page.getByLabel(t.invite.link, { exact: true });
   expect(await link.count()).toBe(0);
-  await ada.page.getByRole('button', { name: 'Here with me' }).click();
-  const visible = ada.page.getByRole('checkbox', { name: /^Show this group/ });
-  await expect.poll(() => visible.isChecked(), patient).toBe(true);
+  await ada.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  const visible = ada.page.getByRole('checkbox', { name: t.nearby.visible });
+  await expect.poll(() => visible.isChecked()).toBe(true);
   await ada.photograph('nearby-invite');
 
-  const cleo = await desk.open({ args: ['--name', 'Cleo', '--port', '0'] });
-  const near = cleo.page.getByRole('region', { name: 'Groups near you' });
-  await expect.poll(() => near.innerText(), patient).toContain('Lake weekend');
-  expect(await near.innerText()).not.toContain('internet address');
-  await near.getByText('Who sees what?').click();
-  expect(await near.innerText()).toContain('see your internet address');
+  const cleo = await desk.open({ args: ['--name', 'Cleo', '--port', '0', ...bootstrap] });
+  const near = cleo.page.getByRole('region', { name: t.nearby.title });
+  await expect.poll(() => near.innerText()).toContain('Lake weekend');
+  expect(await near.innerText()).not.toContain(t.nearby.elsewhere);
+  await near.getByText(t.invitation.whoSees).click();
+  expect(await near.innerText()).toContain(t.nearby.elsewhere);
   await cleo.photograph('nearby-card');
-  await near.getByRole('button', { name: 'Ask to join' }).click();
-  const asker = ada.page.getByRole('alert').filter({ hasText: 'Cleo would like to join' });
-  await asker.waitFor(patient);
+  await near.getByRole('button', { name: t.nearby.ask }).click();
+  const asker = ada.page
+    .getByRole('alert')
+    .filter({ hasText: t.nearby.wantsIn('Cleo', 'Lake weekend') });
+  await asker.waitFor();
   const [inner, outer] = [
     await asker.boundingBox(),
     await ada.page.getByRole('dialog').boundingBox(),
   ];
   expect(inner?.y).toBeGreaterThan(outer?.y ?? Infinity);
-  const number = /\d{4}/.exec(await asker.innerText())?.[0] ?? 'no number';
-  await expect.poll(() => cleo.page.locator('.nearby').innerText(), patient).toContain(number);
+  const number = /\d{4}/.exec(await asker.innerText())?.[0] ?? 'none shown';
+  await expect.poll(() => cleo.page.locator('.nearby').innerText()).toContain(number);
   await ada.photograph('nearby-asker');
   await cleo.photograph('nearby-asked');
-  await asker.getByRole('button', { name: 'Let them in' }).click();
+  await asker.getByRole('button', { name: t.nearby.letIn }).click();
   await cleo.untilOpen();
   // The dialog has been open all the time.
-  await ada.page.getByRole('dialog').getByText('Cleo has joined').waitFor(patient);
+  await ada.page
+    .getByRole('dialog')
+    .getByText(t.invite.newcomers(['Cleo']))
+    .waitFor();
   await ada.photograph('nearby-joined');
   await ada.page.keyboard.press('Escape');
   await expectSameConversation([ada, cleo], ['The lake is frozen.']);
 
-  await ada.page.getByRole('button', { name: 'Invite' }).first().click();
+  await ada.page.getByRole('button', { name: t.header.invite }).first().click();
   await link.waitFor({ state: 'attached' });
-  await ada.page.getByRole('button', { name: 'Somewhere else' }).click();
-  await expect.poll(() => link.inputValue(), patient).toMatch(/\.dht\.alt:1/);
+  await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
+  await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
   await ada.photograph('invite-elsewhere');
   await ada.page.keyboard.press('Escape');
 
   if (process.platform !== 'linux') return;
   // Nobody nearby hears of an app that is told to be quiet.
   const { sockets } = farThingsOf(cleo.pid);
-  await cleo.chooseInMenu('&File', 'Settings…');
-  await cleo.page.getByRole('checkbox', { name: /^Find people in the same network/ }).uncheck();
+  await cleo.chooseInMenu(t.menu.file, t.commands.settings);
+  await cleo.page.getByRole('checkbox', { name: t.settings.nearby }).uncheck();
   // Chromium has some of its own.
-  await expect
-    .poll(() => farThingsOf(cleo.pid), patient)
-    .toEqual({ sockets: sockets - 1, addons: 0 });
+  await expect.poll(() => farThingsOf(cleo.pid)).toEqual({ sockets: sockets - 1, addons: 0 });
 });

@@ -4,12 +4,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import { verifyFile } from '../../main/cli/verify.ts';
 import { textOf } from '../../main/view/row-record.ts';
+import { t } from '../../shared/texts/texts.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { freePort } from '../free-port.ts';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import type { App } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
+import { ANY, like } from './text-patterns.ts';
 
-const patient = { timeout: PATIENCE_MS };
 /** So many that the window first shows the newest alone, as it does with any long history. */
 const MESSAGES = 5_500;
 /** Number of a message that is far from the end. */
@@ -50,9 +51,9 @@ async function untilRead(): Promise<void> {
     await app.conversation.press('Home');
     return onScreen();
   };
-  await expect.poll(atStart, patient).toContain(1);
+  await expect.poll(atStart).toContain(1);
   await app.conversation.press('End');
-  await expect.poll(onScreen, patient).toContain(lastOf(MESSAGES) - 1);
+  await expect.poll(onScreen).toContain(lastOf(MESSAGES) - 1);
 }
 
 /** What is on screen once nothing moves any more. */
@@ -62,7 +63,7 @@ async function untilStill(): Promise<readonly number[]> {
     [before, now] = [now, await onScreen()];
     return now?.length !== 0 && isDeepStrictEqual(before, now);
   };
-  await expect.poll(isStill, patient).toBe(true);
+  await expect.poll(isStill).toBe(true);
   return now ?? [];
 }
 
@@ -70,27 +71,27 @@ test('an old message is found, shown, and left again for where one was', async (
   const { keyboard } = app.page;
   await untilRead();
   await app.conversation.evaluate((list) => list.scrollBy(0, -900));
-  await app.page.getByRole('button', { name: 'Jump to latest' }).waitFor();
+  await app.page.getByRole('button', { name: t.conversation.toLatest }).waitFor();
   const before = await untilStill();
 
   await keyboard.press('Control+f');
   await keyboard.type(`"${text}"`);
   await app.page.getByRole('option', { name: `#${OLD}` }).waitFor();
   await keyboard.press('Enter');
-  await expect.poll(onScreen, patient).toContain(OLD);
+  await expect.poll(onScreen).toContain(OLD);
   const marked = () =>
     app.page.evaluate(() => [...(CSS.highlights.get('found') ?? [])].map(String).join(' '));
-  await expect.poll(marked, patient).toBe(text);
+  await expect.poll(marked).toBe(text);
   await app.photograph('found');
 
   await keyboard.press('Control+f');
   await keyboard.type('#77');
   await app.page.getByRole('option', { name: '#77' }).waitFor();
   await keyboard.press('Enter');
-  await expect.poll(onScreen, patient).toContain(77);
+  await expect.poll(onScreen).toContain(77);
 
   await keyboard.press('Escape');
-  await expect.poll(onScreen, patient).toEqual(before);
+  await expect.poll(onScreen).toEqual(before);
   expect(app.complaints).toEqual([]);
 });
 
@@ -101,12 +102,12 @@ test('all of it is saved in a file that can be checked', async () => {
   await app.electron.evaluate(({ dialog }, filePath) => {
     dialog.showSaveDialog = async () => ({ canceled: false, filePath });
   }, path);
-  await app.chooseInMenu('&File', 'Export the conversation…');
-  const exporting = app.page.getByRole('dialog', { name: /^Export/ });
-  await exporting.getByRole('radio', { name: 'JSON' }).check();
+  await app.chooseInMenu(t.menu.file, t.commands.export);
+  const exporting = app.page.getByRole('dialog', { name: like(t.export.title(ANY)) });
+  await exporting.getByRole('radio', { name: t.export.forms.json.name }).check();
   await app.photograph('export');
-  await exporting.getByRole('button', { name: 'Save…' }).click();
-  await exporting.getByText(`Saved as ${path}`).waitFor();
+  await exporting.getByRole('button', { name: t.export.save }).click();
+  await exporting.getByText(t.export.savedAs(path)).waitFor();
   const { code, words } = await verifyFile(path);
   expect([code, words]).toEqual([0, expect.stringContaining(`#1 to #${lastOf(MESSAGES)}:`)]);
   expect(app.complaints).toEqual([]);

@@ -5,12 +5,11 @@
 import type { Page } from '@playwright/test';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { missingDesktop } from '../../scripts/set-up/system-libraries.mjs';
+import { t } from '../../shared/texts/texts.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { freePort } from '../free-port.ts';
-import { Desk, PATIENCE_MS } from './electron-app.ts';
+import { Desk } from './electron-app.ts';
 import { Logind } from './logind.ts';
-
-const patient = { timeout: PATIENCE_MS };
 
 const missing = missingDesktop().map(([name]) => name);
 const canSleep = process.platform === 'linux' && missing.length === 0;
@@ -45,33 +44,33 @@ test.skipIf(!canSleep)(
     // Chromium hangs up on every debugger before a sleep: none may be attached for good.
     const app = await desk.openDetached(debugging, [...who, '--invite', invite], logind.env);
     const listed = async () => (await one.status()).voters;
-    await expect.poll(listed, patient).toEqual([1, 4]);
+    await expect.poll(listed).toEqual([1, 4]);
     const write = async (page: Page) => {
-      const field = page.getByRole('textbox', { name: 'Message' });
+      const field = page.getByRole('textbox', { name: t.composer.field });
       await field.fill('half a thought');
       return field.evaluate((element) => (element.id = 'before-the-sleep'));
     };
-    await expect.poll(() => app.onPage('', write), patient).toBe('before-the-sleep');
+    await expect.poll(() => app.onPage('', write)).toBe('before-the-sleep');
     await logind.until(/^locked sleep Lockstep$/);
 
     logind.announce('sleep');
     await logind.until(/^released sleep Lockstep$/);
     app.freeze(true);
     // One of two can take nobody off the list for silence: the other one has heard a goodbye.
-    await expect.poll(listed, patient).toEqual([1]);
+    await expect.poll(listed).toEqual([1]);
     one.send({ cmd: 'send', text: 'Sleep well' });
     await one.until('the message is final', () => one.texts().length === 1);
 
     app.freeze(false);
     logind.announce('wake');
-    await expect.poll(listed, patient).toEqual([1, 4]);
-    await expect.poll(() => app.text(), patient).toContain('Sleep well');
+    await expect.poll(listed).toEqual([1, 4]);
+    await expect.poll(() => app.text()).toContain('Sleep well');
     const sameField = (page: Page) => page.locator('#before-the-sleep').inputValue();
-    await expect.poll(() => app.onPage('', sameField), patient).toBe('half a thought');
+    await expect.poll(() => app.onPage('', sameField)).toBe('half a thought');
 
     await logind.until(/^locked sleep Lockstep$/);
     logind.announce('shut down');
-    await expect.poll(() => app.isUp(), patient).toBe(false);
-    await expect.poll(listed, patient).toEqual([1]);
+    await expect.poll(() => app.isUp()).toBe(false);
+    await expect.poll(listed).toEqual([1]);
   },
 );

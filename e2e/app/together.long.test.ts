@@ -1,19 +1,22 @@
 /** Lists and topics in three real windows. Each test goes on where the one before it has ended. */
 import type { Locator } from '@playwright/test';
 import { expect, test } from 'vitest';
+import { t } from '../../shared/texts/texts.ts';
 import { findings } from './axe.ts';
-import { type App, PATIENCE_MS, pressAt } from './electron-app.ts';
+import { type App, pressAt } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
 import { openThree } from './three-people.ts';
+import { settled } from './settled.ts';
+import { ANY, like } from './text-patterns.ts';
 
-const patient = { timeout: PATIENCE_MS };
+const QUESTION = 'Who rents the boat?';
 
 let ada: App;
 let ben: App;
 let cleo: App;
 
 function seat(app: App): Locator {
-  return app.conversation.getByRole('button', { name: /^I’ll do it/ });
+  return app.conversation.getByRole('button', { name: new RegExp(`^${t.lists.take.task}`) });
 }
 
 /** The people on the task, the one who has it first. */
@@ -23,15 +26,15 @@ async function peopleOn(app: App): Promise<readonly string[]> {
 
 function topic(app: App, name: string): Locator {
   return app.page
-    .getByRole('navigation', { name: 'Topics' })
+    .getByRole('navigation', { name: t.topics.title })
     .getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
 test('three people click one seat while the leader is killed: one has it, on every screen', async () => {
   [ada, ben, cleo] = await openThree(desk);
-  await ada.page.getByRole('textbox', { name: 'Message' }).pressSequentially('/task');
+  await ada.composer.pressSequentially('/task');
   await ada.page.keyboard.press('Enter');
-  await ada.page.getByLabel('Question').fill('Who books the cabin?');
+  await ada.page.getByLabel(t.lists.form.question).fill(QUESTION);
   await ada.page.keyboard.press('Enter');
   for (const app of [ada, ben, cleo]) await seat(app).waitFor();
   // Cleo leads. Her app dies as soon as it shows that its disk has her click.
@@ -42,10 +45,12 @@ test('three people click one seat while the leader is killed: one has it, on eve
   };
   await Promise.all([seat(ada).click(), seat(ben).click(), dies()]);
   cleo = await desk.open({ data: cleo.data });
+  await cleo.untilOpen();
+  await settled([ada, ben, cleo], { leader: 3 });
   const apps = { Ada: ada, Ben: ben, Cleo: cleo };
   for (const app of Object.values(apps)) {
-    await expect.poll(async () => (await peopleOn(app)).length, patient).toBe(3);
-    await expect.poll(() => seat(app).innerText(), patient).not.toContain('so far');
+    await expect.poll(async () => (await peopleOn(app)).length).toBe(3);
+    await expect.poll(() => seat(app).innerText()).not.toMatch(like(t.lists.soFar(ANY)));
   }
   const order = await peopleOn(ada);
   const [first, second, third] = order.map((name) => apps[name as keyof typeof apps]) as [
@@ -53,60 +58,60 @@ test('three people click one seat while the leader is killed: one has it, on eve
     App,
     App,
   ];
-  for (const app of [ben, cleo]) await expect.poll(() => peopleOn(app), patient).toEqual(order);
-  await seat(first).getByText('It’s yours').waitFor();
-  await seat(third).getByText('You are second in line').waitFor();
+  for (const app of [ben, cleo]) await expect.poll(() => peopleOn(app)).toEqual(order);
+  await seat(first).getByText(t.lists.yours).waitFor();
+  await seat(third).getByText(t.lists.waits(2)).waitFor();
   await third.photograph('list-in-line');
 
   await seat(first).press('Space');
-  await second.page.getByText('You have moved up and have a seat: Who books the cabin?').waitFor();
-  await seat(third).getByText('You are first in line').waitFor();
-  await ada.page.getByRole('tab', { name: 'Lists' }).click();
-  await ada.page.getByRole('button', { name: 'Who books the cabin? Task · taken' }).waitFor();
+  await second.page.getByText(t.lists.turns.seated(QUESTION)).waitFor();
+  await seat(third).getByText(t.lists.waits(1)).waitFor();
+  await ada.page.getByRole('tab', { name: t.lists.title }).click();
+  await ada.page
+    .getByRole('button', { name: `${QUESTION} ${t.lists.looks.task} · ${t.lists.seats(1, 1)}` })
+    .waitFor();
   expect(await findings(ada)).toEqual([]);
-  await ada.page.getByRole('button', { name: 'Close…' }).click();
-  await ada.page.getByRole('button', { name: 'Close it' }).click();
-  await ada.page.getByText('No open lists.').waitFor();
-  await expect.poll(() => seat(ben).isDisabled(), patient).toBe(true);
+  await ada.page.getByRole('button', { name: t.lists.close }).click();
+  await ada.page.getByRole('button', { name: t.lists.closeIt }).click();
+  await ada.page.getByText(t.lists.none).waitFor();
+  await expect.poll(() => seat(ben).isDisabled()).toBe(true);
 });
 
 test('a topic shows its own messages, counts what is new in it, and takes a moved one in its order', async () => {
   await ada.say('Who has a tent?');
-  await expect.poll(() => ben.messages('final'), patient).toContain('Who has a tent?');
-  await ada.page.getByRole('button', { name: 'Poll, list or topic' }).click();
-  await ada.page.getByRole('menuitem', { name: 'New topic…' }).click();
-  await ada.page.getByLabel('Name of the topic').fill('Trip');
+  await expect.poll(() => ben.messages('final')).toContain('Who has a tent?');
+  await ada.page.getByRole('button', { name: t.lists.add }).click();
+  await ada.page.getByRole('menuitem', { name: t.commands.topic }).click();
+  await ada.page.getByLabel(t.topics.open.label).fill('Trip');
   await ada.page.keyboard.press('Enter');
-  await ada.page.getByText('Nothing has been said in this topic yet.').waitFor();
+  await ada.page.getByText(t.topics.empty).waitFor();
   await ada.say('We leave at eight');
   await ben.conversation.getByRole('button', { name: 'Trip' }).click();
-  await expect.poll(() => ben.messages('final'), patient).toEqual(['We leave at eight']);
+  await expect.poll(() => ben.messages('final')).toEqual(['We leave at eight']);
 
-  await topic(ada, 'Everything').click();
+  await topic(ada, t.topics.everything).click();
   await pressAt(
     ada.conversation.getByRole('article').filter({ hasText: 'Who has a tent?' }),
-    'More actions',
+    t.message.moreActions,
   );
-  await ada.page.getByRole('menuitem', { name: 'Move to a topic' }).press('ArrowRight');
+  await ada.page.getByRole('menuitem', { name: t.topics.move }).press('ArrowRight');
   await ada.page.getByRole('menuitemradio', { name: 'Trip' }).press('Enter');
-  await expect
-    .poll(() => ben.messages('final'), patient)
-    .toEqual(['Who has a tent?', 'We leave at eight']);
+  await expect.poll(() => ben.messages('final')).toEqual(['Who has a tent?', 'We leave at eight']);
 
-  await cleo.page.getByRole('button', { name: 'New topic' }).click();
-  await cleo.page.getByLabel('Name of the topic').fill('Food');
+  await cleo.page.getByRole('button', { name: t.topics.open.title }).click();
+  await cleo.page.getByLabel(t.topics.open.label).fill('Food');
   await cleo.page.keyboard.press('Enter');
-  await cleo.page.getByText('Nothing has been said in this topic yet.').waitFor();
+  await cleo.page.getByText(t.topics.empty).waitFor();
   await cleo.say('I bring bread');
-  await topic(ben, 'Food 1 unread').waitFor();
+  await topic(ben, `Food 1 ${t.topics.unreadAloud}`).waitFor();
   await ben.photograph('topics');
   expect(await findings(ben)).toEqual([]);
 
   // A hit in another topic leads out of this one.
   await ben.page.keyboard.press('ControlOrMeta+f');
-  await ben.page.getByRole('combobox', { name: /Search/ }).fill('in:food');
+  await ben.page.getByRole('combobox', { name: t.words.search }).fill(t.topics.search('food'));
   await ben.page.getByRole('option', { name: /I bring bread/ }).click();
   await ben.conversation.getByText('I bring bread').waitFor();
-  expect(await topic(ben, 'Everything').getAttribute('aria-current')).toBe('true');
+  expect(await topic(ben, t.topics.everything).getAttribute('aria-current')).toBe('true');
   expect([ada, ben, cleo].flatMap((app) => app.complaints)).toEqual([]);
 });

@@ -1,9 +1,9 @@
 /** Somebody asks why others are not reached: the window says what stands in the way, and has the button that helps. */
 import { expect, test } from 'vitest';
-import { type App, PATIENCE_MS } from './electron-app.ts';
+import { t } from '../../shared/texts/texts.ts';
+import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
-
-const patient = { timeout: PATIENCE_MS };
+import { settled } from './settled.ts';
 
 async function found(app: App): Promise<string> {
   return app.page.getByRole('dialog').getByRole('list').innerText();
@@ -15,19 +15,15 @@ test('a window tells why others are not reached, and lets them in', async () => 
   const args = ['--id', '2', '--name', 'Ada', '--host', '127.0.0.1', '--port', '0'];
   const app = await desk.open({ args: [...args, '--invite', invite] });
   await app.untilOpen();
-  await expect.poll(() => app.voters(), patient).toContain('2 of 2 connected');
+  await settled([app], { leader: 2, connected: 2 });
   await ben.quit();
-  await app.page.getByRole('button', { name: 'Invite' }).first().click();
-  await app.page.getByText('More options').click();
-  await app.page.getByRole('button', { name: 'Why can’t I connect?' }).click();
-  await expect.poll(() => found(app), patient).toContain('Ben lets no other computer in yet.');
-  await expect
-    .poll(() => found(app), patient)
-    .toContain('Other computers can’t reach this one yet.');
+  await app.page.getByRole('button', { name: t.header.invite }).first().click();
+  await app.page.getByText(t.invite.more).click();
+  await app.page.getByRole('button', { name: t.ways.title }).click();
+  await expect.poll(() => found(app)).toContain(t.ways.answers['for-itself']('Ben'));
+  await expect.poll(() => found(app)).toContain(t.ways.onlyHere);
   await app.photograph('ways');
-  await app.page.getByRole('button', { name: 'Let other computers in' }).click();
-  await expect
-    .poll(() => found(app), patient)
-    .toContain('Nobody is here who could call this computer.');
+  await app.page.getByRole('button', { name: t.invite.letIn }).click();
+  await expect.poll(() => found(app)).toContain(t.ways.nobodyToCall);
   await app.photograph('ways-open');
 });
