@@ -403,6 +403,12 @@ export interface FileState {
   readonly isHeldBack: boolean;
   /** This user has sent it, or has played it on this computer. */
   readonly isHeard: boolean;
+  /** Other members that have all of it, here or away, as far as this peer has heard. */
+  readonly holders: readonly PeerKey[];
+  /** This user has sent it, and no other member has had all of it yet. */
+  readonly isUndelivered: boolean;
+  /** How often it was damaged and has become whole again since the group was opened. */
+  readonly repairs: number;
 }
 
 /** Everything a node tells its host (window or command line), in the order in which it happened. */

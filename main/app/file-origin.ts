@@ -68,12 +68,12 @@ function partIn(
   return from < to ? { from, to } : null;
 }
 
-/** Reads on as fast as the page takes it. */
+/** Reads on as fast as the page takes it. Each read ends with a piece, because every piece that it touches is checked whole. */
 function bytesOf(file: WholeFile, from: number, to: number): ReadableStream<Uint8Array> {
   let at = from;
   return new ReadableStream({
     async pull(controller) {
-      const bytes = await file.read(at, Math.min(PIECE_BYTES, to - at));
+      const bytes = await file.read(at, Math.min(PIECE_BYTES - (at % PIECE_BYTES), to - at));
       at += bytes.length;
       if (bytes.length > 0) controller.enqueue(bytes);
       if (bytes.length === 0 || at >= to) controller.close();

@@ -49,6 +49,8 @@ const SAID_ABOUT: ReadonlySet<unknown> = new Set([
 
 /** and those among them that only its author may use. */
 const FOR_AUTHORS: ReadonlySet<unknown> = new Set(['edit', 'preview', 'delete']);
+/** Commands that wait until a peer that has just started knows its files. */
+const ABOUT_FILES: ReadonlySet<unknown> = new Set(['fetch', 'save', 'free']);
 
 const HOUR_MS = 3_600_000;
 /** A hundred years. */
@@ -150,6 +152,9 @@ export class MachineInterface implements UserInterface {
     const about = command.cmd === 'send' ? command.re : command.message;
     const isAboutMessage = SAID_ABOUT.has(command.cmd) && isMessageId(about);
     if (isAboutMessage) return this.#sayAbout(peer, about, command, ref);
+    if (ABOUT_FILES.has(command.cmd)) {
+      return peer.files.loaded.then(() => this.#carryOut(peer, command, ref));
+    }
     this.#carryOut(peer, command, ref);
     return null;
   }
@@ -473,9 +478,8 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
     case 'status':
       return JSON.stringify({ event: 'status', ...event.status });
     case 'file': {
-      // A program plays nothing.
-      const { isHeard: _, kind, ...fields } = event;
-      return JSON.stringify({ event: kind, ...fields });
+      const { digest, here, isHeldBack, isWanted, size, sources } = event;
+      return JSON.stringify({ event: 'file', digest, size, here, isWanted, sources, isHeldBack });
     }
     case 'progress':
       return JSON.stringify({ event: 'progress', at: event.at, target: event.target });

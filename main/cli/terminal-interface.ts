@@ -267,6 +267,7 @@ export class TerminalInterface implements UserInterface {
   async #save(peer: Peer, argument: string): Promise<void> {
     const [, number = '', path = ''] = /^#?(\d{1,15})\s+([^]+)$/.exec(argument) ?? [];
     const [entry] = Number(number) > 0 ? await peer.history.entries(Number(number), 1) : [];
+    await peer.files.loaded;
     const file = entry === undefined ? null : peer.files.stateOf(entry.id);
     if (entry === undefined || file === null) {
       this.#print('!! /save takes the number of a message with a file, and a path [BAD_COMMAND]');

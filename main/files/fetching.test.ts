@@ -44,10 +44,11 @@ async function transfer(sizesToFetch: readonly number[]) {
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {
       const { from, length, piece } = next;
-      const list = source.holding(digest)?.list ?? all;
+      const list = (await source.listOf(digest)) ?? all;
       const whole = piece === LIST ? list : bytes.subarray(piece * PIECE_BYTES);
       const part = whole.subarray(from, from + length);
       await fetching.take(ada, { kind: 'part', digest, piece, from, bytes: part });
+      fetching.ask();
     }
   };
   return { answerByAda, digest, fetching, shelf, wants };

@@ -47,12 +47,14 @@ export interface FileLinks {
   readonly noteAsked: (from: PeerId, bytes: number) => void;
 }
 
+type FileStore = Pick<Shelf, 'begin' | 'holding' | 'put'>;
+
 interface FetchingOptions {
   readonly digest: string;
   /** Any number. It says where this peer begins: people who fetch together have different pieces when the sender leaves. */
   readonly first: number;
   readonly links: FileLinks;
-  readonly shelf: Shelf;
+  readonly shelf: FileStore;
 }
 
 export class Fetching {
@@ -60,7 +62,7 @@ export class Fetching {
   readonly #file: Pick<KnownFile, 'sizesToFetch'>;
   readonly #first: number;
   readonly #links: FileLinks;
-  readonly #shelf: Shelf;
+  readonly #shelf: FileStore;
   readonly #sources = new Map<PeerId, Source>();
   readonly #liars = new Set<PeerId>();
   /** Memory of pieces that are stored: more of it would have to be found and freed. */
@@ -78,7 +80,7 @@ export class Fetching {
   }
 
   /** The largest one that it may have, until the list of its pieces is here. */
-  get #size(): number {
+  get size(): number {
     return this.#shelf.holding(this.digest)?.size ?? largest(this.#file.sizesToFetch);
   }
 
@@ -86,7 +88,7 @@ export class Fetching {
   get sources(): number {
     const holding = this.#shelf.holding(this.digest);
     const isMissing = (piece: number): boolean => holding?.hasPiece(piece) !== true;
-    const count = pieceCount(this.#size);
+    const count = pieceCount(this.size);
     return [...this.#sources.values()].filter(({ pieces }) => hasAny(pieces, count, isMissing))
       .length;
   }
@@ -157,7 +159,7 @@ export class Fetching {
       const isAsked = source.parts.some((part) => part.piece === piece);
       return !isAsked && commonNow() - (begun.get(piece) ?? 0) > SLOW_MS;
     };
-    const size = this.#size;
+    const { size } = this;
     const count = pieceCount(size);
     const holding = this.#shelf.holding(this.digest);
     if (holding === null) {
@@ -194,7 +196,7 @@ export class Fetching {
     return chosen;
   }
 
-  /** Bytes have come. Resolves once they are stored, if that completes a piece. */
+  /** Bytes have come. Resolves once they are stored, if that completes a piece. The caller decides which file asks next. */
   async take(
     from: PeerId,
     { bytes, from: at, piece }: Extract<FileFrame, { readonly kind: 'part' }>,
@@ -214,7 +216,6 @@ export class Fetching {
     part.arrived += bytes.length;
     this.#links.noteAsked(from, -bytes.length);
     if (endsList || part.arrived === part.bytes.length) await this.#store(from, part);
-    this.ask();
   }
 
   async #store(from: PeerId, part: Part): Promise<void> {

@@ -3,7 +3,7 @@
  * whatever is asked for.
  */
 import { LIST, type FileFrame } from '../../shared/files/frames.ts';
-import { PIECE_BYTES, pieceBytes } from '../../shared/files/pieces.ts';
+import { PIECE_BYTES } from '../../shared/files/pieces.ts';
 import type { PeerId } from '../../shared/model.ts';
 import type { Shelf } from './shelf.ts';
 
@@ -95,17 +95,16 @@ class PieceReader {
     if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
-  /** Nothing if it is not here any more. The bytes are valid until the next call. */
+  /** Nothing if it is damaged, or not here any more. The bytes are valid until the next call. */
   async read(digest: string, piece: number): Promise<Uint8Array> {
     const holding = this.#shelf.holding(digest);
     if (holding === null) return NOTHING;
-    if (piece === LIST) return holding.list;
+    if (piece === LIST) return (await this.#shelf.listOf(digest)) ?? NOTHING;
     if (!holding.hasPiece(piece)) return NOTHING;
     if (this.#last.digest !== digest || this.#last.piece !== piece) {
-      const length = pieceBytes(holding.size, piece);
-      const bytes = await this.#shelf.read(digest, piece * PIECE_BYTES, length, this.#memory);
+      const bytes = await this.#shelf.readPiece(digest, piece, this.#memory);
       // What the disk refuses now it may give the next time.
-      this.#last = { digest: bytes.length === length ? digest : '', piece, bytes };
+      this.#last = { digest: bytes === null ? '' : digest, piece, bytes: bytes ?? NOTHING };
     }
     return this.#last.bytes;
   }

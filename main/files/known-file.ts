@@ -16,12 +16,18 @@ export class KnownFile {
   readonly #records = new Map<MessageId, FileRecord>();
   /** Somebody has asked for it. */
   isAskedFor = false;
+  /** When its newest record was written, milliseconds since 1970. */
+  sentAt = 0;
   /** When somebody used it last, or said something with it, milliseconds since 1970. */
   usedAt = 0;
   /** When somebody looked at it last, or asked for it, since this peer was opened. */
   lookedAt = 0;
-  /** Bytes of it that count as taken. */
-  counted = 0;
+  /** The time of its last use in earlier runs has been read from the disk. */
+  hasStoredUse = false;
+  /** It was whole here, failed a check, and is not whole again yet. */
+  isDamaged = false;
+  /** How often it has become whole again since this peer was opened. */
+  repairs = 0;
 
   note(id: MessageId, record: FileRecord): void {
     this.#records.set(id, record);

@@ -9,7 +9,7 @@ function group(digests: string): Tenant & { digests: string } {
       return this.digests.length * 10;
     },
     files() {
-      return digests.split('').map((digest, i) => ({ digest, usedAt: i }));
+      return Promise.resolve(digests.split('').map((digest, i) => ({ digest, usedAt: i })));
     },
     isKept: (digest) => Promise.resolve(digest === digest.toUpperCase()),
     drop(digest) {

@@ -22,9 +22,9 @@ export interface Old {
 
 /** The files of one group. */
 export interface Tenant {
-  /** Bytes that are here. */
+  /** Bytes that are here, or reserved for downloads. */
   readonly bytes: number;
-  readonly files: () => readonly Old[];
+  readonly files: () => Promise<readonly Old[]>;
   /** Whether others keep a file, so that it can go here. */
   readonly isKept: (digest: string) => Promise<boolean>;
   readonly drop: (digest: string) => Promise<void>;
@@ -73,10 +73,25 @@ export class Room {
     this.#tenants.delete(tenant);
   }
 
-  /** Takes in a file as soon as there is room, one after the other; or never, if nothing can go for it. */
+  /**
+   * Takes in a file as soon as there is room; or never, if nothing can go for it. Files that need an eviction take turns, and
+   * those that fit do not wait for them. `take` runs while the room is still free.
+   */
   async admit(comer: Comer, take: () => void): Promise<void> {
+    const tryToTake = (): void => {
+      const hasRoom = comer.size <= this.rest;
+      this.#lacking = hasRoom ? 0 : Math.max(1, comer.size);
+      if (hasRoom) take();
+    };
+    // No eviction helps a file that exceeds the whole quota.
+    if (comer.size <= this.rest || comer.size > this.#limit()) {
+      tryToTake();
+      return;
+    }
     const turn = this.#turn.then(async () => {
-      if (await this.#makeRoom(comer)) take();
+      const mayDrop = comer.size > this.rest && commonNow() >= this.#stuckUntil;
+      if (mayDrop) await this.#dropOld(comer.size, comer.usedAt);
+      tryToTake();
     });
     this.#turn = turn;
     await turn;
@@ -87,19 +102,16 @@ export class Room {
     await this.admit({ size: 0, usedAt: Infinity }, () => undefined);
   }
 
-  async #makeRoom({ size, usedAt }: Comer): Promise<boolean> {
-    if (size > this.rest && commonNow() >= this.#stuckUntil) await this.#dropOld(size, usedAt);
-    const hasRoom = size <= this.rest;
-    this.#lacking = hasRoom ? 0 : Math.max(1, size);
-    return hasRoom;
-  }
-
   async #dropOld(size: number, before: number): Promise<void> {
-    const old = [...this.#tenants]
-      .flatMap((tenant) => tenant.files().map((file) => ({ ...file, tenant })))
+    const ofEach = [...this.#tenants].map(async (tenant) =>
+      (await tenant.files()).map((file) => ({ ...file, tenant })),
+    );
+    const old = (await Promise.all(ofEach))
+      .flat()
       .filter(({ usedAt }) => usedAt < before)
       .sort((a, b) => a.usedAt - b.usedAt);
     for (let at = 0; at < old.length; at += ASKED_AT_ONCE) {
+      if (size <= this.rest) return;
       const some = old.slice(at, at + ASKED_AT_ONCE);
       const areKept = await Promise.all(some.map(({ digest, tenant }) => tenant.isKept(digest)));
       for (const [i, { digest, tenant }] of some.entries()) {

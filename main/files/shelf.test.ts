@@ -22,14 +22,18 @@ async function taken(
   const intake = await shelf.take();
   await intake.add(bytes);
   const digest = await intake.end();
-  return { digest, list: shelf.holding(digest)?.list ?? new Uint8Array(0) };
+  return { digest, list: (await shelf.listOf(digest)) ?? new Uint8Array(0) };
 }
 
 test('a file that is being fetched has the pieces that are right, also after a restart', async () => {
   const source = await Shelf.open(join(folder, 'a'), () => []);
   const { digest, list } = await taken(source);
   const here = join(folder, 'b');
-  const reopen = (): Promise<Shelf> => Shelf.open(here, () => [bytes.length + 1, bytes.length]);
+  const reopen = async (): Promise<Shelf> => {
+    const opened = await Shelf.open(here, () => [bytes.length + 1, bytes.length]);
+    await opened.settled();
+    return opened;
+  };
   let shelf = await reopen();
   expect(await shelf.begin(digest, bytes.length, list)).toBe('stored');
   // The last piece comes first, so the file has its full length with a hole in it.

@@ -2,10 +2,11 @@
  * Where the bytes of a group's files lie: plain files in one folder, each called by its digest. `DIGEST` has the bytes, and
  * `DIGEST.list` the digests of its pieces; until all pieces are here, it is called `DIGEST.fetching`. The bytes have no ending,
  * so that previewers and virus scanners leave them alone. Only the log says which files may lie here.
+ *
+ * No byte leaves here unchecked. A piece that fails its checksum is missing from then on, also after a restart.
  */
-import { randomUUID, subtle } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import {
-  type FileHandle,
   mkdir,
   open,
   readdir,
@@ -14,22 +15,25 @@ import {
   rm,
   stat,
   statfs,
+  truncate,
   utimes,
   writeFile,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import {
-  DIGEST_BYTES,
-  FILE_BYTES_MAX,
-  fileDigest,
-  PIECE_BYTES,
-  pieceBytes,
-  pieceCount,
-} from '../../shared/files/pieces.ts';
-import { bytesEqual } from '../../shared/protocol/types.ts';
+import { fileDigest, PIECE_BYTES, pieceCount } from '../../shared/files/pieces.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { patiently } from '../patience.ts';
+import { Intake } from './intake.ts';
+import {
+  allPieces,
+  badPieces,
+  hashPieces,
+  isManifestOf,
+  isPiece,
+  type Manifest,
+  readPieceAt,
+} from './integrity.ts';
 import { Loans } from './loans.ts';
 
 /** What files leave free on the disk. */
@@ -42,17 +46,16 @@ const WHOLE = '.list';
 const FETCHING = '.fetching';
 const NOTHING = new Uint8Array(0);
 /** What this app writes into the folder, with its digest. Whatever else lies there is left alone. */
-const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+)?)$/;
+const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
 /** What could not be removed is tried again after this time, milliseconds. */
 const RETRY_MS = 60_000;
 
 /** A file of which this computer has something. */
 interface Held {
   readonly size: number;
-  /** The digests of the pieces, one behind the other. */
-  readonly list: Uint8Array;
-  readonly pieces: Set<number>;
-  readonly usedAt: number;
+  /** The digests of the pieces. Null for a whole file until its first read. */
+  list: Uint8Array | null;
+  missing: Set<number>;
 }
 
 /** What has become of bytes that came. `refused`: the disk has not taken them, or they are not wanted any more. */
@@ -61,17 +64,18 @@ export type Stored = 'stored' | 'wrong' | 'refused';
 /** What is known of a file here. */
 export interface Holding {
   readonly size: number;
-  readonly list: Uint8Array;
   readonly hasPiece: (piece: number) => boolean;
   readonly isWhole: boolean;
   /** Bytes that are here. */
   readonly bytes: number;
-  /** When somebody had used it last as this was opened, milliseconds since 1970; 0 for a file that is new or not whole. */
-  readonly usedAt: number;
 }
+
+/** Hears that a file has other pieces than before: `scanned` after a check of all of them, `damaged` when a read fails. */
+export type ShelfListener = (digest: string, why: 'damaged' | 'scanned') => void;
 
 export class Shelf {
   readonly #folder: string;
+  readonly #listener: ShelfListener;
   readonly #loans: Loans;
   readonly #held = new Map<string, Held>();
   /** What is done to one file is done in turn: nothing is stored while it is being removed. */
@@ -80,67 +84,122 @@ export class Shelf {
   readonly #stuck = new Set<string>();
   #retrying: NodeJS.Timeout | null = null;
 
-  private constructor(folder: string) {
+  private constructor(folder: string, listener: ShelfListener) {
     this.#folder = folder;
+    this.#listener = listener;
     this.#loans = new Loans(join(dirname(folder), LOANS));
   }
 
   /**
-   * Opens the folder. `sizesOf` tells which sizes living records say of a file. One that no record names is removed, and so is
-   * one that has none of these sizes.
+   * Opens the folder. `sizesOf` tells which sizes living records say of a file; one that no record names is removed. Whole
+   * files are known by their names alone. Unfinished downloads are scanned in the background, see {@link settled}.
    */
   static async open(
     folder: string,
     sizesOf: (digest: string) => readonly number[],
+    listener: ShelfListener = () => undefined,
   ): Promise<Shelf> {
-    const shelf = new Shelf(folder);
+    const shelf = new Shelf(folder, listener);
     await shelf.#loans.endAll();
     // There is none before the first file.
-    const names = await readdir(folder).catch((): string[] => []);
+    const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+    const names = new Set(entries.filter((one) => !one.isDirectory()).map(({ name }) => name));
+    const unfinished: string[] = [];
     for (const name of names) {
       const [isOwn, digest = ''] = OWN_NAME.exec(name) ?? [];
       if (isOwn === undefined) continue;
       const sizes = sizesOf(digest);
       if (sizes.length === 0) await isRemoved(join(folder, name));
-      else if (name === digest) await shelf.#find(digest, sizes, names.includes(digest + WHOLE));
+      else if (name !== digest) continue;
+      else if (names.has(digest + WHOLE)) await shelf.#findWhole(digest, sizes);
+      else unfinished.push(digest);
+    }
+    let before: Promise<void> = Promise.resolve();
+    for (const digest of unfinished) {
+      const previous = before;
+      before = shelf.#inTurn(digest, () =>
+        previous.then(() => shelf.#scan(digest, sizesOf(digest))),
+      );
     }
     return shelf;
   }
 
-  /**
-   * Finds out which pieces of a file are here. Those of a whole one are not read: the peer is starting, and there may be many
-   * gigabytes of them. Whoever gets a piece checks it.
-   */
-  async #find(digest: string, sizes: readonly number[], isWhole: boolean): Promise<void> {
+  /** Resolves when the scans, writes and removals that have begun are done. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#turns.values());
+  }
+
+  async #findWhole(digest: string, sizes: readonly number[]): Promise<void> {
+    const [size] = sizes;
+    if (size !== undefined && sizes.length === 1) {
+      this.#held.set(digest, { size, list: null, missing: new Set() });
+      return;
+    }
+    const manifest = await this.#readManifest(digest, sizes, WHOLE).catch(() => null);
+    if (manifest !== null) this.#held.set(digest, { ...manifest, missing: new Set() });
+  }
+
+  /** Finds out which pieces of a file are here. */
+  async #scan(digest: string, sizes: readonly number[]): Promise<void> {
     const path = this.#pathOf(digest);
     try {
-      const list = await readFile(path + (isWhole ? WHOLE : FETCHING)).catch(nothingIfMissing);
-      const size = sizes.find((one) => hexOf(fileDigest(sha256, one, list)) === digest);
-      if (size === undefined) {
-        await this.remove(digest);
-        return;
-      }
-      const held: Held = { size, list, pieces: new Set(), usedAt: 0 };
-      const facts = await stat(path);
-      if (isWhole && facts.size === size) {
-        this.#held.set(digest, { ...held, pieces: allPieces(size), usedAt: facts.mtimeMs });
-        return;
-      }
-      await readPieces(path, held);
-      this.#held.set(digest, held);
+      const manifest = await this.#readManifest(digest, sizes, FETCHING);
+      if (manifest === null) return;
+      const missing = await badPieces(path, manifest);
+      if (missing.size === 0) await patiently(() => rename(path + FETCHING, path + WHOLE));
+      this.#held.set(digest, { ...manifest, missing });
     } catch {
       // What can't be read now is not here.
+      return;
     }
+    this.#listener(digest, 'scanned');
+  }
+
+  /** Rebuilds a damaged list from the bytes, which may be the last good copy. If they don't fit either, the file is removed. */
+  async #readManifest(
+    digest: string,
+    sizes: readonly number[],
+    ending: string,
+  ): Promise<Manifest | null> {
+    const path = this.#pathOf(digest);
+    const list = await readFile(path + ending).catch(() => NOTHING);
+    const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
+    if (listed !== undefined) return { size: listed, list };
+    const { size } = await stat(path);
+    const rebuilt = sizes.includes(size) ? { size, list: await hashPieces(path, size) } : null;
+    if (rebuilt === null || !isManifestOf(digest, rebuilt)) {
+      await this.#clear(digest);
+      return null;
+    }
+    await writeFile(path + ending, rebuilt.list, { mode: 0o600 });
+    return rebuilt;
   }
 
   /** What is here of a file; null if nothing is. */
   holding(digest: string): Holding | null {
     const held = this.#held.get(digest);
     if (held === undefined) return null;
-    const { list, pieces, size, usedAt } = held;
-    const isWhole = pieces.size === pieceCount(size);
-    const bytes = isWhole ? size : Math.min(size, pieces.size * PIECE_BYTES);
-    return { size, list, hasPiece: (piece) => pieces.has(piece), isWhole, bytes, usedAt };
+    const { missing, size } = held;
+    const count = pieceCount(size);
+    const isWhole = missing.size === 0;
+    const bytes = isWhole ? size : (count - missing.size) * PIECE_BYTES;
+    return { size, hasPiece: (piece) => piece < count && !missing.has(piece), isWhole, bytes };
+  }
+
+  /** The digests of a file's pieces; null if they are not here. */
+  async listOf(digest: string): Promise<Uint8Array | null> {
+    const held = this.#held.get(digest);
+    if (held === undefined || held.list !== null) return held?.list ?? null;
+    return this.#inTurn(digest, async () => {
+      if (this.#held.get(digest) !== held || held.list !== null) return held.list;
+      try {
+        held.list = (await this.#readManifest(digest, [held.size], WHOLE))?.list ?? null;
+        if (held.list === null) this.#lose(digest);
+      } catch (error) {
+        this.#noteFailure(digest, error);
+      }
+      return held.list;
+    });
   }
 
   /** Whether these bytes leave the disk enough for the conversation: a full one would end the peer. */
@@ -156,15 +215,17 @@ export class Shelf {
 
   /** Makes a place for a file whose digests are known. They are wrong if the file has others. */
   begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
-    if (hexOf(fileDigest(sha256, size, list)) !== digest) return Promise.resolve('wrong');
+    if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
     return this.#inTurn(digest, async () => {
       if (this.#held.has(digest)) return 'stored';
       const path = this.#pathOf(digest);
       return this.#storing(digest, async () => {
         await this.#makeFolder();
+        // The list of a file that was taken away would make the new one look whole at the next start.
+        await isRemoved(path + WHOLE);
         await writeFile(path + (size === 0 ? WHOLE : FETCHING), list, { mode: 0o600 });
         await writeFile(path, NOTHING, { mode: 0o600 });
-        this.#held.set(digest, { size, list, pieces: new Set(), usedAt: 0 });
+        this.#held.set(digest, { size, list, missing: allPieces(size) });
       });
     });
   }
@@ -172,8 +233,8 @@ export class Shelf {
   /** Stores one piece. It is wrong if its bytes are not those of the file. */
   async put(digest: string, piece: number, bytes: Uint8Array): Promise<Stored> {
     const held = this.#held.get(digest);
-    if (held === undefined) return 'refused';
-    const isRight = isPiece(held, piece, bytes);
+    if (held === undefined || held.list === null) return 'refused';
+    const isRight = isPiece({ size: held.size, list: held.list }, piece, bytes);
     return this.#inTurn(digest, async () => {
       if (!(await isRight)) return 'wrong';
       // Somebody has removed it, or has sent it from here.
@@ -190,9 +251,9 @@ export class Shelf {
     } finally {
       await file.close();
     }
-    const isLast = !held.pieces.has(piece) && held.pieces.size === pieceCount(held.size) - 1;
+    const isLast = held.missing.size === 1 && held.missing.has(piece);
     if (isLast) await patiently(() => rename(path + FETCHING, path + WHOLE));
-    held.pieces.add(piece);
+    held.missing.delete(piece);
   }
 
   async #storing(digest: string, store: () => Promise<void>): Promise<Stored> {
@@ -207,7 +268,11 @@ export class Shelf {
 
   /** If somebody has taken a file away, perhaps a virus scanner, it has to be fetched again. */
   #noteFailure(digest: string, error: unknown): void {
-    if (isMissing(error)) this.#held.delete(digest);
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') this.#lose(digest);
+  }
+
+  #lose(digest: string): void {
+    if (this.#held.delete(digest)) this.#listener(digest, 'damaged');
   }
 
   /** Does this after everything else that was to be done to the same file. */
@@ -222,41 +287,67 @@ export class Shelf {
     }
   }
 
-  /** Bytes of a file; fewer where it ends, or where they are not here. They are read into `memory` if there is any. */
-  async read(
-    digest: string,
-    from: number,
-    length: number,
-    memory: Uint8Array = Buffer.alloc(length),
-  ): Promise<Uint8Array> {
-    if (!this.#held.has(digest)) return new Uint8Array(0);
+  /** One checked piece, in `memory` if there is any. Null if it is missing, damaged, or can't be read now. */
+  async readPiece(digest: string, piece: number, memory?: Uint8Array): Promise<Uint8Array | null> {
+    const list = await this.listOf(digest);
+    const held = this.#held.get(digest);
+    if (held === undefined || list === null) return null;
+    if (this.holding(digest)?.hasPiece(piece) !== true) return null;
+    const manifest = { size: held.size, list };
     try {
-      const file = await open(this.#pathOf(digest), 'r');
-      try {
-        return await readFrom(file, from, memory.subarray(0, length));
-      } finally {
-        await file.close();
-      }
+      const bytes = await readPieceAt(this.#pathOf(digest), held.size, piece, memory);
+      if (await isPiece(manifest, piece, bytes)) return bytes;
+      if (!held.missing.has(piece)) this.#noteDamage(digest, held, manifest, piece);
     } catch (error) {
-      this.#noteFailure(digest, error);
-      return new Uint8Array(0);
+      if (this.#held.get(digest) === held) this.#noteFailure(digest, error);
     }
+    return null;
   }
 
-  /** Takes in a file of this user, from its beginning to its end. */
-  async take(): Promise<Intake> {
+  /** Damage may not end at one piece, so all are checked before any is stored again. */
+  #noteDamage(digest: string, held: Held, manifest: Manifest, piece: number): void {
+    if (this.#held.get(digest) !== held) return;
+    held.missing.add(piece);
+    const path = this.#pathOf(digest);
+    void this.#inTurn(digest, async () => {
+      if (this.#held.get(digest) !== held) return;
+      await this.#storing(digest, async () => {
+        await writeFile(path + FETCHING, manifest.list, { mode: 0o600 });
+        await isRemoved(path + WHOLE);
+        for (const bad of await badPieces(path, manifest)) held.missing.add(bad);
+      });
+      this.#listener(digest, 'scanned');
+    });
+    this.#listener(digest, 'damaged');
+  }
+
+  /** Checked bytes of a file; fewer where it ends, or where they are missing or damaged. */
+  async read(digest: string, from: number, length: number): Promise<Uint8Array> {
+    const to = Math.min(from + length, this.#held.get(digest)?.size ?? 0);
+    const parts: Uint8Array[] = [];
+    for (let at = from; at < to; at += PIECE_BYTES - (at % PIECE_BYTES)) {
+      const bytes = await this.readPiece(digest, Math.floor(at / PIECE_BYTES));
+      if (bytes === null) break;
+      parts.push(bytes.subarray(at % PIECE_BYTES).subarray(0, to - at));
+    }
+    return parts.length > 1 ? Buffer.concat(parts) : (parts[0] ?? NOTHING);
+  }
+
+  /** Takes in a file of this user, from its beginning to its end. `onKept` runs before the intake ends. */
+  async take(onKept?: (digest: string) => Promise<void>): Promise<Intake> {
     await this.#makeFolder();
     const path = join(this.#folder, `new-${randomUUID()}`);
     const file = await open(path, 'wx', 0o600);
     return new Intake(file, {
-      keep: (size, list) => {
+      keep: async (size, list) => {
         const digest = hexOf(fileDigest(sha256, size, list));
-        return this.#inTurn(digest, async () => {
+        await this.#inTurn(digest, async () => {
           await writeFile(this.#pathOf(digest) + WHOLE, list, { mode: 0o600 });
           await patiently(() => rename(path, this.#pathOf(digest)));
-          this.#held.set(digest, { size, list, pieces: allPieces(size), usedAt: 0 });
-          return digest;
+          this.#held.set(digest, { size, list, missing: new Set() });
         });
+        await onKept?.(digest);
+        return digest;
       },
       drop: () => isRemoved(path),
     });
@@ -269,9 +360,29 @@ export class Shelf {
     await utimes(this.#pathOf(digest), seconds, seconds).catch(() => undefined);
   }
 
-  /** Copies a whole file for other programs, under this name. Answers where the copy is. */
-  lend(digest: string, name: string): Promise<string> {
-    return this.#loans.lend(digest, this.#pathOf(digest), name);
+  /** What {@link use} has kept, milliseconds since 1970; 0 if the disk does not tell. */
+  async usedAt(digest: string): Promise<number> {
+    return (await stat(this.#pathOf(digest)).catch(() => null))?.mtimeMs ?? 0;
+  }
+
+  /** Changes whenever a program writes to the file or replaces it; null if the disk does not tell. */
+  async versionOf(digest: string): Promise<string | null> {
+    const facts = await stat(this.#pathOf(digest)).catch(() => null);
+    return facts && `${facts.ino} ${facts.size} ${facts.ctimeMs}`;
+  }
+
+  /** Copies a whole file for other programs, under this name. Answers where the copy is; null if the file fails its check. */
+  async lend(digest: string, name: string): Promise<string | null> {
+    const size = this.#held.get(digest)?.size;
+    if (size === undefined) return null;
+    const memory = Buffer.alloc(Math.min(size, PIECE_BYTES));
+    for (let piece = 0; piece < pieceCount(size); piece++) {
+      if ((await this.readPiece(digest, piece, memory)) === null) return null;
+    }
+    const path = this.#pathOf(digest);
+    // No checksum covers bytes behind the end.
+    if ((await stat(path)).size > size) await truncate(path, size);
+    return this.#loans.lend(digest, path, name);
   }
 
   /** Takes a file off the disk, as soon as the system lets it go. */
@@ -324,103 +435,4 @@ function isRemoved(path: string): Promise<boolean> {
     () => true,
     () => false,
   );
-}
-
-function isMissing(error: unknown): boolean {
-  return (error as NodeJS.ErrnoException).code === 'ENOENT';
-}
-
-function nothingIfMissing(error: unknown): Uint8Array {
-  if (isMissing(error)) return NOTHING;
-  throw error;
-}
-
-function allPieces(size: number): Set<number> {
-  return new Set(Array.from({ length: pieceCount(size) }, (_, piece) => piece));
-}
-
-/** What becomes of a file that was taken in. */
-interface IntakeEnds {
-  /** Answers its digest. */
-  readonly keep: (size: number, list: Uint8Array) => Promise<string>;
-  readonly drop: () => Promise<unknown>;
-}
-
-/** A file of this user that is being copied. */
-export class Intake {
-  readonly #file: FileHandle;
-  readonly #ends: IntakeEnds;
-  readonly #digests: Uint8Array[] = [];
-  /** The beginning of the next piece. */
-  #rest: Uint8Array = NOTHING;
-  #size = 0;
-
-  constructor(file: FileHandle, ends: IntakeEnds) {
-    this.#file = file;
-    this.#ends = ends;
-  }
-
-  get size(): number {
-    return this.#size;
-  }
-
-  /** The next bytes. False if the file becomes too large. */
-  async add(bytes: Uint8Array): Promise<boolean> {
-    if (this.#size + bytes.length > FILE_BYTES_MAX) return false;
-    await this.#file.write(bytes, 0, bytes.length, this.#size);
-    this.#size += bytes.length;
-    let rest = Buffer.concat([this.#rest, bytes]);
-    while (rest.length >= PIECE_BYTES) {
-      this.#digests.push(sha256(rest.subarray(0, PIECE_BYTES)));
-      rest = rest.subarray(PIECE_BYTES);
-    }
-    this.#rest = rest;
-    return true;
-  }
-
-  /** The file is whole: answers its digest. Throws if the disk refuses it; then nothing is left. */
-  async end(): Promise<string> {
-    if (this.#rest.length > 0) this.#digests.push(sha256(this.#rest));
-    try {
-      await this.#file.sync();
-      await this.#file.close();
-      return await this.#ends.keep(this.#size, Buffer.concat(this.#digests));
-    } catch (error) {
-      await this.drop();
-      throw error;
-    }
-  }
-
-  /** Nobody wants it any more. */
-  async drop(): Promise<void> {
-    await this.#file.close().catch(() => undefined);
-    await this.#ends.drop();
-  }
-}
-
-/** Notes which pieces of a file are right. */
-async function readPieces(path: string, held: Held): Promise<void> {
-  const { pieces, size } = held;
-  const file = await open(path, 'r');
-  try {
-    for (let piece = 0; piece < pieceCount(size); piece++) {
-      const memory = Buffer.alloc(pieceBytes(size, piece));
-      const bytes = await readFrom(file, piece * PIECE_BYTES, memory);
-      if (await isPiece(held, piece, bytes)) pieces.add(piece);
-    }
-  } finally {
-    await file.close();
-  }
-}
-
-/** Another thread hashes the bytes. That takes as long as the link needs to bring them, and no text waits for it. */
-async function isPiece({ list, size }: Held, piece: number, bytes: Uint8Array): Promise<boolean> {
-  if (bytes.length !== pieceBytes(size, piece)) return false;
-  const digest = list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
-  return bytesEqual(new Uint8Array(await subtle.digest('SHA-256', bytes)), digest);
-}
-
-async function readFrom(file: FileHandle, from: number, memory: Uint8Array): Promise<Uint8Array> {
-  const { bytesRead } = await file.read(memory, 0, memory.length, from);
-  return memory.subarray(0, bytesRead);
 }

@@ -4,11 +4,11 @@ import { t } from '../../shared/texts/texts.ts';
 
 export interface WholeFile {
   readonly size: number;
-  /** Fewer than were asked for where it ends, or if it has just been deleted. */
+  /** Fewer than were asked for where it ends, or if it has just been deleted. Throws if they are damaged. */
   readonly read: (from: number, length: number) => Promise<Uint8Array>;
 }
 
-/** Its bytes from the first to the last. Throws if it is deleted meanwhile. */
+/** Its bytes from the first to the last. Throws if it is damaged, or deleted meanwhile. */
 export async function* piecesOf({ read, size }: WholeFile): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < size;) {
     const bytes = await read(at, PIECE_BYTES);

@@ -1,10 +1,11 @@
 /**
- * What this user wants of the files that are not here, also after a restart: `DIGEST.wanted` stands for one that shall come as
- * soon as somebody has it, `DIGEST.refused` for one that comes only if somebody asks for it again.
+ * What this user wants of the files that are not here, also after a restart. `DIGEST.wanted` stands for one that comes by itself
+ * if the quota allows it, `DIGEST.asked` for one that the user has asked for, and `DIGEST.refused` for one that comes only if the
+ * user asks for it again.
  */
 import type { EmptyFiles } from './empty-files.ts';
 
-const MARKS = ['wanted', 'refused'] as const;
+const MARKS = ['wanted', 'asked', 'refused'] as const;
 type Mark = (typeof MARKS)[number];
 
 export class Wishes {

@@ -8,10 +8,10 @@ import type { MessageId, NodeError, SendOutcome } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Attachment } from '../../shared/record/attachment.ts';
-import type { Intake } from '../files/shelf.ts';
+import type { Intake } from '../files/intake.ts';
 import { piecesOf, type WholeFile } from '../files/whole-file.ts';
 import { refusalWords } from './error-words.ts';
-import type { RestingNode } from './open-group.ts';
+import type { Node, RestingNode } from './open-group.ts';
 
 export class GroupFiles implements FileAnswers {
   readonly #node: RestingNode;
@@ -62,22 +62,34 @@ export class GroupFiles implements FileAnswers {
     });
   }
 
-  getFile({ message }: Asked<'getFile'>): Answer<'getFile'> {
-    return this.#node.last.files.stateOf(message);
+  async getFile({ message }: Asked<'getFile'>): Promise<Answer<'getFile'>> {
+    return (await this.#files()).stateOf(message);
   }
 
-  fetchFile({ isOn, message }: Asked<'fetchFile'>): null {
-    this.#node.last.files.want(message, isOn);
+  async fetchFile({ isOn, message }: Asked<'fetchFile'>): Promise<null> {
+    (await this.#files()).want(message, isOn);
     return null;
   }
 
-  hearFile({ message }: Asked<'hearFile'>): null {
-    this.#node.last.files.hear(message);
+  async hearFile({ message }: Asked<'hearFile'>): Promise<null> {
+    (await this.#files()).hear(message);
     return null;
   }
 
   async freeFile({ evenLast, message }: Asked<'freeFile'>): Promise<boolean> {
-    return (await this.#node.present()).files.free(message, evenLast);
+    return (await this.#files()).free(message, evenLast);
+  }
+
+  /** Asks who has the file of a message, if it has one. The window hears the answers. */
+  async findHolders(message: MessageId): Promise<void> {
+    (await this.#files()).findHolders(message);
+  }
+
+  /** A node that rests, or has only just started, would answer that nothing is here. */
+  async #files(): Promise<Node['files']> {
+    const { files } = await this.#node.present();
+    await files.loaded;
+    return files;
   }
 
   /** Sends a file that came in another group. */
@@ -101,7 +113,7 @@ export class GroupFiles implements FileAnswers {
   /** Where another program finds a copy of the file of a message. */
   lend(message: MessageId, name: string): Promise<Result<string, NodeError>> {
     return taken(async () => {
-      const { files } = await this.#node.present();
+      const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
       const path = await files.lend(message, name);
@@ -111,7 +123,7 @@ export class GroupFiles implements FileAnswers {
 
   /** The file of a message; null until all of it is here. */
   whole(message: MessageId): WholeFile | null {
-    const state = this.getFile({ message });
+    const state = this.#node.last.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
       (await this.#node.present()).files.read(message, from, length);

@@ -14,12 +14,17 @@ export interface Known {
   readonly people: readonly Acquaintance[];
 }
 
-/** How many of them there are. What was written while somebody was here, they have. */
-export function countOnlyHere({ people, rows, status, waiting }: Known): number {
-  const { diverged, key: self, members, peers } = status;
+/** Whether anybody could still get what this user has sent. */
+export function hasRecipients({ diverged, key: self, members }: NodeStatus): boolean {
   const isAwaited = members.some((one) => one.key !== self && !one.departed && belongs(one));
   const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
-  if (!isAwaited || isOut || peers.some(({ connected }) => connected)) return 0;
+  return isAwaited && !isOut;
+}
+
+/** How many of them there are. What was written while somebody was here, they have. */
+export function countOnlyHere({ people, rows, status, waiting }: Known): number {
+  const { key: self, peers } = status;
+  if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
   const partedAt = Math.max(0, ...people.map(({ at }) => at));
   const storedTo = Math.max(0, ...people.map((one) => one.storedTo));
   // Nobody was ever met here, so nobody knows what they have.

@@ -25,6 +25,7 @@ import type {
   TopicAnswers,
 } from '../../shared/ipc/requests.ts';
 import {
+  type FileState,
   isLost,
   type MemberEntry,
   type NodeError,
@@ -75,7 +76,7 @@ import {
   wishedIn,
 } from './opening.ts';
 import { nextFreePort } from './ports.ts';
-import { countOnlyHere } from './only-here.ts';
+import { countOnlyHere, hasRecipients } from './only-here.ts';
 import { Participant } from './participant.ts';
 import { Presences } from './presences.ts';
 import { Sharing } from './sharing.ts';
@@ -96,7 +97,17 @@ export type Node = Pick<
   readonly history: Pick<History, 'entries' | 'packedEntries' | 'waiting'>;
   readonly files: Pick<
     Files,
-    'free' | 'hasRoom' | 'hear' | 'lend' | 'read' | 'stateOf' | 'take' | 'want'
+    | 'findHolders'
+    | 'free'
+    | 'hasRoom'
+    | 'hear'
+    | 'lend'
+    | 'loaded'
+    | 'read'
+    | 'stateOf'
+    | 'take'
+    | 'undelivered'
+    | 'want'
   >;
 };
 
@@ -261,6 +272,12 @@ export class OpenGroup implements GroupAnswers {
     const { now, waiting } = conversation;
     const people = Object.values(this.#record()?.people ?? {});
     return countOnlyHere({ status, waiting, rows: now.rows, people });
+  }
+
+  /** New files of this user that no other member has had yet. */
+  get filesOnlyHere(): number {
+    const peer = this.#openPeer();
+    return peer !== null && hasRecipients(peer.status()) ? peer.last.files.undelivered : 0;
   }
 
   /**
@@ -494,6 +511,8 @@ export class OpenGroup implements GroupAnswers {
     const { anywhere, goOn, groupName, identity, invite, code, seeds } = attempt.opening;
     const { groups, log, openNode } = this.#options;
     const data = groups.folderOf(this.ref);
+    const onHolders = (file: FileState): void =>
+      this.#onNodeEvent(attempt, { kind: 'file', ...file });
     const onFinal = (entries: readonly Entry[]): void => {
       attempt.conversation?.addFinal(entries);
       this.#noteAuthors(entries);
@@ -510,7 +529,7 @@ export class OpenGroup implements GroupAnswers {
     const opened = await openNode(
       {
         ...{ data, ...identity, anywhere, groupName, invite, code, seeds },
-        ...{ log, onFinal, presence, readsOn: true },
+        ...{ log, onFinal, onHolders, presence, readsOn: true },
         ...(goOn && { goOn }),
       },
       (event) => this.#onNodeEvent(attempt, event),

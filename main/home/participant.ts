@@ -110,6 +110,7 @@ export class Participant implements ParticipantAnswers {
   }
 
   getDetails({ message }: Asked<'getDetails'>): Promise<Answer<'getDetails'>> {
+    void this.files.findHolders(message);
     return this.#options.conversation.ask({ kind: 'details', id: message });
   }
 

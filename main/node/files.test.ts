@@ -10,10 +10,11 @@ import type { Attachment } from '../../shared/record/attachment.ts';
 import { encodeFile } from '../../shared/record/contents.ts';
 import { DELETION, deletionOf, encodeRecord, FILE } from '../../shared/record/record.ts';
 import { Room } from '../files/room.ts';
+import { footprintOf } from '../files/usage.ts';
 import { Files } from './files.ts';
 
 const film: Attachment = {
-  ...{ digest: 'cd'.repeat(32), size: 50_000_000, name: 'film.mp4' },
+  ...{ digest: 'cd'.repeat(32), size: 500_000_000, name: 'film.mp4' },
   ...{ media: 'video', width: 0, height: 0, preview: new Uint8Array(0) },
 };
 
@@ -60,6 +61,7 @@ function filesIn({ areNewcomers = false, isSigned = true, room }: Group): Files 
   };
   const files = new Files({
     ...{ core: { replica: { isNewcomer: () => areNewcomers } }, links: () => links },
+    life: { isOver: false },
     ...{ identity: { publicKey: keyOf(self) }, isSigned: () => isSigned },
     ...{ options: { data, room }, tell: () => undefined },
   } as unknown as ConstructorParameters<typeof Files>[0]);
@@ -87,6 +89,7 @@ test.each([
   ['another member says so', 2, true, false],
 ])('a file is deleted if %s', async (_, author, isSigned, isGone) => {
   const files = filesIn({ isSigned });
+  await files.load([]);
   files.note(sends(1, 1, film));
   files.note(says(2, author, DELETION, deletionOf(idOf(1))));
   expect(files.stateOf(idOf(1)) === null).toBe(isGone);
@@ -98,7 +101,7 @@ test.each([
   ['stays if somebody else has sent it, too', 5, 5],
 ])('a file that is deleted %s', async (_, size, here) => {
   const files = filesIn({});
-  await files.open();
+  await files.load([]);
   const photo = await photoIn(files);
   files.note(sends(1, 1, photo));
   files.note(sends(2, 2, { ...photo, size }));
@@ -110,16 +113,15 @@ test.each([
 test('files that nobody has take no room from others', async () => {
   const room = new Room(() => 40_000_000);
   const files = filesIn({ room });
-  await files.open();
+  await files.load([]);
   for (const id of [1, 2]) files.linkUp(linked(id));
   const photo = await photoIn(files);
   files.note(sends(1, 1, photo));
   files.note(sends(2, 2, photo));
   for (let n = 3; n < 100; n++)
     files.note(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
-  // Its turn comes when all of them have had theirs.
   await room.tidy();
-  expect(files.bytes).toBe(photo.size);
+  expect(files.bytes).toBe(footprintOf(photo.size));
   expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
   await files.close();
 });
@@ -127,9 +129,8 @@ test('files that nobody has take no room from others', async () => {
 test('a file for which there is no room keeps no older one from coming', async () => {
   const files = filesIn({ room: new Room(() => 5_000_000) });
   const old = Date.now() - 3_600_000;
-  files.note({ ...sends(1, 1, { ...film, digest: digestOf(1), size: 9 }), sentAt: old });
-  files.note(sends(2, 2, { ...film, digest: digestOf(2), size: 9_000_000 }));
-  await files.open();
+  const small = { ...sends(1, 1, { ...film, digest: digestOf(1), size: 9 }), sentAt: old };
+  await files.load([[small, sends(2, 2, { ...film, digest: digestOf(2), size: 9_000_000 })]]);
   const areWanted = [1, 2].map((n) => files.stateOf(idOf(n))?.isWanted);
   expect(areWanted).toEqual([true, false]);
   await files.close();
@@ -137,7 +138,7 @@ test('a file for which there is no room keeps no older one from coming', async (
 
 test('a new file is asked for at once, however many are missing', async () => {
   const files = filesIn({});
-  await files.open();
+  await files.load([]);
   files.linkUp(linked(1));
   const old = Date.now() - 86_400_000;
   for (let n = 3; n < 504; n++) {
@@ -155,11 +156,11 @@ test.each([
   ['stays if this user has sent it', [1, 2, self], false, false],
 ])('a file %s', async (_, authors, areNewcomers, mayGo) => {
   const files = filesIn({ areNewcomers });
-  await files.open();
+  await files.load([]);
   for (const id of [1, 2]) files.linkUp(linked(id));
   const photo = await photoIn(files);
   for (const author of authors) files.note(sends(author, author, photo));
-  const offered = files.files().map(({ digest }) => digest);
+  const offered = (await files.files()).map(({ digest }) => digest);
   const isKept = offered.includes(photo.digest) && (await files.isKept(photo.digest));
   expect(isKept).toBe(mayGo);
   expect(await files.free(idOf(1), false)).toBe(!areNewcomers);
@@ -170,7 +171,7 @@ test('a sound is new until this user has played it, also after a restart', async
   const isHeard = (files: Files, n: number): boolean | undefined => files.stateOf(idOf(n))?.isHeard;
   const said = [sends(1, 1, film), sends(2, self, { ...film, digest: digestOf(2) })];
   const files = filesIn({});
-  await files.open();
+  await files.load([]);
   for (const message of said) files.note(message);
   expect([isHeard(files, 1), isHeard(files, 2)]).toEqual([false, true]);
   files.hear(idOf(1));
@@ -178,8 +179,7 @@ test('a sound is new until this user has played it, also after a restart', async
   await files.close();
 
   const later = filesIn({});
-  for (const message of said) later.note(message);
-  await later.open();
+  await later.load([said]);
   expect(isHeard(later, 1)).toBe(true);
   later.note(says(3, 1, DELETION, deletionOf(idOf(1))));
   await later.close();

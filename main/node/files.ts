@@ -1,20 +1,26 @@
 /**
- * The files of a group: which ones its records name, which bytes are here, and how the others come. Small ones come by
- * themselves, the rest when somebody wants them. A peer that keeps everything for the group wants them all.
+ * The files of a group: which ones its records name, which bytes are here, and who else has them. New ones of up to 10 MB come
+ * by themselves, the rest when somebody wants them. A peer that keeps everything for the group wants them all.
  */
 import { join } from 'node:path';
+import { setImmediate as othersTurn } from 'node:timers/promises';
 import { KEEPERS, keepersBefore } from '../../shared/files/keepers.ts';
 import type { FileState, MessageId, PeerId, PeerKey } from '../../shared/model.ts';
 import type { LinkedPeer } from '../../shared/protocol/ready.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import { deletedBy, FILE } from '../../shared/record/record.ts';
 import { saidIn } from '../../shared/record/said.ts';
+import { t } from '../../shared/texts/texts.ts';
+import { Downloads } from '../files/downloads.ts';
 import { EmptyFiles } from '../files/empty-files.ts';
 import { Exchange } from '../files/exchange.ts';
 import { Heard } from '../files/heard.ts';
-import { KnownFile, largest } from '../files/known-file.ts';
+import { Holders } from '../files/holders.ts';
+import type { Intake } from '../files/intake.ts';
+import { KnownFile } from '../files/known-file.ts';
+import { Receipts } from '../files/receipts.ts';
 import { type Old, Room, ROOM_BYTES, type Tenant } from '../files/room.ts';
-import { type Intake, Shelf } from '../files/shelf.ts';
+import { Shelf, type ShelfListener } from '../files/shelf.ts';
 import { Wishes } from '../files/wishes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { wallNow } from './clock.ts';
@@ -25,140 +31,210 @@ const FOLDER = 'files.noindex';
 /** Files up to this size come by themselves, if they are not older than this, milliseconds. */
 const AUTO_BYTES_MAX = 10 * 1024 * 1024;
 const NEW_MS = 7 * 86_400_000;
-/** How often everybody is asked who has what is missing, milliseconds. */
-const FIND_MS = 5_000;
-/** For a file that was sent or wanted since then everybody is asked at once, however many others are missing, milliseconds. */
-const JUST_SENT_MS = 60_000;
 /** A file that somebody uses stays for this long at least, milliseconds. Further uses in that time are not noted. */
 const USE_MS = 3_600_000;
 /** How often a transfer is told at most, milliseconds. */
 const TELL_MS = 250;
+/** A virus scanner may take a file away each time that it comes. After so many repairs it comes only on request. */
+const REPAIRS_MAX = 3;
+/** Stored records that are handled before other work has its turn. */
+const RECORDS_AT_ONCE = 256;
+/** While the files load, frames are dropped beyond this backlog, and so are longer ones than a FIND. Peers ask again. */
+const BACKLOG_MAX = 10_000;
+const FIND_BYTES = 33;
 
-type Peer = Pick<Parts, 'core' | 'identity' | 'isSigned' | 'links' | 'options' | 'tell'>;
+type Peer = Pick<Parts, 'core' | 'identity' | 'isSigned' | 'life' | 'links' | 'options' | 'tell'>;
+
+/** What there is between the load and the close. */
+interface Loaded {
+  readonly shelf: Shelf;
+  readonly notes: EmptyFiles;
+  readonly wishes: Wishes;
+  readonly heard: Heard;
+  readonly holders: Holders;
+  readonly exchange: Exchange;
+  readonly downloads: Downloads;
+  readonly receipts: Receipts;
+}
+
+/** A record of a file that is noted. */
+interface Noted {
+  readonly message: Message;
+  readonly digest: string;
+  readonly size: number;
+  readonly known: KnownFile;
+}
 
 export class Files implements Tenant {
+  /** Resolves once the stored records and the folder are read, or the peer is closed. Until then no file is known. */
+  readonly loaded: Promise<void>;
   readonly #peer: Peer;
   /** Digests of the files of living records. */
   readonly #named = new Map<MessageId, string>();
   readonly #known = new Map<string, KnownFile>();
-  readonly #untold = new Set<string>();
+  /** Files whose state has changed, and whether only in who else has them. */
+  readonly #untold = new Map<string, 'bytes' | 'holders'>();
   readonly #room: Room;
-  #bytes = 0;
-  /** Files that were missing at the start and are not asked for yet. */
-  #late: string[] = [];
-  #shelf: Shelf | null = null;
-  /** What this user has said and done about files. */
-  #notes: EmptyFiles | null = null;
-  #wishes: Wishes | null = null;
-  #heard: Heard | null = null;
-  #exchange: Exchange | null = null;
-  #finding: NodeJS.Timeout | null = null;
+  #parts: Loaded | null = null;
+  /** What has happened during the load, in order; null after it. */
+  #backlog: (() => void)[] | null = [];
+  #endLoad: () => void = () => undefined;
+  #isClosed = false;
   #telling: NodeJS.Timeout | null = null;
 
   constructor(peer: Peer) {
     this.#peer = peer;
     const { keepFiles = null, room } = peer.options;
     this.#room = room ?? new Room(() => keepFiles ?? ROOM_BYTES);
+    this.loaded = new Promise((resolve) => {
+      this.#endLoad = resolve;
+    });
   }
 
-  /** Opens the folder once all records of the log are noted. */
-  async open(): Promise<void> {
+  /** Reads the stored messages that bring or delete files, and opens the folder. The peer does not wait for this. */
+  async load(
+    stored: AsyncIterable<readonly Message[]> | Iterable<readonly Message[]>,
+  ): Promise<void> {
+    const recent: Noted[] = [];
+    for await (const messages of stored) {
+      await this.#inSlices(messages, (message) => {
+        const noted = this.#noteRecord(message);
+        if (noted !== null && this.#mayComeAlone(noted)) recent.push(noted);
+      });
+    }
+    // A store that has failed or closed answers as if the log ended there, and the shelf removes what no record names.
+    await othersTurn();
+    if (this.#isOver) return;
     const folder = join(this.#peer.options.data, FOLDER);
-    const shelf = await Shelf.open(folder, (digest) => this.#known.get(digest)?.sizes ?? []);
+    const sizesOf = (digest: string): readonly number[] => this.#known.get(digest)?.sizes ?? [];
+    const shelf = await Shelf.open(folder, sizesOf, this.#onShelfChange);
     const notes = await EmptyFiles.open(folder);
-    const wishes = new Wishes(notes);
-    this.#notes = notes;
-    this.#heard = new Heard(notes);
-    this.#shelf = shelf;
-    this.#wishes = wishes;
-    this.#exchange = new Exchange({
-      shelf,
+    // Only these are worth the check of a signature.
+    const missing = recent.filter(({ digest }) => shelf.holding(digest)?.isWhole !== true);
+    await this.#inSlices(missing, (noted) => this.#letComeAlone(noted));
+    if (this.#isOver) {
+      shelf.close();
+      return;
+    }
+    this.#parts = this.#partsOn(shelf, notes);
+    this.#room.add(this);
+    this.#parts.downloads.resume();
+    const backlog = this.#backlog ?? [];
+    this.#backlog = null;
+    for (const work of backlog) work();
+    this.#endLoad();
+  }
+
+  get #isOver(): boolean {
+    return this.#isClosed || this.#peer.life.isOver;
+  }
+
+  async #inSlices<Item>(items: readonly Item[], work: (item: Item) => void): Promise<void> {
+    for (let at = 0; at < items.length && !this.#isOver; at += RECORDS_AT_ONCE) {
+      for (const item of items.slice(at, at + RECORDS_AT_ONCE)) work(item);
+      await othersTurn();
+    }
+  }
+
+  #partsOn(shelf: Shelf, notes: EmptyFiles): Loaded {
+    const [wishes, holders] = [new Wishes(notes), new Holders(notes)];
+    const changed = (digest: string): void => this.#changed(digest);
+    const receipts = new Receipts(
+      (digest) => holders.undelivered.has(digest),
+      (digest) => exchange.find(digest),
+    );
+    const exchange: Exchange = new Exchange({
+      ...{ shelf, changed },
+      begin: (digest, size, list) => downloads.begin(digest, size, list),
       links: () => this.#peer.links(),
       first: Number.parseInt(this.#peer.identity.publicKey.slice(0, 8), 16),
       known: (digest) => this.#known.get(digest),
-      changed: (digest) => this.#changed(digest),
+      heard: (digest, key, hasAll) => {
+        if (!this.#known.has(digest)) return;
+        if (holders.note(digest, key, hasAll, this.#isOwn(digest))) this.#tell(digest, 'holders');
+      },
+      served: (digest) => receipts.expect(digest),
       stored: (digest, failure) => void this.#noteStored(digest, failure),
     });
-    this.#room.add(this);
-    // What somebody waited for when the last process ended is waited for again.
-    for (const [digest, known] of this.#known) {
-      known.usedAt = Math.max(known.usedAt, shelf.holding(digest)?.usedAt ?? 0);
-      if (wishes.of(digest) === 'wanted') this.#fetch(digest);
-      else this.#count(digest);
-    }
-    this.#late = this.#recent(wishes);
-    this.#fetchLate();
-  }
-
-  /** What comes alone and is not here, the newest last. */
-  #recent(wishes: Wishes): string[] {
-    return [...this.#known]
-      .filter(([digest, { comesAlone }]) => comesAlone && wishes.of(digest) === undefined)
-      .filter(([digest]) => !this.#isHere(digest))
-      .sort(([, a], [, b]) => a.usedAt - b.usedAt)
-      .map(([digest]) => digest);
-  }
-
-  /**
-   * Fetches what was missing at the start, the newest first, as long as nothing has to go for it. A record may name a file that
-   * nobody has: it takes no room from the others for longer than until everybody is asked again.
-   */
-  #fetchLate(): void {
-    const exchange = this.#exchange;
-    if (exchange === null) return;
-    const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
-    let rest = coming.reduce((sum, digest) => sum - this.#missingOf(digest), this.#room.rest);
-    for (let next = this.#late.at(-1); next !== undefined; next = this.#late.at(-1)) {
-      const bytes = this.#missingOf(next);
-      // Those behind one for which there is no room may be smaller.
-      if (bytes <= this.#room.rest) {
-        if (bytes > rest) return;
-        rest -= bytes;
-        this.#fetch(next);
-      }
-      this.#late.pop();
-    }
+    const [known, room] = [this.#known, this.#room];
+    const downloads: Downloads = new Downloads({ changed, exchange, known, room, shelf, wishes });
+    return {
+      downloads,
+      exchange,
+      heard: new Heard(notes),
+      holders,
+      notes,
+      receipts,
+      shelf,
+      wishes,
+    };
   }
 
   async close(): Promise<void> {
+    const parts = this.#parts;
+    this.#isClosed = true;
+    this.#parts = null;
+    this.#backlog = null;
+    this.#endLoad();
     this.#room.remove(this);
-    this.#exchange?.close();
-    this.#exchange = null;
-    if (this.#finding !== null) clearInterval(this.#finding);
     if (this.#telling !== null) clearTimeout(this.#telling);
-    this.#shelf?.close();
-    this.#shelf = null;
-    await this.#notes?.written();
+    if (parts === null) return;
+    for (const part of [parts.downloads, parts.receipts, parts.exchange, parts.shelf]) part.close();
+    await parts.notes.written();
   }
 
-  /** Takes note of a message, final or not. */
+  #afterLoad(work: (parts: Loaded) => void): void {
+    if (this.#parts !== null) work(this.#parts);
+    else this.#backlog?.push(() => this.#afterLoad(work));
+  }
+
+  /** Takes note of a new message, final or not. */
   note(message: Message): void {
+    if (message.body[0] !== FILE && deletedBy(message.body) === null) return;
+    this.#afterLoad(({ downloads, exchange, holders, wishes }) => {
+      const noted = this.#noteRecord(message);
+      if (noted === null) return;
+      const { digest, known } = noted;
+      downloads.count(digest);
+      if (this.#isHere(digest)) {
+        // Others may have it from a message that has not come here yet.
+        if (holders.undelivered.has(digest)) exchange.find(digest);
+        void this.#room.tidy();
+        return;
+      }
+      if (this.#mayComeAlone(noted)) this.#letComeAlone(noted);
+      if (known.comesAlone && wishes.of(digest) === undefined) {
+        downloads.fetchIfAdmitted(digest, known.usedAt);
+      }
+    });
+  }
+
+  /** Null unless the message brings a file and is new here. */
+  #noteRecord(message: Message): Noted | null {
     const deleted = deletedBy(message.body);
     if (deleted !== null && this.#peer.isSigned(message)) this.#forget(deleted, message.author);
-    if (message.body[0] !== FILE || this.#named.has(message.id)) return;
+    if (message.body[0] !== FILE || this.#named.has(message.id)) return null;
     const said = saidIn(message.body);
-    if (said.kind !== 'text' || said.file === undefined) return;
+    if (said.kind !== 'text' || said.file === undefined) return null;
     const { digest, size } = said.file;
     this.#named.set(message.id, digest);
     const known = this.#known.get(digest) ?? new KnownFile();
     this.#known.set(digest, known);
-    const { author } = message;
-    known.note(message.id, { author, size, comesAlone: this.#comesAlone(message, size) });
+    known.note(message.id, { author: message.author, size, comesAlone: false });
     // The clock of its author may be ahead.
-    const usedAt = Math.min(message.sentAt, wallNow());
-    known.usedAt = Math.max(known.usedAt, usedAt);
-    if (this.#shelf === null) return;
-    this.#count(digest);
-    if (this.#isHere(digest)) void this.#room.tidy();
-    else if (known.comesAlone && this.#wishes?.of(digest) === undefined) {
-      void this.#room.admit({ size, usedAt }, () => this.#fetch(digest));
-    }
+    known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));
+    known.usedAt = Math.max(known.usedAt, known.sentAt);
+    return { message, digest, size, known };
   }
 
-  #comesAlone(message: Message, size: number): boolean {
-    const isRecent = wallNow() - message.sentAt < NEW_MS && size <= AUTO_BYTES_MAX;
+  #mayComeAlone({ message, size }: Noted): boolean {
     const keepsAll = (this.#peer.options.keepFiles ?? null) !== null;
-    return (keepsAll || isRecent) && this.#peer.isSigned(message);
+    return keepsAll || (wallNow() - message.sentAt < NEW_MS && size <= AUTO_BYTES_MAX);
+  }
+
+  #letComeAlone({ known, message, size }: Noted): void {
+    if (!this.#named.has(message.id) || !this.#peer.isSigned(message)) return;
+    known.note(message.id, { author: message.author, size, comesAlone: true });
   }
 
   /** Its author has deleted a message: bytes that no other record names go. */
@@ -168,42 +244,58 @@ export class Files implements Tenant {
     if (known?.authorOf(id) !== by) return;
     this.#named.delete(id);
     known.forget(id);
-    const size = this.#shelf?.holding(digest)?.size;
+    const size = this.#parts?.shelf.holding(digest)?.size;
     if (known.isNamed && (size === undefined || known.sizes.includes(size))) return;
     if (!known.isNamed) {
-      this.#bytes -= known.counted;
       this.#known.delete(digest);
-      this.#heard?.forget(digest);
+      this.#parts?.heard.forget(digest);
+      this.#parts?.holders.forget(digest);
     }
     void this.drop(digest);
   }
 
   /** A file was taken in, and its message can't be sent. */
   async dropUnsent(digest: string): Promise<void> {
-    if (!this.#known.has(digest)) await this.#shelf?.remove(digest);
+    if (this.#known.has(digest)) return;
+    this.#parts?.holders.forget(digest);
+    await this.#parts?.shelf.remove(digest);
   }
 
   /** Takes a file off this disk. */
   async drop(digest: string): Promise<void> {
-    this.#stop(digest);
-    this.#wishes?.note(digest, null);
-    await this.#shelf?.remove(digest);
+    if (this.#parts === null) return;
+    const { downloads, exchange, shelf, wishes } = this.#parts;
+    const known = this.#known.get(digest);
+    const wasHere = this.#isHere(digest);
+    if (known !== undefined) known.isAskedFor = false;
+    downloads.stop(digest);
+    wishes.note(digest, null);
+    await shelf.remove(digest);
+    if (wasHere && known !== undefined) exchange.announce(digest);
     this.#changed(digest);
   }
 
-  /** Bytes that are here. What records say doesn't count: anybody can write that. */
+  /** Bytes that are here or on their way. What records say doesn't count: anybody can write that. */
   get bytes(): number {
-    return this.#bytes;
+    return this.#parts?.downloads.bytes ?? 0;
   }
 
   /** What may go for other files, if others keep it. What this user has sent never does. */
-  files(): readonly Old[] {
+  async files(): Promise<readonly Old[]> {
+    const shelf = this.#parts?.shelf;
     const before = wallNow() - USE_MS;
-    const self = this.#peer.identity.publicKey;
-    return [...this.#known]
-      .filter(([, { counted, lookedAt }]) => counted > 0 && lookedAt < before)
-      .filter(([, { authors }]) => !authors.has(self))
-      .map(([digest, { usedAt }]) => ({ digest, usedAt }));
+    const old: Old[] = [];
+    for (const [digest, known] of this.#known) {
+      const holding = shelf?.holding(digest) ?? null;
+      if (holding === null || known.lookedAt >= before || this.#isOwn(digest)) continue;
+      if (holding.isWhole && !known.hasStoredUse) {
+        known.hasStoredUse = true;
+        const stored = (await shelf?.usedAt(digest)) ?? 0;
+        known.usedAt = Math.max(known.usedAt, stored);
+      }
+      old.push({ digest, usedAt: known.usedAt });
+    }
+    return old;
   }
 
   /** Nobody else needs to have what is still coming. But if somebody has asked for it, it comes. */
@@ -215,13 +307,13 @@ export class Files implements Tenant {
     const order = { authors: known.authors, others, self: this.#peer.identity.publicKey };
     const before = new Set(keepersBefore(sha256, digest, order));
     const keepers = trusted.filter(([, key]) => before.has(key)).map(([id]) => id);
-    return (await this.#exchange?.areWith(keepers, KEEPERS, digest)) === true;
+    return (await this.#parts?.exchange.areWith(keepers, KEEPERS, digest)) === true;
   }
 
   /** Who is here and is believed to have a file. Anybody with a link could come and say so. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
     const { replica } = this.#peer.core;
-    return [...(this.#exchange?.linked ?? [])].filter(
+    return [...(this.#parts?.exchange.linked ?? [])].filter(
       ([, key]) => replica?.isNewcomer(key) === false,
     );
   }
@@ -234,36 +326,32 @@ export class Files implements Tenant {
     const digest = this.#named.get(message);
     if (digest === undefined) return true;
     const others = this.#trusted.map(([id]) => id);
-    if (!evenLast && (await this.#exchange?.areWith(others, 1, digest)) !== true) return false;
+    if (!evenLast && (await this.#parts?.exchange.areWith(others, 1, digest)) !== true)
+      return false;
     await this.drop(digest);
-    this.#wishes?.note(digest, 'refused');
+    this.#parts?.wishes.note(digest, 'refused');
     return true;
   }
 
-  /** Notes what a file takes here. */
-  #count(digest: string): void {
-    const known = this.#known.get(digest);
-    if (known === undefined) return;
-    this.#bytes -= known.counted;
-    known.counted = this.#shelf?.holding(digest)?.bytes ?? 0;
-    this.#bytes += known.counted;
-  }
-
-  /** Bytes that have to come, as far as that is known. */
-  #missingOf(digest: string): number {
-    const holding = this.#shelf?.holding(digest) ?? null;
-    if (holding !== null) return holding.size - holding.bytes;
-    const sizes = this.#known.get(digest)?.sizesToFetch ?? [0];
-    return sizes.reduce((a, b) => Math.min(a, b));
-  }
-
   #isHere(digest: string): boolean {
-    return this.#shelf?.holding(digest)?.isWhole === true;
+    return this.#parts?.shelf.holding(digest)?.isWhole === true;
+  }
+
+  #isOwn(digest: string): boolean {
+    return this.#known.get(digest)?.authors.has(this.#peer.identity.publicKey) === true;
   }
 
   /** Copies a file of this user into the group's folder; null while the group is not open. */
   async take(): Promise<Intake | null> {
-    return (await this.#shelf?.take()) ?? null;
+    await this.loaded;
+    if (this.#parts === null) return null;
+    const { holders, notes, shelf } = this.#parts;
+    return shelf.take(async (digest) => {
+      // An empty file is whole wherever its record is.
+      if (this.#known.has(digest) || shelf.holding(digest)?.size === 0) return;
+      holders.markUndelivered(digest);
+      await notes.written();
+    });
   }
 
   /** How much of the file of a message is here; null if it has none. */
@@ -273,15 +361,36 @@ export class Files implements Tenant {
   }
 
   #stateOf(digest: string): FileState {
-    const holding = this.#shelf?.holding(digest) ?? null;
-    const size = holding?.size ?? this.#known.get(digest)?.size ?? 0;
-    const here = holding?.bytes ?? 0;
-    const isWanted = this.#exchange?.isWanted(digest) === true;
-    const sources = this.#exchange?.sourcesOf(digest) ?? 0;
-    const isHeldBack = this.#wishes?.of(digest) === 'refused' || this.#room.isFull;
-    const isOwn = this.#known.get(digest)?.authors.has(this.#peer.identity.publicKey) === true;
-    const isHeard = isOwn || this.#heard?.has(digest) === true;
-    return { digest, size, here, isWanted, sources, isHeldBack, isHeard };
+    const [parts, known] = [this.#parts, this.#known.get(digest)];
+    const holding = parts?.shelf.holding(digest) ?? null;
+    const lacksRoom = this.#room.isFull && (parts?.downloads.costOf(digest) ?? 0) > this.#room.rest;
+    const holders = parts?.holders.of(digest, known?.authors ?? []) ?? [];
+    return {
+      digest,
+      size: holding?.size ?? known?.size ?? 0,
+      here: holding?.bytes ?? 0,
+      isWanted: parts?.exchange.isWanted(digest) === true,
+      sources: parts?.exchange.sourcesOf(digest) ?? 0,
+      isHeldBack: parts?.wishes.of(digest) === 'refused' || lacksRoom,
+      isHeard: this.#isOwn(digest) || parts?.heard.has(digest) === true,
+      holders: holders.filter((key) => key !== this.#peer.identity.publicKey),
+      isUndelivered: parts?.holders.undelivered.has(digest) === true,
+      repairs: known?.repairs ?? 0,
+    };
+  }
+
+  /** How many files that this user has sent within a week no other member has had yet. */
+  get undelivered(): number {
+    const since = wallNow() - NEW_MS;
+    return [...(this.#parts?.holders.undelivered ?? [])].filter(
+      (digest) => this.#isHere(digest) && (this.#known.get(digest)?.sentAt ?? 0) > since,
+    ).length;
+  }
+
+  /** Asks everybody who is here whether they have the file of a message. What is new comes as events. */
+  findHolders(message: MessageId): void {
+    const digest = this.#named.get(message);
+    if (digest !== undefined) void this.#parts?.exchange.survey(digest);
   }
 
   /** Fetches the file of a message, or stops with that. */
@@ -290,21 +399,26 @@ export class Files implements Tenant {
     if (digest === undefined) return;
     if (isWanted) {
       this.#use(digest);
-      const known = this.#known.get(digest);
-      if (known !== undefined) known.isAskedFor = true;
-      this.#fetch(digest);
+      this.#fetchAsked(digest);
       void this.#room.tidy();
     } else if (!this.#isHere(digest)) {
-      this.#wishes?.note(digest, 'refused');
-      this.#stop(digest);
+      this.#parts?.wishes.note(digest, 'refused');
+      this.#parts?.downloads.stop(digest);
     }
+  }
+
+  #fetchAsked(digest: string): void {
+    const known = this.#known.get(digest);
+    if (known === undefined || this.#isHere(digest)) return;
+    known.isAskedFor = true;
+    this.#parts?.downloads.fetch(digest);
   }
 
   /** This user has played the sound of a message. */
   hear(message: MessageId): void {
     const digest = this.#named.get(message);
     if (digest === undefined || this.#stateOf(digest).isHeard) return;
-    this.#heard?.add(digest);
+    this.#parts?.heard.add(digest);
     this.#changed(digest);
   }
 
@@ -315,108 +429,101 @@ export class Files implements Tenant {
     if (known === undefined || now - known.lookedAt < USE_MS) return;
     known.lookedAt = now;
     known.usedAt = now;
-    if (this.#isHere(digest)) void this.#shelf?.use(digest, now);
+    if (this.#isHere(digest)) void this.#parts?.shelf.use(digest, now);
   }
 
-  #stop(digest: string): void {
-    if (this.#exchange?.stop(digest) === true) this.#changed(digest);
-  }
-
-  /** Bytes of the file of a message; fewer where they are not here. */
+  /** Checked bytes of the file of a message; fewer where they are not here. Throws if they are damaged. */
   async read(message: MessageId, from: number, length: number): Promise<Uint8Array> {
+    await this.loaded;
     const digest = this.#named.get(message) ?? '';
     this.#use(digest);
-    return (await this.#shelf?.read(digest, from, length)) ?? new Uint8Array(0);
+    const bytes = (await this.#parts?.shelf.read(digest, from, length)) ?? new Uint8Array(0);
+    if (bytes.length === 0) this.#throwIfDamaged(digest);
+    return bytes;
   }
 
-  /** Copies the file of a message for other programs, see {@link Shelf.lend}. Null if not all of it is here. */
+  /** Copies the file of a message for other programs, see {@link Shelf.lend}. Null if not all of it is here; throws if it is damaged. */
   async lend(message: MessageId, name: string): Promise<string | null> {
     const digest = this.#named.get(message) ?? '';
-    if (this.#shelf === null || !this.#isHere(digest)) return null;
+    if (this.#parts === null || !this.#isHere(digest)) return null;
     this.#use(digest);
-    return this.#shelf.lend(digest, name);
+    const path = await this.#parts.shelf.lend(digest, name);
+    if (path === null) this.#throwIfDamaged(digest);
+    return path;
+  }
+
+  #throwIfDamaged(digest: string): void {
+    if (this.#known.get(digest)?.isDamaged === true) throw new Error(t.errors.fileDamaged);
   }
 
   /** Whether the disk has room for a file of this size. */
   async hasRoom(size: number): Promise<boolean> {
-    return (await this.#shelf?.hasRoom(size)) === true;
-  }
-
-  #fetch(digest: string): void {
-    const [exchange, known] = [this.#exchange, this.#known.get(digest)];
-    if (exchange === null || known === undefined || exchange.isWanted(digest)) return;
-    if (this.#isHere(digest)) return;
-    const sizes = known.sizesToFetch;
-    // An empty file has no pieces.
-    if (sizes.includes(0)) {
-      void this.#shelf?.begin(digest, 0, new Uint8Array(0)).then(() => this.#changed(digest));
-    }
-    if (largest(sizes) === 0) return;
-    this.#wishes?.note(digest, 'wanted');
-    exchange.fetch(digest, known);
-    this.#changed(digest);
-    const isNew = wallNow() - known.usedAt < JUST_SENT_MS;
-    if (isNew || exchange.isShort) void this.#findIfRoom(digest);
-    this.#finding ??= setInterval(() => this.#findMissing(), FIND_MS);
-  }
-
-  /** Asks again who has something of what is missing. */
-  #findMissing(): void {
-    // This user may have sent the same file meanwhile.
-    for (const digest of this.#exchange?.wanted ?? []) {
-      if (this.#isHere(digest)) this.#complete(digest);
-    }
-    this.#fetchLate();
-    const turn = this.#exchange?.takeTurn() ?? [];
-    for (const digest of turn) void this.#findIfRoom(digest);
-    if (turn.length > 0 || this.#finding === null) return;
-    clearInterval(this.#finding);
-    this.#finding = null;
-  }
-
-  /** On a full disk the file waits until somebody asks for it again. */
-  async #findIfRoom(digest: string): Promise<void> {
-    if (await this.hasRoom(this.#missingOf(digest))) this.#exchange?.find(digest);
-    else this.#stop(digest);
+    await this.loaded;
+    return (await this.#parts?.shelf.hasRoom(size)) === true;
   }
 
   linkUp(peer: LinkedPeer): void {
-    this.#exchange?.linkUp(peer);
+    this.#afterLoad(({ exchange, holders }) => {
+      const newestFirst = [...holders.undelivered].sort(
+        (a, b) => (this.#known.get(b)?.sentAt ?? 0) - (this.#known.get(a)?.sentAt ?? 0),
+      );
+      exchange.linkUp(peer, newestFirst);
+    });
   }
 
   linkDown(peer: PeerId): void {
-    this.#exchange?.linkDown(peer);
+    this.#afterLoad(({ exchange }) => exchange.linkDown(peer));
   }
 
   /** A frame of the feature has come; false if it is none. */
   readonly takeFrame = (from: PeerId, content: Uint8Array): boolean => {
-    return this.#exchange?.take(from, content) !== false;
+    if (this.#parts !== null) return this.#parts.exchange.take(from, content);
+    if (content.length <= FIND_BYTES && (this.#backlog?.length ?? 0) < BACKLOG_MAX) {
+      const kept = Uint8Array.from(content);
+      this.#afterLoad(({ exchange }) => exchange.take(from, kept));
+    }
+    return true;
+  };
+
+  readonly #onShelfChange: ShelfListener = (digest, why) => {
+    this.#afterLoad(({ downloads, exchange, wishes }) => {
+      const known = this.#known.get(digest);
+      if (why === 'damaged' && known !== undefined) {
+        this.#peer.options.log.warn('file-damaged', {});
+        known.isDamaged = true;
+        exchange.announce(digest);
+        const isDue = !exchange.isWanted(digest) && wishes.of(digest) !== 'refused';
+        if (isDue && known.repairs < REPAIRS_MAX) this.#fetchAsked(digest);
+      }
+      downloads.progress(digest);
+    });
   };
 
   async #noteStored(digest: string, failure: string | null): Promise<void> {
+    if (this.#parts === null) return;
+    const { downloads, shelf } = this.#parts;
     if (failure !== null) {
       this.#peer.options.log.warn('file-not-stored', { why: failure });
-      this.#stop(digest);
+      downloads.stop(digest);
     }
-    if (!this.#known.has(digest)) await this.#shelf?.remove(digest);
-    else if (this.#isHere(digest)) this.#complete(digest);
-    else this.#changed(digest);
+    if (this.#known.has(digest)) downloads.progress(digest);
+    else await shelf.remove(digest);
     if (this.#room.rest < 0) void this.#room.tidy();
   }
 
-  #complete(digest: string): void {
-    this.#stop(digest);
-    this.#wishes?.note(digest, null);
-    void this.#shelf?.use(digest, this.#known.get(digest)?.usedAt ?? 0);
+  #changed(digest: string): void {
+    this.#parts?.downloads.count(digest);
+    this.#tell(digest, 'bytes');
   }
 
-  #changed(digest: string): void {
-    this.#count(digest);
-    this.#untold.add(digest);
+  #tell(digest: string, change: 'bytes' | 'holders'): void {
+    if (this.#isClosed) return;
+    if (this.#untold.get(digest) !== 'bytes') this.#untold.set(digest, change);
     this.#telling ??= setTimeout(() => {
       this.#telling = null;
-      for (const one of this.#untold) {
-        this.#peer.tell({ kind: 'file', ...this.#stateOf(one) });
+      for (const [one, what] of this.#untold) {
+        if (what === 'bytes') this.#peer.tell({ kind: 'file', ...this.#stateOf(one) });
+        else this.#peer.options.onHolders?.(this.#stateOf(one));
       }
       this.#untold.clear();
     }, TELL_MS);

@@ -3,7 +3,7 @@
  * touched is refused here with BAD_OPTION and words that name it.
  */
 import type { Features } from '../../shared/features.ts';
-import type { NodeError, PeerId, PeerKey, Seq } from '../../shared/model.ts';
+import type { FileState, NodeError, PeerId, PeerKey, Seq } from '../../shared/model.ts';
 import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../shared/model.ts';
 import { configFor, defaultConfig, type ProtocolConfig } from '../../shared/protocol/config.ts';
 import { validateConfig } from '../../shared/protocol/config.ts';
@@ -77,6 +77,8 @@ export interface PeerOptions {
   readonly log: Logger;
   /** Hears of entries that have become final, in order and without gaps, as the protocol has them. */
   readonly onFinal?: (entries: readonly Entry[]) => void;
+  /** Hears that other members have a file now, or no longer. Changes of the bytes that are here are events. */
+  readonly onHolders?: (file: FileState) => void;
   /** Finds members in the same network whose addresses have changed; left out, nobody looks for them. */
   readonly nearby?: Pick<Nearby, 'seek'> | null;
   /** People see each other write and read. Without a window nobody looks, and there is nothing to tell. */

@@ -8,7 +8,12 @@ import { groupHash } from '../../shared/protocol/codec.ts';
 import { foundGroup } from '../../shared/protocol/membership.ts';
 import type { DurableState } from '../../shared/protocol/ready.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
-import { type Entry, EPOCH_ZERO, POSITION_ZERO } from '../../shared/protocol/types.ts';
+import {
+  type Entry,
+  EPOCH_ZERO,
+  type Message,
+  POSITION_ZERO,
+} from '../../shared/protocol/types.ts';
 import { MEMBER_NAME, recordId } from '../../shared/record/record.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { isForItself, isOwn, parseAddress } from '../addresses.ts';
@@ -43,12 +48,13 @@ export async function begin(peer: Parts): Promise<Result<null, NodeError>> {
   if (isFounder) await ownGroup.create();
   // Before anybody can come: it says who belongs to the group.
   const first = durable === null ? undefined : await readPast(peer, durable);
-  await files.open();
   if (life.isOver) return ok(null);
   if (people.hasLeft && options.readsOn !== true) return err(hasLeftForGood);
   const listening = await ownLinks.listen();
   if (!listening.ok) return listening;
   await facts.keep({ port: must(peer.listening(), 'it listens').port });
+  // There may be many thousands, and no message waits for them.
+  void files.load(durable === null ? [] : storedFiles(peer, durable));
   const { group } = ownGroup;
   if (group === null) {
     // Who made the invite may have another address by now. Nobody needs to call this peer yet.
@@ -78,11 +84,9 @@ function founds({ checked, facts, group }: Parts): boolean {
  * Notes the acts, lists of voters, own edits, previews and added options that are stored. Later ones are noted when they come.
  * Returns entry 1, if it is final.
  */
-async function readPast(
-  peer: Parts,
-  { mark, pending, tail }: DurableState,
-): Promise<Entry | undefined> {
-  const { files, history, identity, lists, ownGroup, people, speech, store } = peer;
+async function readPast(peer: Parts, durable: DurableState): Promise<Entry | undefined> {
+  const { mark } = durable;
+  const { history, identity, lists, ownGroup, people, speech, store } = peer;
   const [first] = mark === 0 ? [] : await store.readEntries({ from: 1, to: 1, bytesMax: 1 });
   if (first !== undefined) ownGroup.noteFinal(first);
   for await (const voters of ownGroup.branches.length > 0 ? history.all('voters', mark) : []) {
@@ -103,19 +107,24 @@ async function readPast(
       }
     }
   }
-  for await (const entries of history.all('files', mark)) {
-    for (const entry of entries) files.note(entry);
-  }
-  const open = tail.filter(({ kind, seq }) => kind === 'message' && seq > mark);
-  const waiting = [...open, ...pending];
+  const waiting = waitingIn(durable);
   for (const message of waiting) {
     people.noteWaiting(message);
     lists.noteWaiting(message);
-    files.note(message);
   }
   for (const message of waiting) if (message.author === publicKey) speech.note(message);
   for (const message of waiting) speech.hear(message);
   return first;
+}
+
+/** Stored messages that are not final. */
+function waitingIn({ mark, pending, tail }: DurableState): readonly Message[] {
+  return [...tail.filter(({ kind, seq }) => kind === 'message' && seq > mark), ...pending];
+}
+
+async function* storedFiles(peer: Parts, durable: DurableState): AsyncIterable<readonly Message[]> {
+  yield* peer.history.all('files', durable.mark);
+  yield waitingIn(durable);
 }
 
 /** Makes a new group of one: entry 1 lists its founder. */

@@ -137,6 +137,9 @@ test('none is forwarded before all files are here, and none twice after a refusa
     sources: 0,
     isHeldBack: false,
     isHeard: false,
+    holders: [],
+    isUndelivered: false,
+    repairs: 0,
   };
   const getFile = async () => ({ ...state, here });
   const forwardFile: FakeBridge['bridge']['forwardFile'] = async (args) =>

@@ -156,7 +156,15 @@ function showing(rows: readonly Row[], part: Partial<NodeStatus> = {}): Scene {
   const members = five.members.map((one) =>
     one.id === 1 ? { ...one, admin: true as const } : one,
   );
-  const whole = { isWanted: false, sources: 1, isHeldBack: false, isHeard: true };
+  const whole = {
+    isWanted: false,
+    sources: 1,
+    isHeldBack: false,
+    isHeard: true,
+    holders: [],
+    isUndelivered: false,
+    repairs: 0,
+  };
   const files = rows.flatMap((row) => {
     if (row.kind !== 'text' || row.file === undefined) return [];
     const { digest, size } = row.file;

@@ -2,7 +2,7 @@
  * What peers say to each other about the bytes of files, in frames of the feature `files`:
  *
  *     FIND 1 · digest 32                                    who has something of this file?
- *     HAVE 2 · digest 32 · pieces, one bit each             I do, and these pieces
+ *     HAVE 2 · digest 32 · pieces, one bit each             I do, and these pieces; also unasked, when a file becomes whole or stops being so
  *     WANT 3 · digest 32 · piece 4 · from 4 · length 4      give me these bytes of a piece, or of the list of digests
  *     PART 4 · digest 32 · piece 4 · from 4 · bytes         here they are; none if they are gone
  */
@@ -115,7 +115,9 @@ export function hasAny(
   return false;
 }
 
-export function hasAll(bits: Uint8Array, count: number): boolean {
-  for (let piece = 0; piece < count; piece++) if (!isIn(bits, piece)) return false;
-  return true;
+/** How many of the first `count` pieces are there. */
+export function countIn(bits: Uint8Array, count: number): number {
+  let found = 0;
+  for (let piece = 0; piece < count; piece++) if (isIn(bits, piece)) found += 1;
+  return found;
 }

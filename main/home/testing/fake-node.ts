@@ -133,6 +133,9 @@ export class FakeNode {
 
 /** Of a node that has no file, and takes none. */
 export const NO_FILES: Node['files'] = {
+  loaded: Promise.resolve(),
+  undelivered: 0,
+  findHolders: () => {},
   free: () => Promise.resolve(true),
   hasRoom: () => Promise.resolve(true),
   hear: () => {},

@@ -145,6 +145,8 @@ export const entry = {
       'This computer is offline, or its network keeps Lockstep from the internet. Another network may help, such as a phone’s hotspot. Lockstep keeps trying.',
     noAddress: (address: string) =>
       `Others don’t reach this computer yet, because it doesn’t have the address ${address}. Still waiting for it.`,
+    fileDamaged:
+      'The file is damaged on this computer. It is fetched again from somebody who has it.',
     notBackYet: 'Not connected since the computer slept. Lockstep keeps trying.',
     clock:
       'The clock of this computer is far from those of the others. Set its date and time, or you see wrong times and invitations end too early.',

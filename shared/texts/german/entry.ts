@@ -151,6 +151,8 @@ export const entry = {
       'Dieser Computer ist offline, oder sein Netz lässt Lockstep nicht ins Internet. Vielleicht hilft ein anderes, etwa der Hotspot eines Handys. Lockstep versucht es weiter.',
     noAddress: (address: string) =>
       `Andere erreichen diesen Computer noch nicht, weil er die Adresse ${address} nicht hat. Lockstep wartet darauf.`,
+    fileDamaged:
+      'Die Datei ist auf diesem Computer beschädigt. Sie wird neu von jemandem geholt, der sie hat.',
     notBackYet:
       'Seit der Computer geschlafen hat, besteht keine Verbindung. Lockstep versucht es weiter.',
     clock:
