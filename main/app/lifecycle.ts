@@ -15,6 +15,7 @@ import {
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { oneLine } from '../../shared/one-line.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { closingQuestion } from '../home/closing-question.ts';
 import type { Groups } from '../home/groups.ts';
 import type { Neighbours } from '../home/neighbours.ts';
 import type { Home } from '../home/home.ts';
@@ -120,21 +121,14 @@ function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): Abo
   return end.signal;
 }
 
-/** Asks about messages that nobody else has yet, if there are any. The end of the session is no time for questions. */
+/** Asks about messages and files that nobody else has yet, if there are any. The end of the session is no time for questions. */
 async function mayEnd(
   window: BrowserWindow,
   home: Home,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  const unsent = home.onlyHere;
-  if (unsent.length === 0 || sessionEnd.aborted) return true;
-  const messages = unsent.reduce((sum, group) => sum + group.messages, 0);
-  const names = unsent.map(({ name }) => oneLine(name));
-  return ask(window, sessionEnd, {
-    message: t.closing.question(messages, names),
-    detail: t.closing.words,
-    buttons: [t.closing.keepRunning, t.closing.close(messages)],
-  });
+  const question = closingQuestion(home.onlyHere);
+  return question === null || sessionEnd.aborted || ask(window, sessionEnd, question);
 }
 
 /** Tells somebody whom no group has let in yet that nobody waits in a closed app. */

@@ -8,6 +8,7 @@ import { t } from '../../shared/texts/texts.ts';
 import type { Leaving } from '../node/peer.ts';
 import { removeFolder, removeSetAside, setAside } from './group-folders.ts';
 import type { GroupRecord } from './groups.ts';
+import type { OnlyHere } from './closing-question.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
 import { groupOf, type Opening, toJoinOn, toReopen } from './opening.ts';
 import type { Viewer } from './viewer.ts';
@@ -69,11 +70,15 @@ export class Home {
     return this.list().some(({ phase }) => phase.kind === 'open');
   }
 
-  /** Groups in which this user has written something that nobody else has yet, and how many messages. */
-  get onlyHere(): readonly { readonly name: string; readonly messages: number }[] {
+  /** Groups in which this user has sent something that nobody else has yet, and how many messages and files. */
+  get onlyHere(): readonly OnlyHere[] {
     return this.list()
-      .map((group) => ({ name: group.card().name, messages: group.onlyHere }))
-      .filter(({ messages }) => messages > 0);
+      .map((group) => ({
+        name: group.card().name,
+        messages: group.onlyHere,
+        files: group.filesOnlyHere,
+      }))
+      .filter(({ files, messages }) => files + messages > 0);
   }
 
   /** Groups that nobody can join while this app is closed, although people are invited. */

@@ -7,7 +7,7 @@ import type { ProtocolRun } from '../../shared/view/row.ts';
 import { t } from '../../shared/texts/texts.ts';
 import type { Tile } from '../store/albums.ts';
 import type { ChatState } from '../store/chat-state.ts';
-import { isOnlyHere, isReadByAll } from '../store/holders.ts';
+import { isFileOnlyHere, isOnlyHere, isReadByAll } from '../store/holders.ts';
 import {
   awaitedBy,
   continuesGroup,
@@ -90,11 +90,15 @@ function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   const { author, seq } = row;
   const state = stateIn(chat, row);
   const isHeldBack = author === self && isOnlyHere(chat, row);
+  const digest = row.said.kind === 'text' ? row.said.file?.digest : undefined;
+  const file = digest === undefined ? undefined : chat.files.get(digest);
   return {
     name: authorIn(chat.status, author),
     colour: colourIn(chat.status, author),
     state,
     isHeldBack,
+    isUndelivered: author === self && file !== undefined && isFileOnlyHere(chat.status, file),
+    repairs: file?.repairs ?? 0,
     isRead: author === self && seq !== null && isReadByAll(chat, seq),
     awaited: awaitedBy(chat, isHeldBack ? 'unsent' : state),
   };

@@ -2,7 +2,7 @@
 import { Eye } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { MessageDetails as Details, Version } from '../../shared/ipc/contract.ts';
-import type { PeerKey } from '../../shared/model.ts';
+import { isThere, type PeerKey } from '../../shared/model.ts';
 import { t } from '../../shared/texts/texts.ts';
 import { holdersOf, readersOf } from '../store/holders.ts';
 import { versionsOf } from '../store/references.ts';
@@ -19,7 +19,7 @@ export function MessageDetails(props: {
   readonly onClose: () => void;
 }) {
   const { message, onClose } = props;
-  const { author, id, sentAt, seq } = message;
+  const { author, id, said, sentAt, seq } = message;
   const { watchProtocol } = useActions();
   const details = useDetails(id);
   const conversation = useChat((state) => state.conversation);
@@ -57,6 +57,9 @@ export function MessageDetails(props: {
             </dd>
           </>
         )}
+        {said.kind === 'text' && said.file !== undefined && (
+          <FileHolders digest={said.file.digest} />
+        )}
         {readers.length > 0 && (
           <>
             <dt>{t.about.readBy}</dt>
@@ -70,6 +73,27 @@ export function MessageDetails(props: {
       </button>
       {earlier.length > 0 && <EarlierTexts versions={earlier} />}
     </Dialog>
+  );
+}
+
+/** The app asks those who are here when the details open. */
+function FileHolders({ digest }: { readonly digest: string }) {
+  const status = useChat((state) => state.status);
+  const file = useChat(({ files }) => files.get(digest));
+  if (file === undefined) return null;
+  const gone = (status?.members ?? []).filter((member) => !isThere(member));
+  const others = file.holders.filter((holder) => !gone.some(({ key }) => key === holder));
+  const names = others.map((key) => authorIn(status, key));
+  if (file.here === file.size) names.push(t.words.you);
+  return (
+    <>
+      <dt>{t.delivery.holders}</dt>
+      <dd>
+        <Sentence
+          of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
+        />
+      </dd>
+    </>
   );
 }
 

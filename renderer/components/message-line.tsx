@@ -12,7 +12,7 @@ import { readersOf } from '../store/holders.ts';
 import { isText, type MessageRow, type TextRow } from '../store/rows.ts';
 import { authorIn, canSpeak, isAdmin } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { formatFull, formatTime, formatWritten, isoTime } from '../text/dates.ts';
+import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../text/dates.ts';
 import { MessageText } from '../text/message-text.tsx';
 import { AttachedFile } from './attachment.tsx';
 import { Avatar } from './avatar.tsx';
@@ -44,6 +44,10 @@ type MessageLineProps = MessageRow &
     readonly awaited: string;
     /** One's own message, which nobody else has yet. */
     readonly isHeldBack: boolean;
+    /** One's own message, whose file nobody else has had yet. */
+    readonly isUndelivered: boolean;
+    /** How often its file was damaged and has become whole again. */
+    readonly repairs: number;
     /** One's own message, which everybody has read. */
     readonly isRead: boolean;
     /** First of a group of an author's rows: it carries the name. */
@@ -57,6 +61,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const written = formatFull(sentAt);
+  const arrived = describeArrival(props);
   const { isActive: isBusy, ...signs } = useActive(id);
   // Only the tooltip names them, so the other rows are spared the work.
   const readers = useChat((chat) =>
@@ -72,7 +77,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   return (
     <article
       className="row row-message"
-      aria-label={`${name}, ${time}, ${words.short}`}
+      aria-label={[name, time, arrived, words.short].filter((part) => part !== '').join(', ')}
       data-seq={seq ?? undefined}
       data-state={state}
       data-message={id}
@@ -80,6 +85,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-first={first}
       data-late={isLate}
       data-held-back={props.isHeldBack}
+      data-undelivered={waitsForFile(props)}
       data-tile={columns > 1}
       data-open={props.isOpen}
       data-chosen={isText(props) ? isChosen : undefined}
@@ -107,6 +113,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       <RowNumber
         text={words.place}
         gap={gap}
+        note={words.note}
         title={`${words.long}\n${written}`}
         tick={author === self ? tickOf(props) : null}
       />
@@ -136,9 +143,17 @@ function MessageHead(
       <time className="row-time" dateTime={isoTime(sentAt)} title={written}>
         {time}
       </time>
+      {props.arrivedAt !== undefined && (
+        <span className="row-arrived">{describeArrival(props)}</span>
+      )}
       {topic !== undefined && <TopicLabel topic={topic} isReachable={isActive} />}
     </header>
   );
+}
+
+/** Empty for a message that has come in time. */
+function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string {
+  return arrivedAt === undefined ? '' : t.delivery.arrived(formatArrival(arrivedAt, sentAt, today));
 }
 
 /** For album.css. */
@@ -194,7 +209,14 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
     <div className="row-body">
       {re !== undefined && <Quote id={re} isReachable={isActive} />}
       {file !== undefined && (
-        <AttachedFile message={id} file={file} isReachable={isActive} isTile={props.columns > 1} />
+        // A picture or a player that has failed on damaged bytes begins anew.
+        <AttachedFile
+          key={props.repairs}
+          message={id}
+          file={file}
+          isReachable={isActive}
+          isTile={props.columns > 1}
+        />
       )}
       {(file === undefined || text !== '') && (
         <MessageText
@@ -233,7 +255,9 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
 }
 
 /** The sign beside one's own message; null where nothing comes of it any more. */
-function tickOf({ isHeldBack, isRead, state }: MessageLineProps): Tick | null {
+function tickOf(row: MessageLineProps): Tick | null {
+  const { isHeldBack, isRead, state } = row;
+  if (waitsForFile(row)) return 'waits';
   switch (state) {
     case 'final':
       if (isHeldBack) return 'waits';
@@ -247,6 +271,11 @@ function tickOf({ isHeldBack, isRead, state }: MessageLineProps): Tick | null {
     case 'stranded':
       return null;
   }
+}
+
+/** Others have the message, and nobody has its file. */
+function waitsForFile({ isHeldBack, isUndelivered, state }: MessageLineProps): boolean {
+  return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
 }
 
 /** The system's own menu copies links and selected words. */
@@ -303,18 +332,18 @@ function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
 
 /** What stands in the number's place, and what it means in short and in full. */
 function describeState(
-  row: Pick<
-    MessageLineProps,
-    'author' | 'awaited' | 'isHeldBack' | 'isRead' | 'self' | 'seq' | 'state'
-  >,
+  row: MessageLineProps,
   readers: string,
 ): {
   readonly place: string;
   readonly short: string;
   readonly long: string;
+  readonly note?: string;
 } {
   const number = String(row.seq);
   const place = `#${number}`;
+  if (waitsForFile(row))
+    return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
   const reach = row.isRead ? t.states.read.long : t.states.arrived.long(readers);
   const came = row.author === row.self ? `${reach}\n` : '';
   switch (row.state) {

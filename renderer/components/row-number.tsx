@@ -17,12 +17,15 @@ export function RowNumber(props: {
   /** What took the numbers before this one; the tooltip begins with it. */
   readonly gap?: string;
   readonly tick?: Tick | null;
+  /** A few words below the number. They take no room from the row. */
+  readonly note?: string | undefined;
 }) {
-  const { gap = '', text, tick = null, title } = props;
+  const { gap = '', note, text, tick = null, title } = props;
   return (
     <span className="row-number" title={gap === '' ? title : `${gap}\n${title ?? ''}`}>
       {tick !== null && <TickSign tick={tick} />}
       {text}
+      {note !== undefined && <span className="row-number-note">{note}</span>}
     </span>
   );
 }

@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { FileState, MessageId } from '../../shared/model.ts';
 import { type Attachment, isVoice } from '../../shared/record/attachment.ts';
 import { t } from '../../shared/texts/texts.ts';
+import { awaitedHolders } from '../store/holders.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 
 /** Pictures and voice messages come when their row is on screen, if they are not larger than this, bytes. */
@@ -23,7 +24,9 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   const { fetchFile, needFile } = useActions();
   const state = useChat(({ files }) => files.get(file.digest));
   const hasAsked = useRef(false);
-  useEffect(() => needFile(message), [message, needFile]);
+  // A snapshot forgets all files, and the row may stay on screen through it. It brings a new phase each time.
+  const phase = useChat((chat) => chat.phase);
+  useEffect(() => needFile(message), [message, needFile, phase]);
   const isMissing =
     state !== undefined && state.here < state.size && !state.isWanted && !state.isHeldBack;
   const comesAlone = (file.media === 'picture' || isVoice(file)) && file.size <= AUTO_BYTES_MAX;
@@ -67,12 +70,14 @@ export function Transfer(props: TransferProps) {
   );
 }
 
-export function TransferWords({ of: { here, size, sources } }: { readonly of: FileState }) {
+export function TransferWords({ of }: { readonly of: FileState }) {
+  const { here, size, sources } = of;
+  const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
   // Somebody may answer in a moment.
   if (sources === 0) {
     return (
       <span className="transfer-nobody" title={t.files.nobodyHint}>
-        {t.files.nobody}
+        {awaited === '' ? t.files.nobody : t.delivery.waitsFor(awaited)}
       </span>
     );
   }

@@ -1,10 +1,16 @@
 /**
- * The members that have a message on disk, as far as this computer knows. Pure.
+ * The members that have a message or its file on disk, as far as this computer knows. Pure.
  */
-import { isThere, type PeerKey, type Seq } from '../../shared/model.ts';
+import {
+  type FileState,
+  isThere,
+  type NodeStatus,
+  type PeerKey,
+  type Seq,
+} from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
 import type { MessageRow } from './rows.ts';
-import { authorIn, canSpeak } from './selectors.ts';
+import { authorIn, awaitedAmong, canSpeak, peopleOf } from './selectors.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
@@ -67,4 +73,18 @@ export function isOnlyHere(
   if (status.peers.some(({ connected }) => connected)) return false;
   const { lacking, stored } = holdersOf({ presence, status }, message);
   return lacking.length > 0 && stored.length === 1;
+}
+
+/** Whether this user has sent a file that no other member has had yet, although there are some. */
+export function isFileOnlyHere(status: NodeStatus | null, { isUndelivered }: FileState): boolean {
+  if (!isUndelivered || status === null || !canSpeak(status)) return false;
+  return status.members.some((member) => member.key !== status.key && isThere(member));
+}
+
+/** Whose return a missing file waits for: “Ann”, or “Ann or Ben”. Empty if nobody who is away is known to have it. */
+export function awaitedHolders(status: NodeStatus | null, { holders }: FileState): string {
+  const away = status === null ? [] : peopleOf(status).away;
+  // Senders come first among the holders.
+  const having = holders.flatMap((holder) => away.filter(({ key }) => key === holder));
+  return awaitedAmong(having) || awaitedAmong(having.slice(0, 1));
 }

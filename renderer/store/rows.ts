@@ -36,6 +36,8 @@ export interface MessageRow {
   readonly settled?: List | undefined;
   readonly topic?: TopicId | undefined;
   readonly sentAt: number;
+  /** When it came here, if that was long after it was written. */
+  readonly arrivedAt?: number | undefined;
   /** What happened in the protocol since the row above. */
   readonly protocol: ProtocolRun | null;
 }
@@ -170,7 +172,7 @@ function messageIn(
   said: WaitingRow | Extract<Row, Pick<MessageWhat, 'kind'>>,
   standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'settled'>,
 ): MessageRow {
-  const { author, id, sentAt, topic } = said;
+  const { arrivedAt, author, id, sentAt, topic } = said;
   return {
     kind: 'message',
     id,
@@ -178,6 +180,7 @@ function messageIn(
     sentAt,
     said,
     ...(topic !== undefined && { topic }),
+    ...(arrivedAt !== undefined && { arrivedAt }),
     ...standing,
   };
 }
@@ -226,6 +229,7 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
     above?.kind === 'message' &&
     row.author === above.author &&
     row.topic === above.topic &&
+    Math.abs((row.arrivedAt ?? 0) - (above.arrivedAt ?? 0)) <= GROUP_MS_MAX &&
     Math.abs(row.sentAt - above.sentAt) <= GROUP_MS_MAX
   );
 }

@@ -90,11 +90,19 @@ export function describeWriters({ presence, status }: ChatState): string {
 }
 
 /** Whether somebody has read everything; empty where that is not known. */
-export function describeReading({ conversation, presence }: ChatState, who: PersonKey): string {
+export function describeReading(
+  { conversation, presence, status }: ChatState,
+  who: PersonKey,
+): string {
   const seq = presence.readTo[who] ?? 0;
   const last = finalRowAt(conversation, conversation.places)?.seq;
   if (seq === 0 || last === undefined) return '';
-  return seq < last ? t.people.hasReadSome : t.people.hasReadAll;
+  if (seq < last) return t.people.hasReadSome;
+  const waiting = conversation.onTop.rows.filter(({ author }) => author !== who);
+  if (waiting.length === 0) return t.people.hasReadAll;
+  // Read receipts name numbers. Somebody who is here may have read what has only a provisional place.
+  const isHere = status !== null && peopleOf(status).here.some(({ key }) => key === who);
+  return isHere && waiting.every(({ n }) => n !== null) ? '' : t.people.hasReadSome;
 }
 
 /** Since when somebody is away: “since yesterday”; empty for those who are here, or were never met. */

@@ -84,6 +84,12 @@ export function formatWritten(at: number, now: number): string {
   return t.dates.written(dayInSentence(at, now), formatTime(at));
 }
 
+/** “07:20” on the day on which the message was written, else “yesterday, 07:20”. */
+export function formatArrival(at: number, writtenAt: number, now: number): string {
+  const time = formatTime(at);
+  return dayOf(at) === dayOf(writtenAt) ? time : `${dayInSentence(at, now)}, ${time}`;
+}
+
 /** “07:20” for today, “yesterday”, “12 December”: in the middle of a sentence. */
 export function formatSince(at: number, now: number): string {
   return dayOf(at) === dayOf(now) ? formatTime(at) : dayInSentence(at, now);

@@ -5,6 +5,7 @@
  */
 import { app } from './english/app.ts';
 import { conversation } from './english/conversation.ts';
+import { delivery } from './english/delivery.ts';
 import { entry } from './english/entry.ts';
 import { group } from './english/group.ts';
 import { invite } from './english/invite.ts';
@@ -27,6 +28,7 @@ export const english = {
   ...sight,
   ...status,
   ...conversation,
+  ...delivery,
   ...together,
 };
 

@@ -15,6 +15,7 @@
 import type { Texts } from './english.ts';
 import { app } from './german/app.ts';
 import { conversation } from './german/conversation.ts';
+import { delivery } from './german/delivery.ts';
 import { entry } from './german/entry.ts';
 import { group } from './german/group.ts';
 import { invite } from './german/invite.ts';
@@ -37,5 +38,6 @@ export const german = {
   ...sight,
   ...status,
   ...conversation,
+  ...delivery,
   ...together,
 } satisfies Texts;
