@@ -65,7 +65,7 @@ async function deleteFile(cluster: Cluster, message: string): Promise<void> {
 
 test('a large file comes when somebody wants it, and goes on after a crash', async () => {
   await onThree(async ({ cluster }) => {
-    const film = makeFile('film.mp4', 40_000_000);
+    const film = makeFile('film.mp4', 105_000_000);
     const message = await sendFile(cluster.peer(1), film.path);
     const own = await digestOf(cluster.peer(2), message);
     expect(bytesOnDisk(cluster, 2)).toEqual([]);
@@ -108,25 +108,22 @@ test('Ada is killed before anybody has all of her film, and each of the others l
   });
 });
 
-test('wrong bytes are not taken, and the right ones come from somebody else', async () => {
+test('a damaged copy is not served, and the right bytes come from somebody else', async () => {
   await onThree(async ({ cluster }) => {
+    await cluster.peer(3).kill();
     const { bytes, path } = makeFile('film', 12_000_000);
     const message = await sendFile(cluster.peer(1), path);
-    const [, ben, cleo] = [1, 2, 3].map((id) => cluster.peer(id)) as [
-      never,
-      PeerProcess,
-      PeerProcess,
-    ];
-    await fetchFile(ben, message);
+    const ben = cluster.peer(2);
     const digest = await arrived(ben, message);
     await cluster.peer(1).kill();
-    // Ben still says that he has all of it.
     writeFileSync(join(cluster.dataOf(2), 'files.noindex', digest), randomBytes(bytes.length));
-    await fetchFile(cleo, message);
-    await cleo.until('the list of its pieces', () => has(cluster, 3, digest));
+    const cleo = await cluster.startPeer(3);
+    await ben.until('the damage is noticed', () => !hasWhole(cluster, 2, digest));
     await cluster.startPeer(1);
     await arrived(cleo, message);
-    expect((await copyFrom(cleo, message)).equals(bytes)).toBe(true);
+    await ben.until('the repair', () => hasWhole(cluster, 2, digest));
+    for (const peer of [ben, cleo])
+      expect((await copyFrom(peer, message)).equals(bytes)).toBe(true);
     await deleteFile(cluster, message);
   });
 });

@@ -161,9 +161,9 @@ describe('the quota', () => {
     await arrived(await start(2, log, new Room(() => 100_000)), id);
   });
 
-  test('lets new files of up to 10 MB come by themselves', async () => {
+  test('lets new files of up to 100 MB come by themselves', async () => {
     const ben = await start(2);
-    const films = [10_000_000, 110_000_000].map((size, n) => record(1, keyOf(n), size));
+    const films = [100_000_000, 110_000_000].map((size, n) => record(1, keyOf(n), size));
     await vi.waitFor(() =>
       expect(films.map(({ id }) => ben.stateOf(id)?.isWanted)).toEqual([true, false]),
     );

@@ -1,5 +1,5 @@
 /**
- * The files of a group: which ones its records name, which bytes are here, and who else has them. New ones of up to 10 MB come
+ * The files of a group: which ones its records name, which bytes are here, and who else has them. New ones of up to 100 MB come
  * by themselves, the rest when somebody wants them. A peer that keeps everything for the group wants them all.
  */
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ import type { Parts } from './parts.ts';
 /** No ending that a search of the system looks into. */
 const FOLDER = 'files.noindex';
 /** Files up to this size come by themselves, if they are not older than this, milliseconds. */
-const AUTO_BYTES_MAX = 10 * 1024 * 1024;
+const AUTO_BYTES_MAX = 100 * 1024 * 1024;
 const NEW_MS = 7 * 86_400_000;
 /** A file that somebody uses stays for this long at least, milliseconds. Further uses in that time are not noted. */
 const USE_MS = 3_600_000;
