@@ -73,12 +73,19 @@ function Invitation({
   const { openDialog } = useActions();
   const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites();
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
+  // The dialog covers the notice, and a wrong clock matters most here.
+  const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const works =
     own !== null &&
     (friends !== 'elsewhere' || leadsElsewhere(seedsIn(own.link), self.id, anywhere));
   return (
     <>
       {friends === 'here' && <VisibleNearby />}
+      {clock !== null && (
+        <p className="dialog-note" role="alert">
+          {clock}
+        </p>
+      )}
       {works && <ToSend friends={friends} link={own.link} self={self} onCopy={keep} />}
       {own !== null && !works && <NotElsewhere isBlocked={anywhere === 'blocked'} />}
       {own === null && isMaking && <UnderWay friends={friends} />}

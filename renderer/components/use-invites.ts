@@ -33,8 +33,6 @@ export function useInvites() {
   const { makeInvite, revokeInvite } = useActions();
   const { invites, load, own } = useOpenInvites();
   const [problem, setProblem] = useState<string | null>(null);
-  // The dialog covers the notice, and a wrong clock matters most here.
-  const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const [isMaking, setMaking] = useState(false);
   const hasMade = useRef(false);
   /** Made in this dialog and not copied yet: one with other terms takes its place. */
@@ -67,7 +65,7 @@ export function useInvites() {
     own,
     /** There will be one in a moment. */
     isMaking: isMaking || invites === null,
-    problem: problem ?? clock,
+    problem,
     make,
     takeBack: async (invite: InviteKey): Promise<void> => {
       if (invite === unsent.current) unsent.current = null;
