@@ -12,6 +12,7 @@ import {
   joinPeer,
   NO_INVITES,
   SILENT,
+  startPeer,
   temporaryFolder,
   until,
   valueOf,
@@ -19,9 +20,7 @@ import {
 import { openGroups } from './groups.ts';
 import { atHome } from './testing/at-home.ts';
 
-/** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
-async function leftAlone() {
-  const root = temporaryFolder();
+function appAt(root: string) {
   const groups = openGroups(root, SILENT);
   const { home, viewer } = atHome(
     (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
@@ -32,6 +31,13 @@ async function leftAlone() {
     groups.flush();
   };
   onTestFinished(close);
+  return { close, groups, home, viewer };
+}
+
+/** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
+async function leftAlone() {
+  const root = temporaryFolder();
+  const { close, groups, home, viewer } = appAt(root);
   await viewer.startGroup({ id: 1, name: 'Ada', host: '127.0.0.1', port: 0, groupName: 'Lab' });
   const ref = viewer.selected ?? '';
   const ada = await until(() => must(home.get(ref)?.participant, 'the group is open'));
@@ -55,6 +61,7 @@ async function leftAlone() {
   return {
     groups,
     ref,
+    root,
     settings,
     viewer,
     close,
@@ -83,6 +90,21 @@ test('a deletion that is not final takes the text out of search, exports and all
     SECRET.test(readFileSync(join(folder, name), 'latin1')),
   );
   expect(holding).toEqual([]);
+}, 60_000);
+
+test('a view that has missed such a deletion carries it out at the next start', async () => {
+  const { close, folder, message, ref, root } = await leftAlone();
+  await close();
+  const { peer } = await startPeer(1, { data: folder });
+  valueOf(await peer.speech.deleteMessage({ message }));
+  await peer.close();
+  const view = (): string => readFileSync(join(folder, 'view.db'), 'latin1');
+  expect(view()).toMatch(SECRET);
+  const again = appAt(root);
+  await again.home.openAll();
+  await until(() => expect(again.home.get(ref)?.phase.kind).toBe('open'));
+  await again.close();
+  expect(view()).not.toMatch(SECRET);
 }, 60_000);
 
 test('a deletion takes the drafts that edit its message, in every topic', async () => {
