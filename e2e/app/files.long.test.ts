@@ -188,7 +188,7 @@ test('what can’t be sent as it is, is told before it is sent', async () => {
   ]);
   expect(await cards.getByRole('listitem').count()).toBe(3);
   await cards.getByText(t.files.size(0)).waitFor();
-  await page.getByText(t.files.othersTellPlace).waitFor();
+  await page.getByText(t.files.keepsPlace('IMG_1.heic', 0)).waitFor();
   await ada.say('All of it');
   for (const name of ['Nothing.txt', 'IMG_1.heic', 'Wall.gif']) {
     await ada.conversation.getByRole('group', { name: fileNamed(name) }).waitFor();
