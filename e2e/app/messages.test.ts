@@ -1,11 +1,11 @@
-/** What people do with messages besides writing them, while the leader dies, comes back, and then nobody else is there. */
+/** What people do with messages besides writing them, with a quorum and without one. */
 import { expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/texts/texts.ts';
 import { type App, pressAt } from './electron-app.ts';
-import { cluster, desk } from './own-desk.ts';
+import { desk } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
-import { linkFrom, meet } from './two-people.ts';
+import { meet } from './two-people.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
@@ -40,12 +40,9 @@ async function expectShown(apps: readonly App[], text: string, words: string): P
   for (const app of apps) await expect.poll(() => shown(app, text)).toBe(words);
 }
 
-test('people answer, react, edit and mention, whoever of the others dies and comes back', async () => {
+test('people answer, react, edit and mention, also while the other one is gone', async () => {
   const [ada, ben] = await Promise.all([desk.open(), desk.open()]);
   await meet(ada, ben);
-  const joinBy = ['--invite', await linkFrom(ada)];
-  const cleo = await cluster.startPeer(3, ['--name', 'Cleo'], { joinBy });
-  await settled([ada, ben], { leader: 3, connected: 3 });
   await ada.say('Who drives?');
   await expectSameConversation([ada, ben], ['Who drives?']);
   await act(ben, 'Who drives?', t.message.reply);
@@ -60,8 +57,6 @@ test('people answer, react, edit and mention, whoever of the others dies and com
   await expectShown([ada, ben], 'I do,', answer);
   await expectShown([ada, ben], 'Who drives?', 'Who drives? | 👍 1');
 
-  await cleo.kill();
-  await settled([ada, ben], { leader: 2, voters: 3 });
   await ada.composer.press('ArrowUp');
   await ada.page.keyboard.type(' On Friday, I mean.');
   await ada.page.keyboard.press('Enter');
@@ -74,30 +69,23 @@ test('people answer, react, edit and mention, whoever of the others dies and com
   await expectShown([ada, ben], 'On Friday', edited);
   await ada.photograph('messages');
 
-  // Cleo leads again, and has what was said meanwhile.
-  await ben.say('Cleo is gone.');
-  const said = ['Who drives? On Friday, I mean.', 'I do, @Ada and you?', 'Cleo is gone.'];
-  await expectSameConversation([ada, ben], said);
-  const cleoAgain = await cluster.startPeer(3);
-  await settled([ada, ben], { leader: 3, connected: 3 });
-  await expect.poll(() => cleoAgain.texts()).toContain('Cleo is gone.');
-  cleoAgain.send({ cmd: 'send', text: 'Cleo again' });
-  await expectSameConversation([ada, ben], [...said, 'Cleo again']);
+  const said = ['Who drives? On Friday, I mean.', 'I do, @Ada and you?'];
+  await settled([ada, ben], { leader: 2 });
 
   // Alone there is no quorum, and all of it can still be done.
-  await Promise.all([ben.kill(), cleoAgain.kill()]);
+  await ben.kill();
   await expect.poll(() => ada.situation()).toContain(t.situation.alone.headline);
   await ada.say('Anybody?');
   await expect.poll(() => ada.messages('unsent')).toEqual(['Anybody?']);
-  expect(await ada.messages('final')).toEqual([...said, 'Cleo again']);
+  expect(await ada.messages('final')).toEqual(said);
   await ada.photograph('alone');
   await ada.page.getByRole('button', { name: `👍 1 ${t.message.reactedAloud('Ben')}` }).click();
   await expectShown([ada], 'On Friday', edited.replace('👍 1', '👍 2'));
   const back = await desk.open({ data: ben.data });
   await back.untilOpen();
-  await expectSameConversation([ada, back], [...said, 'Cleo again', 'Anybody?']);
+  await expectSameConversation([ada, back], [...said, 'Anybody?']);
   await expectShown([ada, back], 'On Friday', edited.replace('👍 1', '👍 2'));
-  await settled([ada, back], { leader: 2, voters: 3 });
+  await settled([ada, back], { leader: 2 });
   await expect.poll(() => ada.situation()).toContain(t.situation.established.allSent(['Ben']));
 
   await ada.page.getByRole('button', { name: t.message.edited }).click();

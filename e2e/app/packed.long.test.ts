@@ -15,11 +15,13 @@ import { projectNode, root } from '../../scripts/lib/paths.mjs';
 import { capture } from '../../scripts/lib/processes.mjs';
 import { fingerprint, targets } from '../../scripts/lib/freshness.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
+import { t } from '../../shared/texts/texts.ts';
+import { english as protocol } from '../../playground/texts/en.ts';
 import { packagesIn } from '../bundled-packages.ts';
+import { PATIENCE_MS } from './electron-app.ts';
 import { openReleases, type Releases } from './releases.ts';
 
 const packLimitMs = 180_000;
-const patienceMs = 20_000;
 const output = join(root, 'release', findElectron()?.kind === 'stand-in' ? 'not-for-release' : '');
 
 let folder: string;
@@ -38,7 +40,7 @@ beforeAll(async () => {
   releases = await openReleases(folder);
   await packIfStale();
   writeFileSync(releaseSettings(), releases.settings);
-}, packLimitMs + patienceMs);
+}, packLimitMs + PATIENCE_MS);
 
 afterAll(async () => {
   await browser?.close();
@@ -58,22 +60,22 @@ test('the packaged program opens and offers to join a group', async () => {
   const page = await openPacked();
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
-  await page.getByRole('button', { name: 'I have an invitation' }).waitFor({ timeout: patienceMs });
+  await page.getByRole('button', { name: t.start.invite.door }).waitFor();
   expect({ errors, title: await page.title(), address: new URL(page.url()).protocol }).toEqual({
     errors: [],
     title: expect.stringContaining('Lockstep'),
     address: expect.not.stringMatching(/^(?:file|https?):/),
   });
   // The SQLite addon loads from the package: a group can be started on it.
-  await page.getByRole('button', { name: 'Start a group' }).click();
-  await page.getByLabel('Your name').fill('Ada');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page.getByRole('textbox', { name: /message/i }).waitFor({ timeout: patienceMs });
+  await page.getByRole('button', { name: t.start.start.door }).click();
+  await page.getByLabel(t.start.name).fill('Ada');
+  await page.getByRole('button', { name: t.start.start.button, exact: true }).click();
+  await page.getByRole('textbox', { name: t.composer.field }).waitFor();
   // So do those of the public network, here a small one: it hears of this peer.
-  await page.getByRole('button', { name: 'Invite people' }).click();
-  await page.getByRole('button', { name: 'Somewhere else' }).click();
-  const link = page.getByLabel('Invite link', { exact: true });
-  await expect.poll(() => link.inputValue(), { timeout: patienceMs }).toMatch(/\.dht\.alt:1/);
+  await page.getByRole('button', { name: t.invite.title }).click();
+  await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
+  const link = page.getByLabel(t.invite.link, { exact: true });
+  await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
 });
 
 test('everything by others in it is named beside it', () => {
@@ -91,15 +93,15 @@ test('its lab starts three peers, though the package runs no plain Node', async 
   const page = browser?.contexts()[0]?.pages()[0];
   // The invite is still open.
   await page?.keyboard.press('Escape');
-  await page?.getByRole('button', { name: 'New group', exact: true }).click();
+  await page?.getByRole('button', { name: t.words.newGroup, exact: true }).click();
   const [lab] = await Promise.all([
     page?.context().waitForEvent('page'),
-    page?.getByRole('button', { name: 'For the curious' }).click(),
+    page?.getByRole('button', { name: t.sight.tryIt }).click(),
   ]);
   const heads = lab?.locator('.lane-head');
   const cleo = heads?.filter({ hasText: 'Cleo' });
-  await cleo?.getByText('leads', { exact: true }).waitFor({ timeout: patienceMs });
-  await expect.poll(() => heads?.count(), { timeout: patienceMs }).toBe(3);
+  await cleo?.getByText(protocol.doing('leads', null), { exact: true }).waitFor();
+  await expect.poll(() => heads?.count()).toBe(3);
 });
 
 // Elsewhere a new version is an installer.
@@ -108,11 +110,11 @@ test.runIf(process.platform === 'linux')('a new version starts with a click', as
   const ended = new Promise((resolve) => {
     program?.once('exit', (code, signal) => resolve(signal ?? code));
   });
-  await page?.getByRole('button', { name: `Version ${releases.version} is here` }).click();
+  await page?.getByRole('button', { name: t.update.line(releases.version) }).click();
   await page?.getByText('Everything is faster.').waitFor();
-  await page?.getByRole('button', { name: 'Start it now' }).click();
+  await page?.getByRole('button', { name: t.update.restart }).click();
   expect(await ended, complaints).toBe(0);
-  await expect.poll(() => releases.hasStarted(), { timeout: patienceMs }).toBe(true);
+  await expect.poll(() => releases.hasStarted()).toBe(true);
 });
 
 async function packIfStale(): Promise<void> {
@@ -174,7 +176,8 @@ async function openPacked(): Promise<Page> {
   browser = await chromium.connectOverCDP(await debuggingAddress(program));
   const [context] = browser.contexts();
   if (context === undefined) throw new Error('The program has no browser context.');
-  return context.pages()[0] ?? (await context.waitForEvent('page', { timeout: patienceMs }));
+  context.setDefaultTimeout(PATIENCE_MS);
+  return context.pages()[0] ?? (await context.waitForEvent('page'));
 }
 
 /** Chromium says on stderr where it can be watched. */
@@ -182,7 +185,7 @@ function debuggingAddress(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
       () => reject(new Error(`No debugging port:\n${complaints}`)),
-      patienceMs,
+      PATIENCE_MS,
     );
     child.stderr?.setEncoding('utf8').on('data', (more: string) => {
       complaints += more;

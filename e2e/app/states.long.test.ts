@@ -5,38 +5,33 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { chainHash } from '../../main/record/proofs.ts';
 import { unsignedText } from '../../shared/record/testing/unsigned.ts';
 import type { EntryKind } from '../../shared/protocol/types.ts';
 import { readUuid } from '../../shared/protocol/uuid.ts';
 import { ChaosProxy } from '../../main/lab/proxy.ts';
-import { Cluster } from '../processes/cluster.ts';
+import { t } from '../../shared/texts/texts.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { freePort } from '../free-port.ts';
 import { openStoredRows } from '../stored-rows.ts';
-import { type App, Desk, PATIENCE_MS } from './electron-app.ts';
+import type { App } from './electron-app.ts';
+import { cluster, desk } from './own-desk.ts';
+import { settled } from './settled.ts';
+import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
-const patient = { timeout: PATIENCE_MS };
 /** For what takes a long history its time, milliseconds. */
 const LONG_MS = 60_000;
 
-let desk: Desk;
-let cluster: Cluster;
 let proxy: ChaosProxy | null = null;
 
-beforeEach(() => {
-  desk = new Desk();
-  cluster = new Cluster();
-});
-
-afterEach(async ({ task }) => {
-  if (task.result?.state === 'fail') await desk.keepTraces(task.name);
-  await desk.close();
-  await cluster.close();
+afterEach(async () => {
   await proxy?.close();
   proxy = null;
 });
+
+const { alone, catchingUp, diverged, established, few, synchronising } = t.situation;
+const ALONE = `${alone.headline} ${alone.detail(t.or(['Ben', 'peer_2']))}`;
 
 /** Headless peers with these ids, the first of them the founder. */
 async function startPeers(...ids: readonly number[]): Promise<readonly PeerProcess[]> {
@@ -55,15 +50,11 @@ async function joinAs(id: number, invite: string, port?: number): Promise<App> {
   return app;
 }
 
-/** All of them are connected, and Ada is a member for good. So a peer that dies now plays no part in her joining. */
-async function untilJoined(app: App, members: number): Promise<void> {
+/** Peers 1 to 3 are connected, and Ada is a member for good. So a peer that dies now plays no part in her joining. */
+async function untilJoined(app: App): Promise<void> {
   const notes = async () => (await app.rows()).map(({ text }) => text);
-  await expect.poll(notes, patient).toContainEqual(expect.stringContaining('Ada joined'));
-  await expect.poll(() => app.voters(), patient).toContain(`${members} of ${members} connected`);
-}
-
-async function inviteOf(peer: PeerProcess): Promise<string> {
-  return peer.invite();
+  await expect.poll(notes).toContainEqual(expect.stringContaining(t.rows.joined(['Ada'])));
+  await settled([app], { leader: 3, connected: 3 });
 }
 
 /** Text and number of every final message that a headless peer was told. */
@@ -82,40 +73,36 @@ async function shownNumbered(app: App): Promise<readonly unknown[]> {
 
 test('alone one writes all the same, and it goes out when somebody comes', async () => {
   const ben = await cluster.startPeer(1, ['--name', 'Ben']);
-  const app = await joinAs(3, await inviteOf(ben));
+  const app = await joinAs(3, await ben.invite());
   // The invite names everybody, also whom this window comes to know later.
-  await app.page.getByRole('button', { name: 'Invite', exact: true }).click();
-  const link = app.page.getByRole('dialog').getByLabel('Invite link', { exact: true });
+  await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  const link = app.page.getByRole('dialog').getByLabel(t.invite.link, { exact: true });
   const invited = async (): Promise<readonly string[]> => {
     const seeds = new URLSearchParams((await link.inputValue()).split('?')[1]).getAll('seed');
     return seeds.map((seed) => seed.split(':')[0] ?? '').toSorted();
   };
-  await expect.poll(invited, patient).toEqual(['1', '3']);
+  await expect.poll(invited).toEqual(['1', '3']);
   const two = await cluster.startPeer(2);
-  await expect.poll(invited, patient).toEqual(['1', '2', '3']);
+  await expect.poll(invited).toEqual(['1', '2', '3']);
   await app.page.keyboard.press('Escape');
 
-  await untilJoined(app, 3);
+  await untilJoined(app);
   await Promise.all([ben.kill(), two.kill()]);
-  await expect
-    .poll(() => app.situation(), patient)
-    .toBe('Nobody else is here. Your messages are sent as soon as Ben or peer_2 is back.');
+  await expect.poll(() => app.situation()).toBe(ALONE);
   await app.say('Is anybody there?');
   const row = app.page.locator('article[data-state=unsent]');
   await expect
-    .poll(() => row.getAttribute('aria-label'), patient)
-    .toMatch(/^Ada, .*, not sent yet$/);
-  const composer = app.page.getByRole('form', { name: 'Write a message' });
-  await expect
-    .poll(() => composer.innerText(), patient)
-    .toContain('Your messages are sent as soon as');
+    .poll(() => row.getAttribute('aria-label'))
+    .toMatch(like(`Ada, ${ANY}, ${t.states.unsent.short}`));
+  const composer = app.page.getByRole('form', { name: t.composer.title });
+  await expect.poll(() => composer.innerText()).toMatch(like(alone.detail(ANY)));
   await app.photograph('not-sent');
 
   const back = await Promise.all([cluster.startPeer(1), cluster.startPeer(2)]);
-  await expect.poll(() => app.messages('final'), patient).toEqual(['Is anybody there?']);
+  await expect.poll(() => app.messages('final')).toEqual(['Is anybody there?']);
   await expect
-    .poll(() => app.situation(), patient)
-    .toBe('You, Ben and peer_2 are online. Your computer leads: it numbers the messages.');
+    .poll(() => app.situation())
+    .toBe(`${established.allSent(['Ben', 'peer_2'])} ${established.you}`);
   for (const peer of back) {
     await peer.until('the message is final', () => numbered(peer).length === 1);
     expect(numbered(peer)).toEqual(await shownNumbered(app));
@@ -126,18 +113,35 @@ test('alone one writes all the same, and it goes out when somebody comes', async
   await Promise.all(back.map((peer) => peer.quit()));
   const again = await desk.open({ data: app.data });
   await again.untilOpen();
-  await expect
-    .poll(() => again.situation(), patient)
-    .toBe('Nobody else is here. Your messages are sent as soon as Ben or peer_2 is back.');
-  const away = again.page.getByRole('list', { name: /Away/ });
-  await expect.poll(() => away.innerText(), patient).toContain('Ben');
+  await expect.poll(() => again.situation()).toBe(ALONE);
+  const away = again.page.getByRole('list', { name: t.people.away });
+  await expect.poll(() => away.innerText()).toContain('Ben');
   await again.say('Is anybody up?');
   await again.photograph('first-one-up');
   await cluster.startPeer(1);
-  await expect
-    .poll(() => again.messages('final'), patient)
-    .toEqual(['Is anybody there?', 'Is anybody up?']);
+  await expect.poll(() => again.messages('final')).toEqual(['Is anybody there?', 'Is anybody up?']);
 });
+
+/** What the window says of the group at one moment. */
+interface ShownState {
+  readonly words: string;
+  /** The progress of a catch-up. */
+  readonly bar: { readonly value: number; readonly max: number } | null;
+}
+
+/** Has the page note every state that it shows from now on. A test that polls would miss a short one. */
+async function recordStates({ page }: App): Promise<() => Promise<readonly ShownState[]>> {
+  const states = await page.evaluateHandle((label) => {
+    const noted: ShownState[] = [];
+    new MutationObserver(() => {
+      const words = document.querySelector('[role=tabpanel] [role=status]')?.textContent ?? '';
+      const bar = document.querySelector<HTMLProgressElement>(`progress[aria-label="${label}"]`);
+      noted.push({ words, bar: bar && { value: bar.value, max: bar.max } });
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return noted;
+  }, catchingUp.progress);
+  return () => states.jsonValue();
+}
 
 /** Messages of the long history; with 1,500 signs each they come in thirty batches. */
 const MANY = 3_000;
@@ -150,7 +154,7 @@ function numberedMessages(count: number, signs: number): readonly object[] {
   });
 }
 
-test('a long history arrives with its progress in sight', { timeout: 2 * LONG_MS }, async () => {
+test('a long history arrives with its progress in sight', async () => {
   const [peer] = await startPeers(7);
   if (peer === undefined) throw new Error('a peer was started');
   peer.send(...numberedMessages(MANY, 1_500));
@@ -160,29 +164,34 @@ test('a long history arrives with its progress in sight', { timeout: 2 * LONG_MS
   // Every batch has to be asked for, so a slow link shows what a fast one would rush past.
   opened.treat('back', { delayMs: 400 });
   const seed = encodeURIComponent(`7:127.0.0.1:${opened.port}`);
-  const app = await joinAs(1, (await inviteOf(peer)).replace(/seed=[^&]*/, `seed=${seed}`));
-  const said = /([\d,]+) of 3,0\d\d are here/;
-  const arrived = async (): Promise<number> =>
-    Number(said.exec(await app.situation())?.[1]?.replaceAll(',', '') ?? 0);
-  await expect.poll(arrived, patient).toBeGreaterThan(0);
-  const first = await arrived();
-  await expect.poll(arrived, patient).toBeGreaterThan(first);
-  const bar = app.page.getByRole('progressbar', { name: 'Catching up' });
-  const { value, max } = await bar.evaluate((element: HTMLProgressElement) => ({
-    value: element.value,
-    max: element.max,
-  }));
-  expect(value).toBeGreaterThanOrEqual(first);
-  expect(max).toBeGreaterThanOrEqual(MANY);
+  const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
+  const app = await desk.open({ args: ['--id', '1', '--name', 'Ada', ...listen] });
+  const shown = await recordStates(app);
+  await app.joinByLink((await peer.invite()).replace(/seed=[^&]*/, `seed=${seed}`));
+  const said = like(catchingUp.detail(ANY_NUMBER, ANY_NUMBER));
+  const steps = async () =>
+    (await shown()).flatMap(({ bar, words }) => {
+      const arrived = Number(said.exec(words)?.[1]?.replaceAll(',', '') ?? 0);
+      return arrived > 0 ? [{ arrived, bar }] : [];
+    });
+  await expect
+    .poll(async () => new Set((await steps()).map(({ arrived }) => arrived)).size)
+    .toBeGreaterThan(1);
+  const seen = await steps();
+  const counts = seen.map(({ arrived }) => arrived);
+  expect(counts).toEqual(counts.toSorted((a, b) => a - b));
+  expect(seen.at(-1)?.bar?.value).toBeGreaterThanOrEqual(counts[0] ?? Infinity);
+  expect(seen.at(-1)?.bar?.max).toBeGreaterThanOrEqual(MANY);
+  const bar = app.page.getByRole('progressbar', { name: catchingUp.progress });
   await app.photograph('catching-up');
 
   opened.treat('back', { delayMs: 0 });
   await expect
     .poll(() => app.situation(), { timeout: LONG_MS })
-    .toBe('You and peer_7 are online. peer_7’s computer leads: it numbers the messages.');
-  await expect.poll(() => bar.count(), patient).toBe(0);
+    .toBe(`${established.allSent(['peer_7'])} ${established.other('peer_7')}`);
+  await expect.poll(() => bar.count()).toBe(0);
   const end = async () => (await app.messages('final')).at(-1);
-  await expect.poll(end, patient).toMatch(/^3000 and so on/);
+  await expect.poll(end).toMatch(/^3000 and so on/);
   const rows = await shownNumbered(app);
   expect(numbered(peer).slice(-rows.length)).toEqual(rows);
 });
@@ -193,7 +202,7 @@ const MISSED = 900;
 test('somebody new talks at once, and is told why others have to wait', async () => {
   const [two, three] = await startPeers(2, 3);
   if (two === undefined || three === undefined) throw new Error('two peers were started');
-  const invite = await inviteOf(two);
+  const invite = await two.invite();
   await three.kill();
   const port = await freePort();
   const app = await joinAs(1, invite, port);
@@ -201,24 +210,22 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await two.event('provisional', ({ text }) => text === 'Hello, I am new here.');
   two.send({ cmd: 'send', text: 'Welcome!' });
   const both = ['Hello, I am new here.', 'Welcome!'];
-  await expect.poll(() => app.messages('provisional'), patient).toEqual(both);
-  await expect
-    .poll(() => app.situation(), patient)
-    .toBe('You and peer_2 are online. The others catch up when one of you is online, too.');
-  const row = app.page.getByRole('article', { name: /no number yet$/ });
+  await expect.poll(() => app.messages('provisional')).toEqual(both);
+  await expect.poll(() => app.situation()).toBe(`${few.headline(['peer_2'])} ${few.detail}`);
+  const row = app.page.getByRole('article', { name: t.states.provisional.short });
   expect(await row.count()).toBe(2);
   await app.photograph('too-few');
   const back = await cluster.startPeer(3);
-  await expect.poll(() => app.messages('final'), patient).toEqual(both);
+  await expect.poll(() => app.messages('final')).toEqual(both);
 
   // Somebody who is about to lead has to fetch first what he missed.
-  await untilJoined(app, 3);
+  await untilJoined(app);
   await back.kill();
   two.send(...numberedMessages(MISSED, 4_096));
   const all = async () => (await app.messages('final')).at(-1)?.startsWith('900 ');
-  await expect.poll(all, patient).toBe(true);
+  await expect.poll(all).toBe(true);
   await two.kill();
-  await expect.poll(() => app.situation(), patient).toMatch(/^Nobody else is here\./);
+  await expect.poll(() => app.situation()).toContain(alone.headline);
 
   // Only this window has what peer 3 missed, and peer 3 reaches it by a slow link; it has patience.
   const opened = await ChaosProxy.open(() => ({ host: '127.0.0.1', port }));
@@ -226,25 +233,26 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   for (const way of ['out', 'back'] as const) opened.treat(way, { delayMs: 150 });
   const elsewhere = ['--port', String(await freePort())];
   const slowly = ['--dial', `1=127.0.0.1:${opened.port}`, '--heartbeat-ms', '1000'];
+  const shown = await recordStates(app);
   await cluster.startPeer(3, [...elsewhere, ...slowly]);
   await expect
-    .poll(() => app.situation(), patient)
-    .toBe(
-      'Somebody is about to lead. First the missing messages have to arrive. You can go on writing.',
+    .poll(async () => (await shown()).map(({ words }) => words))
+    .toContainEqual(
+      expect.stringMatching(like(synchronising.somebody + ANY + synchronising.detail)),
     );
   await app.photograph('synchronising');
   await expect
     .poll(() => app.situation(), { timeout: LONG_MS })
-    .toBe('You and peer_3 are online. peer_3’s computer leads: it numbers the messages.');
-  await expect.poll(() => app.leader(), patient).toBe(3);
+    .toBe(`${established.allSent(['peer_3'])} ${established.other('peer_3')}`);
+  await expect.poll(() => app.leader()).toBe(3);
 });
 
-test('what was missed stands below a divider, however it comes', { timeout: LONG_MS }, async () => {
+test('what was missed stands below a divider, however it comes', async () => {
   const [two, three] = await startPeers(2, 3);
   if (two === undefined || three === undefined) throw new Error('two peers were started');
-  const app = await joinAs(1, await inviteOf(two));
+  const app = await joinAs(1, await two.invite());
   await app.say('Good night.');
-  await expect.poll(() => app.messages('final'), patient).toEqual(['Good night.']);
+  await expect.poll(() => app.messages('final')).toEqual(['Good night.']);
   await app.closeWindow();
   const missed = Array.from({ length: 300 }, (_, i) => ({ cmd: 'send', text: `missed ${i + 1}` }));
   two.send(...missed);
@@ -253,13 +261,13 @@ test('what was missed stands below a divider, however it comes', { timeout: LONG
   // More than a window is given at once.
   const again = await desk.open({ data: app.data });
   await again.untilOpen();
-  const jump = again.page.getByRole('button', { name: 'Jump to latest' });
-  await expect.poll(() => jump.innerText(), { timeout: LONG_MS }).toContain('300 new');
-  const divider = again.page.getByRole('separator', { name: 'New since you looked' });
-  const list = again.page.getByRole('log', { name: 'Conversation' });
+  const jump = again.page.getByRole('button', { name: t.conversation.toLatest });
+  await expect.poll(() => jump.innerText(), { timeout: LONG_MS }).toContain(t.groups.unread(300));
+  const divider = again.page.getByRole('separator', { name: t.conversation.freshAloud });
+  const list = again.conversation;
   const fromTop = async (): Promise<number> =>
     ((await divider.boundingBox())?.y ?? Infinity) - ((await list.boundingBox())?.y ?? 0);
-  await expect.poll(fromTop, patient).toBeLessThan(100);
+  await expect.poll(fromTop).toBeLessThan(100);
   expect(await fromTop()).toBeGreaterThanOrEqual(0);
   const below = divider.locator('xpath=following::article[1]');
   expect((await below.locator('.text').innerText()).trim()).toBe('missed 1');
@@ -267,34 +275,30 @@ test('what was missed stands below a divider, however it comes', { timeout: LONG
   // Whoever writes sees what they have written, and finds the place again.
   await again.say('Good morning.');
   const newest = async (): Promise<string | undefined> => (await again.messages('final')).at(-1);
-  await expect.poll(newest, patient).toBe('Good morning.');
-  await expect.poll(() => again.page.title(), patient).toBe('Lockstep');
+  await expect.poll(newest).toBe('Good morning.');
+  await expect.poll(() => again.page.title()).toBe(t.groups.windowTitle(0));
   await list.press('Home');
-  await expect.poll(() => below.locator('.text').innerText(), patient).toMatch(/^missed 1\s*$/);
+  await expect.poll(() => below.locator('.text').innerText()).toMatch(/^missed 1\s*$/);
 });
 
 test('a history that differs stops the window loudly, and nobody else', async () => {
   const [two, three] = await startPeers(2, 3);
   if (two === undefined || three === undefined) throw new Error('two peers were started');
-  const app = await joinAs(1, await inviteOf(two));
+  const app = await joinAs(1, await two.invite());
   await app.say('We meet at noon.');
-  await expect.poll(() => app.messages('final'), patient).toEqual(['We meet at noon.']);
+  await expect.poll(() => app.messages('final')).toEqual(['We meet at noon.']);
   await app.kill();
   falsify(app.data, 'We meet at nine.');
 
   const again = await desk.open({ data: app.data });
   await again.untilOpen();
-  const alarm = again.page
-    .getByRole('alert')
-    .filter({ hasText: 'conversation on this computer differs' });
+  const alarm = again.page.getByRole('alert').filter({ hasText: diverged.headline });
   await alarm.waitFor();
+  await expect.poll(() => again.situation()).toContain(diverged.headline);
   await expect
-    .poll(() => again.situation(), patient)
-    .toMatch(/^The conversation on this computer differs/);
-  await expect
-    .poll(() => again.page.getByRole('banner').innerText(), patient)
-    .toContain('Stopped here');
-  await expect.poll(() => again.messages('doubtful'), patient).toEqual(['We meet at nine.']);
+    .poll(() => again.page.getByRole('banner').innerText())
+    .toContain(t.situation.diverged.label);
+  await expect.poll(() => again.messages('doubtful')).toEqual(['We meet at nine.']);
   expect(await again.messages('final')).toEqual([]);
   await again.say('Did you not get this?');
   await again.page.locator('article[data-state=stranded]').waitFor();
@@ -308,17 +312,17 @@ test('a history that differs stops the window loudly, and nobody else', async ()
   }
   expect(await again.messages('doubtful')).toEqual(['We meet at nine.']);
   expect(await again.leader()).toBeNull();
-  await again.page.getByRole('tab', { name: 'Under the hood' }).click();
-  const hood = again.page.getByRole('tabpanel', { name: 'Under the hood' });
-  await expect.poll(() => hood.getByText('Stopped', { exact: true }).count(), patient).toBe(1);
-  expect(await hood.getByRole('region', { name: 'Quorum' }).count()).toBe(0);
+  await again.page.getByRole('tab', { name: t.hood.title }).click();
+  const hood = again.page.getByRole('tabpanel', { name: t.hood.title });
+  const own = again.page.getByRole('region', { name: t.status.title });
+  await own.getByText(t.hood.stopped, { exact: true }).waitFor();
+  await hood.waitFor();
+  expect(await hood.getByRole('region', { name: t.hood.quorum }).count()).toBe(0);
 
-  await alarm.getByRole('button', { name: 'Join again…' }).click();
-  await again.page.getByRole('button', { name: 'Join', exact: true }).click();
+  await alarm.getByRole('button', { name: t.cards.joinAgain }).click();
+  await again.page.getByRole('button', { name: t.start.invite.button, exact: true }).click();
   await again.untilOpen();
-  await expect
-    .poll(() => again.messages('final'), patient)
-    .toEqual(['We meet at noon.', 'Noon it is.']);
+  await expect.poll(() => again.messages('final')).toEqual(['We meet at noon.', 'Noon it is.']);
 });
 
 const KINDS: readonly EntryKind[] = ['message', 'voters', 'leader'];
