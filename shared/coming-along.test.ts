@@ -1,6 +1,6 @@
 /** Whether a peer follows a group that is said to have gone on without it. */
 import { expect, test } from 'vitest';
-import { MISSING_MS, type Offer, reactionTo, type Standpoint } from './coming-along.ts';
+import { type Offer, reactionTo, type Standpoint } from './coming-along.ts';
 import { keyOf } from './protocol/testing/entries.ts';
 
 const NOW = 1_000_000;
@@ -44,8 +44,14 @@ test.each<[string, Offer, Standpoint, string]>([
   [
     'the quorum was there a moment ago',
     offer,
-    lonely({ withoutQuorumSince: NOW - MISSING_MS + 1 }),
+    lonely({ withoutQuorumSince: NOW - 14_999 }),
     'wait',
+  ],
+  [
+    'the quorum has been gone for 15 seconds',
+    offer,
+    lonely({ withoutQuorumSince: NOW - 15_000 }),
+    'come-along',
   ],
   ['with the one who went on there would be a quorum', offer, lonely({ connected: [3] }), 'ask'],
   ['it was not with them', offer, lonely({ partedAt: null }), 'ask'],

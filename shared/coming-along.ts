@@ -10,7 +10,7 @@ import { viewQuorum } from './quorum-view.ts';
  * After this long without a quorum a peer believes that members are missing, milliseconds. People whose computer changes
  * its network are back after 4 to 8 seconds.
  */
-export const MISSING_MS = 15_000;
+const MISSING_MS = 15_000;
 
 /**
  * If the member who has gone on was linked with this peer less than this time ago, the two are still together,

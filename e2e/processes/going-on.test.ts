@@ -1,13 +1,13 @@
-/**
- * A group whose majority never comes back lives on, with its history, and with whoever turns up after all. These stories
- * are told at the same time, because most of it is the time for which members have to be missing.
- */
+/** A member who goes on alone takes nothing from the others. going-on.long.test.ts runs with the default wait. */
 import { expect } from 'vitest';
 import { branchBytes, encodeRoots, groupOf } from '../../main/keys/group.ts';
 import { createIdentity } from '../../main/keys/identity.ts';
 import { approach, intrude, rootsShownTo } from './attacker.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { startGroup, goneOn, concurrently, says } from './fixtures/going-on.ts';
+import { injectWait } from './injected-wait.ts';
+
+injectWait('MISSING_MS', 1_000);
 
 concurrently(
   'whoever goes on while the others can decide goes alone, and decides nothing for them',
