@@ -251,6 +251,7 @@ export class MachineInterface implements UserInterface {
       file,
       re,
       text = file === undefined ? undefined : '',
+      strict = false,
       topic: named,
       unchanged = false,
     }: Command,
@@ -264,8 +265,19 @@ export class MachineInterface implements UserInterface {
     } else if (named !== undefined && topic === undefined) this.#refuse('"topic" is a text', ref);
     else if (file === undefined) peer.speech.send(text, ref, { re, topic });
     else if (typeof file !== 'string') this.#refuse('"file" is not a path', ref);
+    else if (typeof strict !== 'boolean') this.#refuse('"strict" is true or false', ref);
     else {
-      const said = { text, isUnchanged: unchanged === true, re, topic };
+      // Without the `ref`: programs take the first event that has it for the answer.
+      const onWarning = (message: string): void =>
+        this.#tell('warning', { code: 'LOCATION_KEPT', file, message }, undefined);
+      const said = {
+        text,
+        isUnchanged: unchanged === true,
+        isStrict: strict,
+        onWarning,
+        re,
+        topic,
+      };
       this.#answer(sendFileAt(peer, file, said, ref), ref);
     }
   }
@@ -433,6 +445,7 @@ interface Command {
   readonly member?: unknown;
   readonly evenLast?: unknown;
   readonly unchanged?: unknown;
+  readonly strict?: unknown;
   readonly endsInvites?: unknown;
   readonly ref?: unknown;
   readonly from?: unknown;

@@ -195,9 +195,9 @@ export class TerminalInterface implements UserInterface {
       }
       case '/send':
         if (peer !== null) {
-          void this.#tellIfRefused(
-            sendFileAt(peer, argument, { text: '', topic: this.#together.topic }, undefined),
-          );
+          const onWarning = (message: string): void => this.#print(`!! ${message} [LOCATION_KEPT]`);
+          const said = { text: '', topic: this.#together.topic, onWarning };
+          void this.#tellIfRefused(sendFileAt(peer, argument, said, undefined));
         }
         return;
       case '/save':
