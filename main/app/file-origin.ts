@@ -3,7 +3,7 @@
  * its own: nothing in a file could reach the page. The type follows from the first bytes, never from a name, and nothing is
  * decoded here.
  */
-import { DRAWN_PIXELS_MAX, HEAD_BYTES, kindOf } from '../../shared/files/kinds.ts';
+import { DRAWN_PIXELS_MAX, headOf, kindOf } from '../../shared/files/kinds.ts';
 import { PIECE_BYTES } from '../../shared/files/pieces.ts';
 import { stillOf } from '../files/still-file.ts';
 import type { WholeFile } from '../files/whole-file.ts';
@@ -36,7 +36,7 @@ export async function answerFile(
   const [, group = '', message = ''] = pathname.split('/');
   const whole = find(group, message);
   if (whole === null) return null;
-  const kind = kindOf(await whole.read(0, HEAD_BYTES));
+  const kind = kindOf(await headOf(whole));
   if (kind === null) return null;
   const most = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;
   if (kind.size !== null && kind.size.width * kind.size.height > most) return null;

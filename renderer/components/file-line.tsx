@@ -44,10 +44,10 @@ export function FileLine(props: StatedProps & { readonly note?: string }) {
         <span className="file-size">
           {state?.isWanted === true ? <TransferWords of={state} /> : t.files.size(file.size)}
         </span>
-        {note !== undefined && <span className="file-note">{note}</span>}
       </div>
       {isWhole(state) && <SaveButton {...props} />}
       {state !== undefined && !isWhole(state) && <TransferButton {...props} state={state} />}
+      {note !== undefined && <span className="file-note">{note}</span>}
     </div>
   );
 }
