@@ -86,7 +86,7 @@ test('a running recording and a waiting photo survive quitting, and leave the dr
   await expect.poll(() => readdirSync(drafts), patient).toEqual([]);
 });
 
-test('dragging a photo hands a copy under its name to the system', async () => {
+test('dragging a photo or a sound hands a copy under its name to the system, and the seek bar seeks', async () => {
   const dragged = await ada.electron.evaluateHandle(({ BrowserWindow }) => {
     const paths: string[] = [];
     BrowserWindow.getAllWindows()[0]!.webContents.startDrag = ({ file }) => void paths.push(file);
@@ -100,6 +100,28 @@ test('dragging a photo hands a copy under its name to the system', async () => {
   await mouse.up();
   const [path = ''] = await dragged.jsonValue();
   expect([basename(path), readFileSync(path).readUInt32BE(16)]).toEqual(['hills.png', WIDTH]);
+
+  const voice = ada.conversation.getByRole('group', { name: t.voice.title });
+  const bar = voice.getByRole('slider');
+  const sought = await bar.evaluateHandle((input: HTMLInputElement) => {
+    const shares: number[] = [];
+    input.addEventListener('input', () => shares.push(input.valueAsNumber / Number(input.max)));
+    return shares;
+  });
+  await bar.hover({ position: { x: 2, y: 4 } });
+  await mouse.down();
+  const { width, x, y } = (await bar.boundingBox())!;
+  await mouse.move(x + 0.8 * width, y + 4, { steps: 4 });
+  await mouse.up();
+  await expect
+    .poll(async () => Math.max(...(await sought.jsonValue())), patient)
+    .toBeGreaterThan(0.5);
+  await voice.getByRole('button').first().hover();
+  await mouse.down();
+  await mouse.move(0, 0, { steps: 4 });
+  await expect.poll(() => dragged.jsonValue(), patient).toHaveLength(2);
+  await mouse.up();
+  expect((await dragged.jsonValue())[1]).toMatch(/\.m4a$/);
 });
 
 test('the viewer zooms by double click, keys, wheel and pinch, and pans', async () => {

@@ -23,6 +23,7 @@ import { formatLength } from '../text/lengths.ts';
 import { FileLine } from './file-line.tsx';
 import { dataOf, FileName } from './file-parts.tsx';
 import { isWhole, type StatedProps, Transfer } from './transfer.tsx';
+import { useDragOut } from './use-drag-out.ts';
 import './sound.css';
 
 /** Seconds that an arrow key leads on or back. */
@@ -50,6 +51,7 @@ export function Sound(props: StatedProps) {
       if (ended === addressOf(group, above)) play(address, title);
     });
   }, [above, address, group, title]);
+  const dragOut = useDragOut(props);
   if (length === 'never') return <FileLine {...props} />;
   const get = (): void => {
     setAwaited(true);
@@ -61,6 +63,7 @@ export function Sound(props: StatedProps) {
       file={file}
       length={length}
       isNew={isNew}
+      dragOut={dragOut}
       isReachable={isReachable}
       onPlay={address === null ? get : () => play(address, title)}
     >
@@ -143,6 +146,7 @@ interface SoundPlayerProps {
   readonly length: number | null;
   /** Nobody has played it here. */
   readonly isNew?: boolean;
+  readonly dragOut?: ReturnType<typeof useDragOut>;
   readonly isReachable: boolean;
   readonly onPlay: () => void;
   /** Stands in the place of the time until that is known. */
@@ -164,6 +168,7 @@ function SoundPlayer(props: SoundPlayerProps) {
       role="group"
       aria-label={isVoice(file) ? t.voice.title : t.files.named(t.files.media.sound, file.name)}
       data-voice={isVoice(file)}
+      {...props.dragOut}
     >
       <button
         type="button"
@@ -262,6 +267,12 @@ function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
         tabIndex={isReachable ? 0 : -1}
         onChange={({ target }) => go(target.valueAsNumber)}
         onKeyDown={onKeyDown}
+        // Dragging here seeks, and must not drag the file out.
+        draggable
+        onDragStart={(event) => {
+          event.preventDefault();
+          event.stopPropagation();
+        }}
       />
     </div>
   );

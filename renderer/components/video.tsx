@@ -10,6 +10,7 @@ import { formatLength } from '../text/lengths.ts';
 import { FileLine } from './file-line.tsx';
 import { dataOf, frameOf } from './file-parts.tsx';
 import { isWhole, type StatedProps, Transfer } from './transfer.tsx';
+import { useDragOut } from './use-drag-out.ts';
 import './video.css';
 
 /** Seconds; null until they are known, and `never` if it can't be played. */
@@ -26,6 +27,7 @@ export function Video(props: StatedProps) {
   const [length, setLength] = useState<Length>(null);
   /** Somebody wants to see it; if it is not here yet, it plays as soon as it is. */
   const [isOn, setOn] = useState(false);
+  const dragOut = useDragOut(props);
   if (length === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
   const isHere = isWhole(state);
   const start = (): void => {
@@ -37,6 +39,8 @@ export function Video(props: StatedProps) {
       className="picture video"
       style={frameOf(file)}
       aria-label={t.files.named(t.files.media.video, file.name)}
+      // While it has its controls, dragging seeks.
+      {...(!isOn && dragOut)}
     >
       {file.preview.length > 0 && (
         <img className="picture-preview" src={dataOf(file.preview)} alt="" />
