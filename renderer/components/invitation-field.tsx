@@ -38,7 +38,7 @@ export function InvitationField(props: InvitationFieldProps) {
           onChange={(invite) => change({ invite })}
         />
       )}
-      {reading.kind === 'read' && (
+      {reading.kind === 'read' && errorAt('invite') === undefined && (
         <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
       )}
     </>
