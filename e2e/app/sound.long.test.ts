@@ -272,11 +272,15 @@ test('two videos play in one conversation, one at a time, and from wherever some
     ben.conversation.getByRole('figure', { name: t.files.named(t.files.media.video, name) });
   const [waves, wind] = [called('Waves.mp4'), called('Wind.mp4')];
   await wind.getByText(/^0:0\d$/).waitFor();
-  await waves.getByText(/MB$/).waitFor();
+  await waves.getByText(/^0:0\d$/).waitFor();
   await ben.photograph('videos');
 
   await loopPlayback(ben, true);
-  // It is too large to come by itself.
+  // One that is not here plays as soon as it has come.
+  const row = ben.conversation.getByRole('article').filter({ hasText: 'At the lake' });
+  await pressAt(row, t.message.moreActions);
+  await ben.page.getByRole('menuitem', { name: t.files.free }).click();
+  await waves.locator('video').waitFor({ state: 'detached' });
   await waves.getByRole('button', { name: t.sound.play }).click();
   await expect.poll(() => stateOf(waves)).toMatch(/plays$/);
   await wind.getByRole('button', { name: t.sound.play }).click();

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { FILE_BYTES_MAX } from '../../shared/files/pieces.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
 import { LOCATED, PIXELS, tiff } from '../../shared/files/testing/samples.ts';
 import type { Peer } from '../node/peer.ts';
@@ -78,3 +79,18 @@ test('a disk that takes no copy is an answer, not the end', async () => {
   const sent = await sendFileAt(peer, path, { text: '' }, 1);
   expect(sent).toMatchObject({ ok: false, error: { code: 'BAD_COMMAND' } });
 });
+
+// Windows would allocate all of it.
+test.skipIf(process.platform === 'win32')(
+  'a file that is too large is refused before a copy begins',
+  async () => {
+    const path = join(folder, 'file');
+    writeFileSync(path, '');
+    truncateSync(path, FILE_BYTES_MAX + 1);
+    const take = vi.fn(() => Promise.resolve(null));
+    const peer = { files: { hasRoom: () => Promise.resolve(true), take } } as unknown as Peer;
+    const sent = await sendFileAt(peer, path, { text: '' }, 1);
+    expect(sent).toMatchObject({ ok: false, error: { message: expect.stringContaining('4 GB') } });
+    expect(take).not.toHaveBeenCalled();
+  },
+);
