@@ -218,6 +218,8 @@ export interface ReplicaStatus {
   readonly diverged: boolean;
   /** Catch-up under way: last own seq and the seq it goes to; null when there is none. */
   readonly progress: { readonly at: Seq; readonly target: Seq } | null;
+  /** Its data are a backup or lack a file, and it has not caught up with another voter yet; missing otherwise. */
+  readonly stale?: true;
   /** Missing unless a voter above the leader is here and has to wait before it leads. */
   readonly takeover?: Takeover;
 }
@@ -336,6 +338,8 @@ export type WarningCode =
   | 'NOT_READY'
   /** The data are an old copy: the peer closes, and goes on with another id when it is opened again. */
   | 'ROLLED_BACK'
+  /** The data are a backup, or lack a file: the peer is no quorum by itself until it has met a voter. */
+  | 'STALE'
   | 'BLOCKED'
   /** This computer lacks the address to listen on; the peer waits for it. */
   | 'NO_ADDRESS'

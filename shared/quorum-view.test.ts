@@ -47,3 +47,10 @@ test('those voters are wanted that can help to complete the quorum', () => {
     }
   }
 });
+
+test('a stale peer that would be a quorum by itself waits for another voter', () => {
+  const alone = viewQuorum({ id: 2, lists: [[1, 2]], peers: [], stale: true });
+  expect(alone).toMatchObject({ isQuorum: false, anyOneOf: [1], wanted: [1] });
+  const peers = [{ id: 1, connected: true, suspected: false }];
+  expect(viewQuorum({ id: 2, lists: [[1, 2]], peers, stale: true }).isQuorum).toBe(true);
+});

@@ -28,7 +28,7 @@ function isQuorumOfEach(some: readonly PeerId[], lists: readonly (readonly PeerI
 }
 
 /** What a peer knows of the voters. */
-interface Standpoint extends Pick<NodeStatus, 'id' | 'lists'> {
+interface Standpoint extends Pick<NodeStatus, 'id' | 'lists' | 'stale'> {
   readonly peers: readonly Pick<NodeStatus['peers'][number], 'id' | 'connected' | 'suspected'>[];
 }
 
@@ -39,7 +39,10 @@ export function viewQuorum(status: Standpoint): QuorumView {
   const members = ascending(new Set(lists.flat()));
   const connected = members.filter((id) => id === status.id || heard.has(id));
   const absent = members.filter((id) => !connected.includes(id));
-  const complete = isQuorumOfEach(connected, lists);
+  // A stale peer needs another voter, and then any one will do where it would be a quorum by itself (S12).
+  const lacksOther = status.stale === true && connected.every((id) => id === status.id);
+  const suffices = isQuorumOfEach(connected, lists);
+  const complete = suffices && !lacksOther;
   return {
     members,
     lists,
@@ -47,7 +50,7 @@ export function viewQuorum(status: Standpoint): QuorumView {
     absent,
     isQuorum: complete,
     anyOneOf: complete ? [] : absent.filter((id) => isQuorumOfEach([...connected, id], lists)),
-    wanted: complete ? [] : wantedOf({ connected, absent, lists }),
+    wanted: complete ? [] : suffices ? absent : wantedOf({ connected, absent, lists }),
   };
 }
 

@@ -14,6 +14,7 @@ import type { PeerState } from './peers.ts';
 import { raisePromise } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import type { Following } from './roles.ts';
+import { endStalenessAt } from './stale.ts';
 import { type State, hasHistory, isConnected } from './state.ts';
 import { becomeFollowing } from './transitions.ts';
 import { type Epoch, type PeerId, bytesEqual, compareEpochs } from './types.ts';
@@ -69,6 +70,7 @@ export function onAccept(s: State, from: PeerId, accept: Accept): void {
   if (repeats) role.acked = 0;
   if (matched > role.matched) role.matched = matched;
   moveMark(s, Math.min(accept.mark, role.matched));
+  endStalenessAt(s, accept);
 }
 
 function onMismatch(s: State, role: Following, accept: Accept): void {

@@ -202,6 +202,8 @@ export interface DurableState {
   readonly listsFrom?: Seq;
   /** The id of the group's founder, from entry 1. May be missing while that entry is in `tail`, or not stored. */
   readonly founderId?: PeerId;
+  /** The folder is known to lack writes that this peer may have acknowledged (S12). */
+  readonly isStale?: boolean;
 }
 
 /** Everything a replica needs to exist. */

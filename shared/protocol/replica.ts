@@ -432,6 +432,8 @@ function judgeStanding(s: State): void {
 /** A group of one leads on alone when the guest that it has just listed is gone for good (E14). */
 function maybeLeadAlone(s: State): void {
   if (s.role.kind === 'leading' || s.attempt !== null || hearsQuorum(s)) return;
+  // A stale peer can't know that the guest never used its vote.
+  if (s.isStale) return;
   const guests = listOfLostGuest(s);
   if (guests === null) return;
   takeBack(s, guests.seq - 1);

@@ -102,6 +102,9 @@ export class State {
   /** election.ts: the lists in effect that voters have told last, by their keys. */
   readonly told: ReadonlyMap<PeerKey, readonly Electorate[]> = new Map();
 
+  /** stale.ts: this peer started from stale data, and has not caught up with another voter yet. */
+  readonly isStale: boolean;
+
   /** divergence.ts: this peer's history is wrong, and it takes no further part. */
   readonly stopped: boolean = false;
   /** membership.ts: the id, key, name and address of this peer. */
@@ -153,6 +156,7 @@ export class State {
     this.nonce = start.nonce;
     this.random = new Random(start.seed);
     this.self = self;
+    this.isStale = durable.isStale === true;
     this.promised = durable.promised;
     this.durablePromised = durable.promised;
     this.highestNumber = durable.promised.number;
@@ -230,13 +234,16 @@ export function speaksFor(s: State, member: Pick<Member, 'id' | 'key'>): boolean
   return peer !== undefined && !peer.diverged && peer.key === member.key;
 }
 
-/** True if `has` holds for a quorum of each list; false for no list at all. */
+/** True if `has` holds for a quorum of each list; false for no list at all. A stale peer needs another voter (S12). */
 export function isQuorumOfEach(
   s: State,
   lists: readonly Electorate[],
   has: (id: PeerId) => boolean,
 ): boolean {
   if (lists.length === 0) return false;
+  const isOther = (member: Electorate[number]): boolean =>
+    member.id !== s.self.id && has(member.id) && speaksFor(s, member);
+  if (s.isStale && !lists.some((list) => list.some(isOther))) return false;
   return lists.every((list) => isQuorum(list, (member) => has(member.id) && speaksFor(s, member)));
 }
 

@@ -37,6 +37,7 @@ export function statusOf(s: State): ReplicaStatus {
     members: membersOf(s),
     diverged: s.stopped,
     progress: fetching === null ? null : { at: s.mark, target: fetching.target },
+    ...(s.isStale && { stale: true }),
     ...(takeover !== null && { takeover }),
   };
 }

@@ -13,6 +13,7 @@ import { afterWrites, broadcast, noteStatusChange } from './output.ts';
 import { hurryHeartbeats } from './peers.ts';
 import { raisePromise } from './promise.ts';
 import type { Attempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
+import { endStaleness } from './stale.ts';
 import {
   forgetFailures,
   forgetWinner,
@@ -108,6 +109,7 @@ export function becomeFollowingProvisionally(s: State, run: Run): void {
 export function becomeLeading(s: State, epoch: Epoch): void {
   assert(compareEpochs(epoch, s.promised) === 0, 'a leader leads the epoch that it promised last');
   (s as Leadership).epoch = epoch;
+  endStaleness(s);
   endAttempt(s);
   forgetFailures(s);
   forgetWishes(s);

@@ -36,6 +36,8 @@ export class Disk {
   readonly known = new Map<PeerKey, KnownPeer>();
   /** Where the group has gone on without some of its members: lists before this entry don't count any more. */
   listsFrom: Seq = 1;
+  /** It has the mark of a backup (S12). */
+  isStale = false;
   /** Seqs of the `voters` entries in the log. */
   readonly listSeqs: Seq[] = [];
   readonly #groupHash: Uint8Array;
@@ -50,6 +52,7 @@ export class Disk {
     copy.promised = this.promised;
     copy.mark = this.mark;
     copy.listsFrom = this.listsFrom;
+    copy.isStale = this.isStale;
     copy.log.push(...this.log);
     for (const [id, seq] of this.seqs) copy.seqs.set(id, seq);
     copy.pending = new Map(this.pending);
@@ -184,6 +187,7 @@ export class Disk {
       lastOwn: this.lastOwn,
       known: [...this.known.values()],
       listsFrom: this.listsFrom,
+      isStale: this.isStale,
       ...(founding !== undefined && { founderId: founding.epoch.leader }),
     };
   }

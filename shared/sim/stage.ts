@@ -172,6 +172,12 @@ export class Stage extends Machines {
   replaceFolder(id: PeerId, by: 'empty' | 'old'): void {
     const host = this.host(id);
     assert(!host.running, `peer ${id} runs`);
+    if (by === 'old' && host.snapshot?.isStale === true) {
+      // A marked backup takes the folder's place for good, and its peer is held to every guarantee.
+      this.checkers.lose(host);
+      host.disk = host.snapshot.clone();
+      return;
+    }
     host.ownFolder ??= { disk: host.disk, self: host.self };
     host.folder = by;
     if (by === 'old') {

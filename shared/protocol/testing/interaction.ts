@@ -17,7 +17,8 @@
  *     remove <id> <other> <name>  an admin removes another peer, by a message of this name. Peers that have it
  *                                 talk with the removed one no more
  *     rename <id> <name>          the peer has a new display name
- *     backup <id>, restore <id>   copies the data folder; puts the copy back (peer down)
+ *     backup <id> [marked], restore <id>   copies the data folder, perhaps with the mark of S12, which then counts at
+ *                                 every start; puts the copy back (peer down)
  *     move <id> <new id>          the peer goes on under another id, with its folder (peer down)
  *     go-on <id>                  the group goes on with this peer alone (peer down)
  *     come-along <id> <other>     the peer comes along with one that has gone on (peer down)
@@ -117,8 +118,7 @@ export class Interaction {
       case 'rename':
         return stage.input(stage.host(first()), { kind: 'rename', name: args[1] ?? '' });
       case 'backup':
-        stage.host(first()).snapshot = stage.host(first()).disk.clone();
-        return;
+        return this.#backUp(first(), args.includes('marked'));
       case 'restore':
         return stage.replaceFolder(first(), 'old');
       case 'move':
@@ -138,6 +138,12 @@ export class Interaction {
       default:
         return this.#performOnLinks(name, args);
     }
+  }
+
+  #backUp(id: PeerId, isMarked: boolean): void {
+    const host = this.#stage.host(id);
+    host.snapshot = host.disk.clone();
+    host.snapshot.isStale = isMarked;
   }
 
   /** Everybody who runs has read that these have left for good. */

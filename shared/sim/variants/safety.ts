@@ -10,6 +10,13 @@ export const safetyVariants: readonly Variant[] = [
     within: null,
   },
   {
+    name: 'backup-decides-alone',
+    breaks: 'A peer with stale data is no quorum by itself (S12).',
+    script: 'safety/marked-backup-waits-for-a-voter.txt',
+    edits: [{ file: 'state.ts', find: 'durable.isStale === true', replace: 'false' }],
+    within: null,
+  },
+  {
     name: 'new-list-alone-decides',
     breaks: 'While a voters entry is not final, quorums of the old and the new list are needed.',
     script: 'membership/joint-lists.txt',
