@@ -112,10 +112,12 @@ async function main(argv: readonly string[]): Promise<number> {
 
 /** Carries out a command that starts no peer, and gives its exit code; null if this is none. */
 async function withoutPeer([name, ...others]: readonly string[]): Promise<number | null> {
-  if (name === 'export') {
-    // A peer starts faster without what writes pages.
-    const { exportAs } = await import('./cli/exporting.ts');
-    const { code, words } = await exportAs(others);
+  if (name === 'export' || name === 'backup') {
+    // A peer starts faster without these.
+    const { code, words } =
+      name === 'export'
+        ? await (await import('./cli/exporting.ts')).exportAs(others)
+        : await (await import('./cli/backup.ts')).backUp(others);
     await say(code === 0 ? process.stdout : process.stderr, `${words}\n`);
     return code;
   }

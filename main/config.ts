@@ -54,6 +54,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
        lockstep invite --data DIR     a link with which others can join: a secret
        lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
                                       FILE ends: .html, .txt or .json
+       lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use
        lockstep check HOST:PORT       whether a peer answers there, and what stands in the way
        lockstep verify FILE           checks a conversation that was exported as JSON
 

@@ -23,6 +23,7 @@ import { goesOnClosed, isDischarging, startsAtLogin, Wakefulness } from './app/a
 import { hasInvite, readCommandLine, type CommandLine } from './app/command-line.ts';
 import { endOnBugs } from './app/crash.ts';
 import { prefillFrom, takeFirstStep } from './app/first-step.ts';
+import { answerCommands } from './cli/running-peer.ts';
 import { NewerFile, openGroups, type Groups } from './home/groups.ts';
 import { askWhere } from './app/exports.ts';
 import { createComputer } from './app/computer.ts';
@@ -218,6 +219,9 @@ function boot(line: CommandLine, root: string, groups: Groups): void {
     hasTray: () => tray.hasPlace(),
     takeUpdate: () => parts.updates.take(() => void openLink(window, releases ?? '')),
   });
+  // For `lockstep backup`.
+  const commands = answerCommands(root, null, log);
+  app.once('will-quit', () => commands.close());
   serveRequests({ groups: home, viewer, computer }, log);
   leaveOnClose(window, { ...parts, groups, tray });
   followLinks(window, viewer);

@@ -5,6 +5,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TEXT_BYTES_MAX } from '../shared/model.ts';
 import type { Said } from '../shared/record/said.ts';
 import { err, ok } from '../shared/result.ts';
+import { t } from '../shared/texts/texts.ts';
 import { dayOf } from './text/dates.ts';
 import { daysAfter, typedDay } from './text/month.ts';
 import { createFakeBridge } from './testing/fake-bridge.ts';
@@ -854,6 +855,16 @@ describe('the details', () => {
     await userEvent.click(await screen.findByRole('button', { name: 'Come along' }));
     expect(asked(fake, 'goOn')).toMatchObject([{ how: 'alone' }, { how: 'along' }]);
     expect(screen.queryByRole('button', { name: 'What if they never come back?' })).toBeNull();
+  });
+
+  test('a restored copy says so, and can go on although its group has nobody else', async () => {
+    const stale = status({ established: false, lists: [[status().id]], peers: [], stale: true });
+    const fake = show({ snapshot: { ...conversation(), status: stale } });
+    await screen.findByText(t.goingOn.oldCopy);
+    await userEvent.click(screen.getByRole('button', { name: t.goingOn.alone }));
+    screen.getByRole('dialog', { name: t.goingOn.oldCopyTitle });
+    await userEvent.click(screen.getByRole('button', { name: t.goingOn.goOn }));
+    expect(asked(fake, 'goOn')).toMatchObject([{ how: 'alone' }]);
   });
 
   test('somebody unknown has gone on: it is the group that did', async () => {

@@ -1,12 +1,11 @@
 /** `export FILE`: saves the conversation of a data folder in the forms that the app has, whether a peer runs there or not. */
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
 import { HIDING } from '../../shared/record/record.ts';
 import { waitingOf } from '../../shared/record/said.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { speak } from '../../shared/texts/texts.ts';
-import { OPTIONS, parseCommandLine } from '../config.ts';
+import { parseCommandLine } from '../config.ts';
 import { FORMS } from '../export/forms.ts';
 import { type Log, sourceOfLog } from '../export/log-source.ts';
 import { saveAs } from '../export/save.ts';
@@ -15,6 +14,7 @@ import { decodeRoots, groupOf } from '../keys/group.ts';
 import { Signatures } from '../record/proofs.ts';
 import { DATABASE_FILE } from '../storage/place.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
+import { splitPositional } from './positional.ts';
 import { askPeer } from './running-peer.ts';
 
 /** Bytes of entries in one read. */
@@ -33,21 +33,13 @@ interface Told {
 
 /** Takes the arguments behind `export`. */
 export async function exportAs(argv: readonly string[]): Promise<Told> {
-  const { tokens } = parseArgs({
-    args: [...argv],
-    options: OPTIONS,
-    allowPositionals: true,
-    strict: false,
-    tokens: true,
-  });
-  const named = tokens.find(({ kind }) => kind === 'positional')?.index;
-  const file = named === undefined ? '' : (argv[named] ?? '');
+  const { others, positional: file } = splitPositional(argv);
   const ending = extname(file).slice(1).toLowerCase();
   const form = Object.values(FORMS).find((one) => one.ending === ending);
   if (form === undefined) {
     return { code: 2, words: 'export needs a FILE that ends with .html, .txt or .json.' };
   }
-  const options = parseCommandLine(argv.filter((_, at) => at !== named));
+  const options = parseCommandLine(others);
   if (!options.ok || typeof options.value === 'string') {
     return { code: 2, words: options.ok ? 'export FILE --data DIR' : options.error };
   }

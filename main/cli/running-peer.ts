@@ -1,17 +1,19 @@
 /**
- * How a command asks the peer that runs on a data folder: `lockstep status`, `lockstep invite` and `lockstep export`. The
- * peer answers on a socket in that folder, which only the folder's user can open, whatever others may do in the folder. One
- * line asks, and one line of JSON answers.
+ * How a command asks the peer that runs on a data folder: `lockstep status`, `invite`, `export` and `backup`. The peer
+ * answers on a socket in that folder, which only the folder's user can open, whatever others may do in the folder. One line
+ * asks, and one line of JSON answers. The app has such a socket for `backup` alone.
  */
 import { randomUUID } from 'node:crypto';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { connect, createServer, type Server } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { NodeStatus, Seq, WaitingMessage } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../log.ts';
+import { type Pin, pinDatabase } from '../storage/sqlite-log-store.ts';
 import { noteOn } from './belonging.ts';
 import { peerLines, statusLines } from './status-lines.ts';
 
@@ -44,8 +46,14 @@ export type Answerer = {
 };
 
 const QUESTION = /^(status|invite|log)(?: (\d{1,15}))?\n$/;
+/** Asks for a pin of the database, or of that of the app's group with this name. */
+const PIN_QUESTION = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** The longest question, characters. */
-const QUESTION_MAX = 20;
+const QUESTION_MAX = 70;
+/** A pin makes the write-ahead log grow and keeps deleted texts on disk, so it ends after an hour; milliseconds. */
+const PIN_MS = 3_600_000;
+/** A pin waits for the disk, and for the copy of another backup; milliseconds. */
+const PIN_ANSWER_MS = 60_000;
 /** A peer that is up answers at once, milliseconds. */
 const ANSWER_MS = 5_000;
 /** The longest path of a socket that every system takes, bytes. A longer one is reached by a short way. */
@@ -55,8 +63,14 @@ const SOCKET_PATH_MAX = 103;
 const SOCKET_FILE = 'peer.sock';
 const PIPE_FILE = 'peer.pipe';
 
-/** Answers until the server is closed. The data folder must belong to this process: a socket that a crash has left there is removed. */
-export function answerCommands(folder: string, answerer: Answerer, log: Logger): Server {
+/** In the app's data folder: it has a data folder for each group. */
+export const GROUPS_FOLDER = 'groups';
+
+/**
+ * Answers until the server is closed; without an `answerer` only requests for a pin. The data folder must belong to this
+ * process: a socket that a crash has left there is removed.
+ */
+export function answerCommands(folder: string, answerer: Answerer | null, log: Logger): Server {
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
     socket.setTimeout(ANSWER_MS, () => socket.destroy());
@@ -64,7 +78,10 @@ export function answerCommands(folder: string, answerer: Answerer, log: Logger):
     socket.setEncoding('utf8').on('data', (piece: string) => {
       asked += piece;
       const [, question, from = '1'] = QUESTION.exec(asked) ?? [];
-      if (question !== undefined) {
+      const [isPin, group] = PIN_QUESTION.exec(asked) ?? [];
+      if (isPin !== undefined) {
+        void servePin(socket, group === undefined ? folder : join(folder, GROUPS_FOLDER, group));
+      } else if (question !== undefined && answerer !== null) {
         const answer = answerOf(answerer, question as Question, Number(from));
         void answer.then((given) => socket.end(JSON.stringify(given)));
       } else if (asked.includes('\n') || asked.length > QUESTION_MAX) socket.destroy();
@@ -78,6 +95,52 @@ export function answerCommands(folder: string, answerer: Answerer, log: Logger):
     notHeard((error as Error).message);
   }
   return server;
+}
+
+/**
+ * Answers `true` once the database is pinned. At the next line it releases the pin, and answers whether the pin has held.
+ * The end of the connection releases it too.
+ */
+async function servePin(socket: Socket, folder: string): Promise<void> {
+  socket.removeAllListeners('data').setTimeout(PIN_MS);
+  const isDone = new Promise((done) => {
+    socket.once('data', done).once('close', done);
+  });
+  const pin = await pinDatabase(folder);
+  if (pin !== null) socket.write('true\n');
+  if (pin !== null) await isDone;
+  socket.end(`${(await pin?.release()) ?? false}\n`);
+}
+
+/** Asks the program that runs on this folder to pin its database, or that of one of its groups; null if none does it. */
+export async function pinRunning(folder: string, group?: string): Promise<Pin | null> {
+  let socket: Socket;
+  try {
+    socket = connectTo(folder);
+  } catch {
+    return null;
+  }
+  const lines = createInterface({ input: socket });
+  const answers = lines[Symbol.asyncIterator]();
+  socket.on('error', () => undefined).once('close', () => lines.close());
+  const ask = async (line: string): Promise<boolean> => {
+    const timer = setTimeout(() => socket.destroy(), PIN_ANSWER_MS);
+    socket.write(`${line}\n`);
+    const answer = await answers.next().catch(() => null);
+    clearTimeout(timer);
+    return answer?.value === 'true';
+  };
+  if (await ask(group === undefined ? 'pin' : `pin ${group}`)) {
+    return { release: () => ask('release').finally(() => socket.destroy()) };
+  }
+  socket.destroy();
+  return null;
+}
+
+function connectTo(folder: string): Socket {
+  return process.platform === 'win32'
+    ? connect(readFileSync(join(folder, PIPE_FILE), 'utf8'))
+    : bySocketPath(folder, (path) => connect(path));
 }
 
 function listenIn(folder: string, server: Server): void {
@@ -149,10 +212,7 @@ export async function askPeer<Q extends Question>(
   from: Seq = 1,
 ): Promise<Result<Answers[Q], string>> {
   try {
-    const socket =
-      process.platform === 'win32'
-        ? connect(readFileSync(join(folder, PIPE_FILE), 'utf8'))
-        : bySocketPath(folder, (path) => connect(path));
+    const socket = connectTo(folder);
     socket.setTimeout(ANSWER_MS, () => socket.destroy(new Error('no answer')));
     socket.write(from === 1 ? `${question}\n` : `${question} ${from}\n`);
     return ok(JSON.parse(await text(socket)) as Answers[Q]);

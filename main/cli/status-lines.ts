@@ -65,6 +65,9 @@ function namedIn({ members }: NodeStatus): (id: PeerId) => string {
 /** Whether messages become final now, and if not, which peers they wait for. */
 function quorumOf(status: NodeStatus): string {
   if (status.established) return 'a quorum is up';
+  if (status.stale === true) {
+    return 'no quorum: the data are an old copy, so messages become final when another voter is here, or after /go-on';
+  }
   const quorum = viewQuorum(status);
   if (quorum.isQuorum || status.lists.length === 0) return 'messages wait to be final';
   // The others may have changed the list since this peer last saw it.

@@ -118,6 +118,10 @@ export class CoreRunner {
       this.#peer.store.write(ready.write);
       this.#written = ready.write.number;
     }
+    const { facts } = this.#peer;
+    // Behind the write: it holds what this peer has caught up with.
+    if (facts.now.stale && ready.status !== null && ready.status.stale !== true)
+      void facts.keep({ stale: null });
     const links = this.#peer.links();
     if (links !== null) {
       for (const { to, message } of ready.sends) links.send(to, message);

@@ -37,6 +37,8 @@ export function factsFor(
     port: port === 0 ? (keptPort ?? 0) : (port ?? keptPort ?? DEFAULT_PORT),
     anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(isElsewhere)),
     createdAt: stored?.createdAt ?? wallNow(),
+    // A folder without a group has no vote that could be stale.
+    stale: folder.durable === null ? null : (stored?.stale ?? null),
   });
 }
 
@@ -92,6 +94,6 @@ export class OwnFacts {
 
 function isSame(a: FolderFacts, b: FolderFacts | null): boolean {
   if (b === null || a.selfId !== b.selfId) return false;
-  if (a.anywhere !== b.anywhere) return false;
+  if (a.anywhere !== b.anywhere || (a.stale ?? null) !== (b.stale ?? null)) return false;
   return a.name === b.name && a.host === b.host && a.port === b.port;
 }

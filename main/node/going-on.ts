@@ -89,6 +89,8 @@ export async function goOn(store: LogStore, how: GoingOn): Promise<Result<null, 
     ...knownInBranch(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
   ];
   await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
+  // The new group's history is this folder's by definition.
+  if (how.kind === 'alone' && facts.stale) await store.saveFacts({ ...facts, stale: null });
   return ok(null);
 }
 

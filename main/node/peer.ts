@@ -32,6 +32,7 @@ import { Parts } from './parts.ts';
 import { checkOptions, type PeerOptions } from './peer-options.ts';
 import { type PeerWitness, Recorder } from './recorder.ts';
 import type { Speech } from './speech.ts';
+import { staleWarning } from './stale-folder.ts';
 import { begin } from './start.ts';
 
 export type { Leaving } from './life.ts';
@@ -74,6 +75,8 @@ export async function openPeer(
     await store.value.close();
     return facts;
   }
+  const { stale } = facts.value;
+  if (stale) onEvent({ kind: 'error', error: staleWarning(options.data, stale) });
   // Before the start: the store may fail during it.
   parts = new Parts({ options, checked: checked.value, facts: facts.value, onEvent }, store.value);
   const begun = await parts.life.begun(await begin(parts));

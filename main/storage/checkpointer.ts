@@ -14,6 +14,8 @@ export const CHECKPOINT_PAGES = 4_096;
 
 /** Its methods throw what SQLite throws, and must be called outside a transaction. */
 export class Checkpointer {
+  /** {@link beforeWrite} lets the log grow meanwhile. */
+  isPaused = false;
   readonly #db: Database;
   readonly #setNeedsWal: Statement;
   readonly #walPages: Statement;
@@ -27,6 +29,7 @@ export class Checkpointer {
 
   /** Checkpoints before the first write of this opening, and whenever the log is long. */
   beforeWrite(): void {
+    if (this.isPaused) return;
     const { log } = this.#walPages.get() as { readonly log: number };
     // The file keeps its size: the disk overwrites faster than it appends.
     if (!this.#hasRun || log >= CHECKPOINT_PAGES) this.#run();

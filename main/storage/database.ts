@@ -52,7 +52,7 @@ const CACHE_KIB = 2_048;
  * How long to wait for the lock, milliseconds: a process that was killed holds it until the system has
  * cleaned up after it.
  */
-const LOCK_WAIT_MS = 1_500;
+export const LOCK_WAIT_MS = 1_500;
 
 /** Looks at a write-ahead log that seems damaged, and the pause between them, milliseconds. */
 const WAL_LOOKS = 3;
@@ -350,16 +350,22 @@ export class LogDatabase {
 
   /**
    * Copies the write-ahead log into the database. The identity of this peer and its group must not depend on one file
-   * that is made and removed all the time.
+   * that is made and removed all the time. Does nothing while the file is pinned.
    */
   checkpoint(): NodeError | null {
     try {
+      if (this.#checkpointer.isPaused) return null;
       this.#checkpointer.truncate();
       this.#hasTraces = false;
       return null;
     } catch (error) {
       return storageError(error, this.#folder);
     }
+  }
+
+  /** While it is pinned, the database file does not change, and writes stay in the write-ahead log (backup.ts). */
+  setPinned(isPinned: boolean): void {
+    this.#checkpointer.isPaused = isPinned;
   }
 
   close(): void {
@@ -417,7 +423,7 @@ export class LogDatabase {
  * The damage that several looks agree on. Another process may be writing to this folder while we read: then each look
  * finds something wrong at another place.
  */
-function lastingWalDamage(file: string): string | null {
+export function lastingWalDamage(file: string): string | null {
   const damage = walDamage(file);
   for (let look = 1; damage !== null && look < WAL_LOOKS; look++) {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAL_LOOK_MS);
@@ -432,7 +438,8 @@ function keepPrivate(file: string): void {
   chmodSync(file, 0o600);
 }
 
-function configure(db: Database): void {
+/** Takes the lock, and makes every commit durable. */
+export function configure(db: Database): void {
   // Before the first access: the WAL index then lives in memory, and the lock is taken for good.
   db.pragma('locking_mode = EXCLUSIVE');
   db.pragma('journal_mode = WAL');
@@ -535,7 +542,7 @@ const WRONG_PLACE =
 const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
 
 /** {@link readingError}, or that the folder is no place for data. */
-function openingError(error: unknown, folder: string): NodeError {
+export function openingError(error: unknown, folder: string): NodeError {
   const code = codeOf(error) ?? '';
   if (NOT_LOCKED.test(code) && !knowsLocks(folder)) return withoutLocks(folder);
   if (!WRONG_PLACE.test(code)) return readingError(error, folder);

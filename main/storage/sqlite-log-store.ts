@@ -3,6 +3,7 @@
  * one FIFO queue. A write that nothing waits for stays in memory until an urgent one comes.
  */
 import { once } from 'node:events';
+import { resolve as resolvePath } from 'node:path';
 import { assert } from '../../shared/assert.ts';
 import type { NodeError, Seq } from '../../shared/model.ts';
 import { ByteWriter } from '../../shared/protocol/byte-writer.ts';
@@ -29,6 +30,20 @@ const LAZY_MS = 50;
 
 const NOTHING = new Uint8Array(0);
 
+/** The database file holds every write from before the pin, and does not change until it is released. */
+export interface Pin {
+  /** False if the store has ended before: then the file may have changed. */
+  readonly release: () => Promise<boolean>;
+}
+
+/** The stores of this process, by the absolute paths of their folders. */
+const openStores = new Map<string, SqliteLogStore>();
+
+/** Pins the database file of a folder, after any earlier pin is released; null unless this process has the folder open. */
+export async function pinDatabase(folder: string): Promise<Pin | null> {
+  return (await openStores.get(resolvePath(folder))?.pin()) ?? null;
+}
+
 /** Opens a data folder. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK. */
 export async function openSqliteLogStore(
   options: StoreOptions,
@@ -38,7 +53,10 @@ export async function openSqliteLogStore(
   const [reply] = (await once(line.port, 'message')) as [Reply];
   if (reply.kind === 'refused') return line.closed.then(() => err(reply.error));
   assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
-  return ok(new SqliteLogStore(line, reply.stored, handlers));
+  const [path, store] = [resolvePath(folder), new SqliteLogStore(line, reply.stored, handlers)];
+  openStores.set(path, store);
+  void line.closed.then(() => openStores.get(path) === store && openStores.delete(path));
+  return ok(store);
 }
 
 class SqliteLogStore implements LogStore {
@@ -51,6 +69,8 @@ class SqliteLogStore implements LogStore {
   /** Highest number among the packed writes; null without any. */
   #packedUpTo: number | null = null;
   #lazyTimer: NodeJS.Timeout | null = null;
+  /** Resolves when the last pin is released. */
+  #unpinned: Promise<void> = Promise.resolve();
   #ended = false;
   #closing: Promise<void> | null = null;
 
@@ -114,6 +134,25 @@ class SqliteLogStore implements LogStore {
 
   readPacked(range: EntryRange): Promise<Uint8Array> {
     return this.#ask((token) => ({ kind: 'read-entries', token, range }));
+  }
+
+  async pin(): Promise<Pin | null> {
+    const earlier = this.#unpinned;
+    let wakeNext = (): void => {};
+    this.#unpinned = new Promise((resolve) => {
+      wakeNext = resolve;
+    });
+    await earlier;
+    await this.#ask((token) => ({ kind: 'pin', token }));
+    const isOpen = (): boolean => !this.#ended && this.#closing === null;
+    const release = async (): Promise<boolean> => {
+      await this.#ask((token) => ({ kind: 'unpin', token }));
+      wakeNext();
+      return isOpen();
+    };
+    if (isOpen()) return { release };
+    wakeNext();
+    return null;
   }
 
   close(): Promise<void> {

@@ -27,6 +27,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
     findIds: () => new Uint8Array(0),
     readEntries: () => new Uint8Array(0),
     checkpoint: () => (refusesCopy ? full : null),
+    setPinned: () => {},
     hasTraces: false,
     close: () => done.push('close'),
   };

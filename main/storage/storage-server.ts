@@ -26,6 +26,9 @@ export type Request =
     }
   | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }
   | { readonly kind: 'read-entries'; readonly token: number; readonly range: EntryRange }
+  /** Checkpoints, and then leaves the database file unchanged until `unpin`. */
+  | { readonly kind: 'pin'; readonly token: number }
+  | { readonly kind: 'unpin'; readonly token: number }
   | { readonly kind: 'close' };
 
 /** Answers. */
@@ -58,6 +61,7 @@ export type ServedDatabase = Pick<
   | 'transaction'
   | 'apply'
   | 'checkpoint'
+  | 'setPinned'
   | 'hasTraces'
   | 'saveFacts'
   | 'saveGroup'
@@ -102,6 +106,12 @@ export class StorageServer {
     const closes = batch.some(({ kind }) => kind === 'close');
     if (!this.#failed) this.#perform(batch.some(isWrite), work);
     if (!this.#failed && batch.some(isIdentity)) this.#checkpoint();
+    for (const { kind } of batch) {
+      if (kind === 'pin' || kind === 'unpin') this.#db.setPinned(false);
+      if (kind !== 'pin') continue;
+      this.#checkpoint();
+      this.#db.setPinned(true);
+    }
     if (!this.#failed) {
       if (upTo > 0) this.#reply({ kind: 'persisted', upTo });
       for (const answer of answers) this.#reply(answer);
@@ -162,6 +172,9 @@ export class StorageServer {
         return this.#db.findIds(asBuffer(request.ids));
       case 'read-entries':
         return this.#db.readEntries(request.range);
+      case 'pin':
+      case 'unpin':
+        return NOTHING;
       default:
         return assertNever(request, 'request');
     }

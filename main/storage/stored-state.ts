@@ -54,6 +54,7 @@ export function loadStored(db: Database, limits: TailLimits): PackedStored {
       pending: loadPending(db),
       lastOwn: state.last_own === null ? null : uuid(state.last_own),
       known: loadKnown(db),
+      ...(state.stale !== null && { isStale: true }),
     },
   };
 }

@@ -8,12 +8,13 @@ import { Dialog } from './dialog.tsx';
 export function GoOnDialog({ onClose }: { readonly onClose: () => void }) {
   const { goOn } = useActions();
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
+  const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const [problem, setProblem] = useState<string | null>(null);
   // Somebody has come.
-  if (names === '') return null;
+  if (names === '' && !isStale) return null;
   return (
-    <Dialog title={t.goingOn.title(names)} onClose={onClose}>
-      <p>{t.goingOn.words}</p>
+    <Dialog title={isStale ? t.goingOn.oldCopyTitle : t.goingOn.title(names)} onClose={onClose}>
+      <p>{isStale ? t.goingOn.oldCopyWords : t.goingOn.words}</p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onClose}>

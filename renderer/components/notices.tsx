@@ -14,7 +14,8 @@ export function Notices({ situation }: { readonly situation: Situation | null })
   const isPart = useChat(
     ({ status }) => status !== null && status.established && companyIn(status) === 'here',
   );
-  const { dismissNotice, goOn, joinAgain, run } = useActions();
+  const isStale = useChat(({ status }) => status?.stale === true && !status.established);
+  const { dismissNotice, goOn, joinAgain, openDialog, run } = useActions();
   const alarm = situation?.tone === 'alarm';
   const isRemoved = situation?.kind === 'removed';
   return (
@@ -40,6 +41,15 @@ export function Notices({ situation }: { readonly situation: Situation | null })
           <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
           <button type="button" className="button" onClick={() => void goOn({ how: 'along' })}>
             {t.goingOn.comeAlong}
+          </button>
+        </div>
+      )}
+      {isStale && !alarm && goneOnBy === undefined && (
+        <div className="notice" role="status">
+          <TriangleAlert size={16} aria-hidden />
+          <p>{t.goingOn.oldCopy}</p>
+          <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
+            {t.goingOn.alone}
           </button>
         </div>
       )}

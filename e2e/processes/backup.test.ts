@@ -1,0 +1,52 @@
+/** `lockstep backup` of a running peer, and what the restored copy does until it meets a voter or goes on. */
+import { spawnSync } from 'node:child_process';
+import { renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test } from 'vitest';
+import { Cluster, historyFaults } from './cluster.ts';
+import { cliPath } from './peer-process.ts';
+
+let group: Cluster | null = null;
+
+afterEach(() => group?.close());
+
+test('a restored backup of the higher of two gives no number twice', async () => {
+  group = await Cluster.start(2);
+  const [first, second] = [group.peer(1), group.peer(2)];
+  const copy = join(group.home, 'copy');
+  const run = spawnSync(process.execPath, [cliPath, 'backup', copy, '--data', group.dataOf(2)]);
+  expect([run.status, String(run.stderr)]).toEqual([0, '']);
+  await group.allFinal([await second.say({ cmd: 'send', text: 'after the backup' })]);
+  await group.stop();
+  rmSync(group.dataOf(2), { recursive: true });
+  renameSync(copy, group.dataOf(2));
+
+  const restored = await group.startPeer(2);
+  await restored.event('error', ({ code }) => code === 'STALE');
+  const message = await restored.say({ cmd: 'send', text: 'after the restore' });
+  await restored.event('provisional', (event) => event.message === message);
+  const returned = await group.startPeer(1);
+  await group.allFinal([message]);
+  expect(restored.texts()).toEqual(['after the backup', 'after the restore']);
+  expect(historyFaults([first, second, restored, returned].map(({ final }) => final))).toEqual([]);
+
+  // The mark is gone for good.
+  await returned.kill();
+  await restored.quit();
+  const again = await group.startPeer(2);
+  await group.allFinal([await again.say({ cmd: 'send', text: 'alone' })]);
+});
+
+test('a copy without its write-ahead log says so, and numbers again after go-on', async () => {
+  group = new Cluster();
+  const killed = await group.startPeer(1);
+  await killed.say({ cmd: 'send', text: 'lost' });
+  await killed.kill();
+  rmSync(join(group.dataOf(1), 'lockstep.db-wal'));
+  const peer = await group.startPeer(1);
+  expect((await peer.event('error')).message).toContain('without its file lockstep.db-wal');
+  const message = await peer.say({ cmd: 'send', text: 'waits' });
+  await peer.event('provisional', (event) => event.message === message);
+  peer.send({ cmd: 'go-on' });
+  await group.allFinal([message]);
+});

@@ -1,0 +1,18 @@
+/** What a peer tells at its start if its data folder is known to be stale. */
+import type { NodeError } from '../../shared/model.ts';
+import { JOURNAL_FILE } from '../storage/journal.ts';
+import type { Staleness } from '../storage/log-store.ts';
+import { DATABASE_FILE } from '../storage/place.ts';
+
+const CAUSES: Readonly<Record<Staleness, string>> = {
+  backup: 'is a restored backup, and lacks what was said since',
+  'no-wal': `was copied without its file ${DATABASE_FILE}-wal, and may lack the newest messages`,
+  'no-journal': `was copied without its file ${JOURNAL_FILE}, and may lack the newest messages`,
+};
+
+export function staleWarning(folder: string, why: Staleness): NodeError {
+  const message =
+    `The data folder ${folder} ${CAUSES[why]}. Nothing becomes final here until this peer has met another voter of ` +
+    'its group. If there is none, go on alone with the command go-on (/go-on in a terminal).';
+  return { code: 'STALE', message, fatal: false };
+}
