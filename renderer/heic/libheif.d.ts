@@ -6,7 +6,7 @@ declare module 'libheif-js/libheif-wasm/libheif-bundle.mjs' {
     get_height(): number;
     display(into: ImageData, done: (filled: ImageData | null) => void): void;
   }
-  // oxlint-disable-next-line import/no-default-export
+  // oxlint-disable-next-line import/no-default-export -- the package exports it so
   export default function createLibheif(): {
     readonly HeifDecoder: new () => { decode(bytes: Uint8Array): readonly HeifImage[] };
   };
