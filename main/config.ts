@@ -75,7 +75,7 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --name NAME          display name (peer_ID)
   --group-name NAME    name of the group, for the peer that starts it
   --keep-files SIZE    fetches every file for the group, up to this size together, such as
-                       50G. Without it only new ones of up to 10 MB come by themselves
+                       50G. Without it only new ones of up to 100 MB come by themselves
   --quiet              prints nothing of what people say, for services
   --json               JSON lines on stdin and stdout, for programs
   --verify             with --json: final messages say whether they are signed
