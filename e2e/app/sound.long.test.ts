@@ -82,7 +82,8 @@ test('Ada records voice messages and hears them first, and Ben plays them one af
   // The second one goes as soon as she lets go.
   await ada.page.getByRole('button', { name: t.voice.record }).hover();
   await ada.page.mouse.down();
-  await untilRecorded(ada, 1);
+  // The timer may be ahead of the sound that is recorded.
+  await untilRecorded(ada, 2);
   await ada.page.mouse.up();
 
   const messages = ben.conversation.getByRole('group', { name: t.voice.title });
