@@ -26,9 +26,10 @@ export const tiers = {
     return { passed, failed, skipped: 0, failures, code: failed === 0 ? 0 : 1 };
   },
   unit: (suite, args) => runVitest(suite, ['--project=unit', '--project=renderer', ...args]),
-  sim: async (_, args) => {
+  sim: async (suite, args) => {
     if (args.length > 0) return await runTool('sim', args);
-    const quick = [[], ['--liars']].map((each) => runTool('sim', ['--quick', SEED, ...each]));
+    const size = suite === 'short' ? '--runs=60' : '--quick';
+    const quick = [[], ['--liars']].map((each) => runTool('sim', [size, SEED, ...each]));
     return (await Promise.all(quick)).reduce(sumOf);
   },
   fuzz: (suite, args) => {
@@ -42,7 +43,7 @@ export const tiers = {
 /** @type {Readonly<Record<'short' | 'long', readonly TierName[]>>} */
 export const tiersOf = {
   short: ['check', 'unit', 'sim', 'fuzz', 'processes', 'app'],
-  long: ['unit', 'fuzz', 'processes', 'app'],
+  long: ['unit', 'sim', 'fuzz', 'processes', 'app'],
 };
 
 /** @param {Outcome} a @param {Outcome} b @returns {Outcome} */
