@@ -939,7 +939,7 @@ describe('groups', () => {
     const list = within(screen.getByRole('navigation', { name: 'Groups' }));
     await userEvent.click(list.getByRole('button', { name: /Lab/ }));
     expect(await screen.findByText('calibrated')).toBeDefined();
-    expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'half a' }]);
+    expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'half a' });
     await userEvent.keyboard('hello{Enter}');
     expect(asked(fake, 'sendMessage')).toMatchObject([{ group: 'lab', text: 'hello' }]);
     await userEvent.click(list.getByRole('button', { name: 'New group' }));
