@@ -233,8 +233,8 @@ export const app = {
     files: {
       question: (files: number, groups: readonly string[]) =>
         plural(files, {
-          one: `Nobody else has 1 file that you have sent in ${and(groups)}.`,
-          other: `Nobody else has ${count(files)} files that you have sent in ${and(groups)}.`,
+          one: `Nobody else has 1 of your files in ${and(groups)} yet.`,
+          other: `Nobody else has ${count(files)} of your files in ${and(groups)} yet.`,
         }),
       words: 'The others can get your files only while Lockstep runs on this computer.',
       close: 'Close anyway',

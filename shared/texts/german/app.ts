@@ -231,8 +231,8 @@ export const app = {
     files: {
       question: (files: number, groups: readonly string[]) =>
         plural(files, {
-          one: `1 Datei, die du in ${and(groups)} gesendet hast, hat noch niemand sonst.`,
-          other: `${count(files)} Dateien, die du in ${and(groups)} gesendet hast, hat noch niemand sonst.`,
+          one: `1 Datei von dir in ${and(groups)} hat noch niemand sonst.`,
+          other: `${count(files)} Dateien von dir in ${and(groups)} hat noch niemand sonst.`,
         }),
       words: 'Die anderen bekommen deine Dateien nur, solange Lockstep auf diesem Computer läuft.',
       close: 'Trotzdem schließen',
