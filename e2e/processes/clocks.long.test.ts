@@ -19,7 +19,11 @@ test('a member whose clock is ten days ahead is told, and keeps no newcomer out'
     await group.start(8, { joinBy: ['--invite', first] });
     await group.final([1, 2, 3, 8], group.send(8, 1));
     for (const id of [1, 2]) {
-      expect(group.peer(id).events.filter(({ event }) => event === 'error')).toEqual([]);
+      const errors = group.peer(id).events.filter((event) => event.event === 'error');
+      // Clocks are compared every few seconds. From then on an inviter is rightly warned of peer 3.
+      expect(errors.filter(({ message }) => !message.includes('behind that of peer_3'))).toEqual(
+        [],
+      );
     }
   });
 });

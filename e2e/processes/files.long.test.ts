@@ -19,6 +19,7 @@ import {
   bytesOnDisk,
   onThree,
   emptied,
+  whileBytesCome,
 } from './fixtures/files.ts';
 
 /** Asks for the file of a message as soon as a peer has that. */
@@ -75,7 +76,9 @@ test('a large file comes when somebody wants it, and goes on after a crash', asy
       .event('file', ({ digest, here, size }) => digest === own && here > 0 && here < size);
     await cluster.peer(2).kill();
     const again = await cluster.startPeer(2);
-    await again.event('file', ({ here, size }) => here === size);
+    await whileBytesCome(again, 'all of it', () =>
+      again.events.some((one) => one.event === 'file' && one.here === one.size),
+    );
     const to = join(folder, 'film');
     again.send({ cmd: 'save', message, to, ref: 1 });
     await again.event('saved');
@@ -90,9 +93,9 @@ test('Ada is killed before anybody has all of her film, and each of the others l
     const message = await sendFile(cluster.peer(1), path);
     for (const id of [2, 3]) await fetchFile(cluster.peer(id), message);
     const digest = await digestOf(cluster.peer(2), message);
-    await cluster
-      .peer(2)
-      .until('all pieces', () => haveTogether(cluster, [2, 3], { bytes, digest }));
+    await whileBytesCome(cluster.peer(2), 'all pieces', () =>
+      haveTogether(cluster, [2, 3], { bytes, digest }),
+    );
     await cluster.peer(1).kill();
     for (const id of [2, 3]) {
       await cluster.peer(id).kill();
@@ -100,7 +103,7 @@ test('Ada is killed before anybody has all of her film, and each of the others l
     }
     for (const id of [2, 3]) {
       const peer = cluster.peer(id);
-      await peer.until('all of it', () => hasWhole(cluster, id, digest));
+      await whileBytesCome(peer, 'all of it', () => hasWhole(cluster, id, digest));
       expect((await copyFrom(peer, message)).equals(bytes)).toBe(true);
     }
     await cluster.startPeer(1);
@@ -121,7 +124,7 @@ test('a damaged copy is not served, and the right bytes come from somebody else'
     await ben.until('the damage is noticed', () => !hasWhole(cluster, 2, digest));
     await cluster.startPeer(1);
     await arrived(cleo, message);
-    await ben.until('the repair', () => hasWhole(cluster, 2, digest));
+    await whileBytesCome(ben, 'the repair', () => hasWhole(cluster, 2, digest));
     for (const peer of [ben, cleo])
       expect((await copyFrom(peer, message)).equals(bytes)).toBe(true);
     await deleteFile(cluster, message);
@@ -212,7 +215,9 @@ test('a file that was taken off a computer comes back when somebody wants it', a
     await ben.kill();
     const again = await cluster.startPeer(2);
     await cluster.startPeer(1);
-    await again.event('file', ({ here, size }) => here === size);
+    await whileBytesCome(again, 'all of it', () =>
+      again.events.some((one) => one.event === 'file' && one.here === one.size),
+    );
     await deleteFile(cluster, message);
   });
 });
