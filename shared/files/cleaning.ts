@@ -4,6 +4,7 @@
  */
 import { brandsOf, isBoxed } from './boxes.ts';
 import {
+  assemble,
   type ByteSource,
   indexOfLatin1,
   latin1At,
@@ -48,16 +49,35 @@ export async function stripMetadata(source: ByteSource): Promise<Stripped> {
     return picture === null ? unchanged('kept') : { metadata: 'stripped', parts: [picture] };
   }
   if (isBoxed(head)) {
-    const boxes = await stripBoxes(source, heifFormatOf(head) !== null);
+    const isHeif = heifFormatOf(head) !== null;
+    const boxes = await stripBoxes(source, isHeif);
     if (boxes === null) return unchanged('kept');
-    return { metadata: boxes.isComplete ? 'stripped' : 'kept', parts: boxes.parts };
+    // The frames of Motion JPEG and the cover of a sound are pictures with metadata of their own.
+    const hasPictures =
+      !isHeif && (await endsOf(assemble(source, boxes.parts))).some(embedsCameraMetadata);
+    return { metadata: boxes.isComplete && !hasPictures ? 'stripped' : 'kept', parts: boxes.parts };
   }
-  const tail = await readRange(source, Math.max(0, source.size - SEARCHED_BYTES), SEARCHED_BYTES);
-  const isMatroska = latin1At(head, 0, 4) === '\x1a\x45\xdf\xa3';
+  const hasTags = TAGGED.some((signature) => latin1At(head, 0, signature.length) === signature);
   const tells = (bytes: Uint8Array): boolean =>
-    embedsCameraMetadata(bytes) || (isMatroska && indexOfLatin1(bytes, 'LOCATION') >= 0);
-  return unchanged(tells(head) || tells(tail) ? 'kept' : 'none');
+    embedsCameraMetadata(bytes) ||
+    (hasTags && LOCATION_TAGS.some((tag) => indexOfLatin1(bytes, tag) >= 0));
+  return unchanged((await endsOf(source)).some(tells) ? 'kept' : 'none');
 }
+
+/** Where containers keep their metadata. */
+function endsOf(source: ByteSource): Promise<readonly Uint8Array[]> {
+  const starts = source.size > SEARCHED_BYTES ? [0, source.size - SEARCHED_BYTES] : [0];
+  return Promise.all(starts.map((from) => readRange(source, from, SEARCHED_BYTES)));
+}
+
+/** Containers of sound and video whose tags have free names: Matroska, Ogg, FLAC, ID3, FLV and ASF. */
+const TAGGED = ['\x1a\x45\xdf\xa3', 'OggS', 'fLaC', 'ID3', 'FLV\x01', '0&\xb2u'];
+
+/** ID3 and ASF write names in UTF-16, too. */
+const LOCATION_TAGS = ['location', 'Location', 'LOCATION'].flatMap((name) => [
+  name,
+  name.split('').join('\0'),
+]);
 
 /** A JPEG, PNG, GIF, WebP or TIFF picture without its metadata; null if that fails, and for other formats. */
 export function cleaned(bytes: Uint8Array): Uint8Array | null {

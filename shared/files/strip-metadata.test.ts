@@ -161,3 +161,26 @@ test('a TIFF file whose values all cover each other is given up', async () => {
   const file = `MM\0*${u32(8)}${u16(10_000)}${xmp.repeat(10_000)}${u32(0)}`;
   expect((await strip(file)).metadata).toBe('kept');
 });
+
+const utf16 = (text: string): string => text.replaceAll(/./gs, '$&\0');
+
+test.each([
+  ['Motion JPEG', movie([track('vide')], jpeg)],
+  [
+    'a sound with a photo as its cover',
+    movie([track('soun'), box('udta', box('meta', `Exif\0\0MM\0*${PLACE}`))]),
+  ],
+  ['Ogg', `OggS\0\x02....LOCATION=${PLACE}`],
+  ['FLAC', `fLaC\0\0\0\x22location=${PLACE}`],
+  ['MP3', `ID3\x04\0\0TXXX\x03location\0${PLACE}`],
+  ['FLV', `FLV\x01\x05onMetaData\0\x08location${PLACE}`],
+  ['WMV', `0&\xb2u\x8ef\xcf\x11${utf16(`location\0${PLACE}`)}`],
+])('the sender of %s with a location is warned', async (_, file) => {
+  expect((await strip(file)).metadata).toBe('kept');
+});
+
+test('a text that speaks of a location, and a sound without one, get no warning', async () => {
+  for (const file of ['Our location is the lake.', 'OggS\0\x02....TITLE=Lake']) {
+    expect((await strip(file)).metadata).toBe('none');
+  }
+});
