@@ -17,11 +17,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createLogger } from '../log.ts';
+import { CHECKED_AT_OPENING } from '../storage/damage.ts';
 import { LogDatabase } from '../storage/database.ts';
+import { JOURNAL_FILE } from '../storage/journal.ts';
 import { DATABASE_FILE } from '../storage/place.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { drive, facts, group, makeLog, wideTail } from '../storage/store.acceptance.ts';
 import { backUp } from './backup.ts';
+import { exportAs } from './exporting.ts';
 import { answerCommands, pinRunning } from './running-peer.ts';
 
 const log = makeLog(200);
@@ -184,4 +187,29 @@ test('what cannot be backed up is refused with its cause, and leaves nothing beh
   truncateSync(join(data, DATABASE_FILE), 3 * 4_096);
   expect(await refusal(copy)).toContain(`The data in ${data} is damaged`);
   expect(existsSync(copy)).toBe(false);
+});
+
+test('a history that is damaged far from its end is not passed off as a backup', async () => {
+  const long = makeLog(CHECKED_AT_OPENING + 50);
+  const { store } = await running(data, 1);
+  store.write({ number: 99, urgent: true, ops: [{ kind: 'append', entries: long.slice(1) }] });
+  await store.close();
+  const bytes = readFileSync(join(data, DATABASE_FILE));
+  bytes[bytes.indexOf(long[2].hash)] ^= 1;
+  writeFileSync(join(data, DATABASE_FILE), bytes);
+  const { code, words } = await backUp([copy, '--data', data]);
+  expect([code, words]).toEqual([1, expect.stringContaining('entry 3 does not match its hash')]);
+});
+
+test('a folder that lacks its journal is told of, and is still stale after its backup', async () => {
+  const killed = fileURLToPath(new URL('../storage/testdata/5cbec3fa-killed', import.meta.url));
+  cpSync(killed, data, { recursive: true });
+  rmSync(join(data, JOURNAL_FILE));
+  const warning = expect.stringContaining(`without its file ${JOURNAL_FILE}`);
+  expect(await backUp([copy, '--data', data])).toEqual({ code: 0, words: warning });
+  expect(contentOf(data).facts?.stale).toBe('no-journal');
+  expect(await exportAs([join(root, 'chat.txt'), '--data', data])).toEqual({
+    code: 0,
+    words: warning,
+  });
 });

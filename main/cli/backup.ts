@@ -17,6 +17,7 @@ import {
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { parseCommandLine } from '../config.ts';
 import { makePrivateFolder } from '../folders.ts';
+import { describeStale } from '../node/stale-folder.ts';
 import { patiently } from '../patience.ts';
 import { copyClosedDatabase, markAsBackup } from '../storage/backup.ts';
 import { DATABASE_FILE } from '../storage/place.ts';
@@ -49,15 +50,16 @@ export async function backUp(argv: readonly string[]): Promise<Told> {
   if (typeof options.value === 'string') return { code: 2, words: usage };
   const [data, target] = [resolve(options.value.data), resolve(positional)];
   try {
-    await writeBackup(data, target);
-    return { code: 0, words: `Saved in ${target}. It holds private keys: keep it to yourself.` };
+    const warnings = await writeBackup(data, target);
+    const saved = `Saved in ${target}. It holds private keys: keep it to yourself.`;
+    return { code: 0, words: [saved, ...warnings].join('\n') };
   } catch (error) {
     return { code: 1, words: `No backup was made. ${(error as Error).message}` };
   }
 }
 
-/** Throws an error that says why not, and then leaves nothing behind. */
-async function writeBackup(data: string, target: string): Promise<void> {
+/** Resolves with a warning for each stale folder. Throws an error that says why not, and then leaves nothing behind. */
+async function writeBackup(data: string, target: string): Promise<readonly string[]> {
   const names = existsSync(data) ? await readdir(data) : [];
   const isApp = names.includes(APP_FILES[0]);
   if (!isApp && !names.includes(DATABASE_FILE)) throw new Error(`${data} has no data of Lockstep.`);
@@ -72,9 +74,11 @@ async function writeBackup(data: string, target: string): Promise<void> {
   // Of two backups into one folder only one gets past this line.
   await mkdir(staging, { mode: 0o700 });
   try {
-    if (isApp) await copyApp(data, staging);
-    else await copyGroup(data, staging, () => pinRunning(data));
+    const warnings = await (isApp
+      ? copyApp(data, staging)
+      : copyGroup(data, staging, () => pinRunning(data)));
     await moveUp(staging);
+    return warnings;
   } catch (error) {
     await rm(staging, { recursive: true, force: true });
     if (isNew) await rm(target, { recursive: true, force: true });
@@ -82,16 +86,19 @@ async function writeBackup(data: string, target: string): Promise<void> {
   }
 }
 
-async function copyApp(root: string, to: string): Promise<void> {
+async function copyApp(root: string, to: string): Promise<readonly string[]> {
+  const warnings: string[] = [];
   // First the list: the app makes a group's folder before it lists the group.
   for (const name of APP_FILES) await copyIfThere(join(root, name), join(to, name));
   for (const entry of await entriesIn(join(root, GROUPS_FOLDER))) {
     // A name with a dot is that of a group that was left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
     const path = join(GROUPS_FOLDER, entry.name);
-    await copyGroup(join(root, path), join(to, path), () => pinRunning(root, entry.name));
+    const pin = (): Promise<Pin | null> => pinRunning(root, entry.name);
+    warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
     await sync(join(to, GROUPS_FOLDER));
   }
+  return warnings;
 }
 
 /** The database comes first: a stored file is on disk before the record that names it. */
@@ -99,16 +106,21 @@ async function copyGroup(
   folder: string,
   to: string,
   pin: () => Promise<Pin | null>,
-): Promise<void> {
+): Promise<readonly string[]> {
   makePrivateFolder(to);
+  const warnings: string[] = [];
   if (existsSync(join(folder, DATABASE_FILE))) {
     await copyDatabase(folder, to, await pin());
     await sync(join(to, DATABASE_FILE));
-    const refusal = markAsBackup(to);
-    if (refusal !== null)
-      throw new Error(refusal.message.replaceAll(to, refusal.code === 'DISK' ? to : folder));
+    const marked = markAsBackup(to);
+    if (!marked.ok) {
+      const { code, message } = marked.error;
+      throw new Error(message.replaceAll(to, code === 'DISK' ? to : folder));
+    }
+    if (marked.value !== null) warnings.push(describeStale(folder, marked.value));
   }
   await copyTree(folder, to, (name) => !NOT_COPIED.test(name));
+  return warnings;
 }
 
 async function copyDatabase(folder: string, to: string, pin: Pin | null): Promise<void> {

@@ -12,6 +12,8 @@ import { saveAs } from '../export/save.ts';
 import { Interrupted } from '../export/source.ts';
 import { decodeRoots, groupOf } from '../keys/group.ts';
 import { Signatures } from '../record/proofs.ts';
+import { describeStale } from '../node/stale-folder.ts';
+import type { Staleness } from '../storage/log-store.ts';
 import { DATABASE_FILE } from '../storage/place.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { splitPositional } from './positional.ts';
@@ -22,6 +24,8 @@ const READ_BYTES = 256 * 1024;
 
 /** The log, and what lets a peer start there again. */
 interface OpenLog extends Log {
+  /** Why the folder may lack messages; missing if it lacks none, and where a peer runs, which has told so itself. */
+  readonly stale?: Staleness;
   readonly close: () => Promise<void>;
 }
 
@@ -55,7 +59,9 @@ export async function exportAs(argv: readonly string[]): Promise<Told> {
     } finally {
       close();
     }
-    return { code: 0, words: `Saved as ${resolve(file)}` };
+    const { stale } = log.value;
+    const warning = stale === undefined ? '' : `\n${describeStale(options.value.data, stale)}`;
+    return { code: 0, words: `Saved as ${resolve(file)}${warning}` };
   } catch (error) {
     const why =
       error instanceof Interrupted
@@ -100,7 +106,7 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   });
   if (!opened.ok) return err(opened.error.message);
   const store = opened.value;
-  const { durable, group } = store.stored;
+  const { durable, facts, group } = store.stored;
   const roots = group && decodeRoots(group.roots);
   if (durable === null || roots === null) {
     await store.close();
@@ -116,6 +122,7 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
     group: groupOf(roots),
     commit,
     hidings,
+    ...(facts?.stale && { stale: facts.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     close: () => store.close(),
   });

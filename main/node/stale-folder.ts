@@ -10,9 +10,13 @@ const CAUSES: Readonly<Record<Staleness, string>> = {
   'no-journal': `was copied without its file ${JOURNAL_FILE}, and may lack the newest messages`,
 };
 
+export function describeStale(folder: string, why: Staleness): string {
+  return `The data folder ${folder} ${CAUSES[why]}.`;
+}
+
 export function staleWarning(folder: string, why: Staleness): NodeError {
   const message =
-    `The data folder ${folder} ${CAUSES[why]}. Nothing becomes final here until this peer has met another voter of ` +
+    `${describeStale(folder, why)} Nothing becomes final here until this peer has met another voter of ` +
     'its group. If there is none, go on alone with the command go-on (/go-on in a terminal).';
   return { code: 'STALE', message, fatal: false };
 }

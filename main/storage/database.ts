@@ -19,7 +19,7 @@ import { err, ok, type Result } from '../../shared/result.ts';
 import { makePrivateFolder } from '../folders.ts';
 import { addonError } from './addon.ts';
 import { Checkpointer } from './checkpointer.ts';
-import { checkPages, checkRecent, checkRows, checkState } from './damage.ts';
+import { checkChain, checkPages, checkRecent, checkRows, checkState } from './damage.ts';
 import { Eraser } from './eraser.ts';
 import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './journal.ts';
 import { type LogRow, MESSAGE, storedId, wholeRow } from './log-row.ts';
@@ -144,8 +144,12 @@ export class LogDatabase {
   /**
    * Opens the database of a folder, making both if they are new, and checks what must be right before
    * anything is built on it. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK, INCOMPLETE.
+   * `walBefore`: what lay beside the database, if the caller has opened and closed it since.
    */
-  static open(folder: string): Result<LogDatabase, NodeError> {
+  static open(
+    folder: string,
+    walBefore?: ReturnType<typeof walBeside>,
+  ): Result<LogDatabase, NodeError> {
     const missing = addonError();
     if (missing !== null) return err(missing);
     let db: Database | null = null;
@@ -154,7 +158,7 @@ export class LogDatabase {
       const file = join(folder, DATABASE_FILE);
       const torn = lastingWalDamage(file);
       if (torn !== null) return err(corrupt(folder, torn));
-      const wal = walBeside(file);
+      const wal = walBefore ?? walBeside(file);
       keepPrivate(file);
       db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS });
       configure(db);
@@ -202,6 +206,17 @@ export class LogDatabase {
     }
     removeJournal(this.#folder);
     return ok(this);
+  }
+
+  /** Verifies every entry, which takes as long as reading them all; null if nothing is wrong. */
+  checkWholeLog(): NodeError | null {
+    const damage = this.#lastSeq === 0 ? null : checkChain(this.#db, 1, this.#lastSeq);
+    return damage === null ? null : corrupt(this.#folder, damage);
+  }
+
+  /** Why this folder may lack acknowledged writes; null if it lacks none. */
+  get stale(): Staleness | null {
+    return this.#state.stale;
   }
 
   /** What the folder holds, with the end of the log. */
