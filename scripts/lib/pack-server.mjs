@@ -10,7 +10,7 @@ import { runNpm } from './processes.mjs';
 import { Complaint } from './terminal.mjs';
 
 /** Pages of docs/ to which the README of the package leads. */
-const PAGES = ['using.md', 'reference.md'];
+const PAGES = ['using.md', 'reference.md', 'limits.md'];
 
 /** Makes the package and returns its path. */
 export async function packServer() {
