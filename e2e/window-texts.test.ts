@@ -96,3 +96,17 @@ test.each([
 ])('%s has %i copies', (source, copies) => {
   expect(copiesIn(source)).toHaveLength(copies);
 });
+
+// Tests are not type-checked, and a locator whose name is `undefined` matches everything.
+test('every text key that a window test names exists', () => {
+  const keys = filesIn('e2e/app').flatMap(
+    (file) => read(file).match(/(?<![\w./-])t(?:\.\w+)+/g) ?? [],
+  );
+  const isMissing = (key: string): boolean =>
+    key
+      .split('.')
+      .slice(1)
+      .reduce((texts, name) => texts?.[name], t) === undefined;
+  expect(keys.length).toBeGreaterThan(100);
+  expect(keys.filter(isMissing)).toEqual([]);
+});

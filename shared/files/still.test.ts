@@ -1,7 +1,8 @@
 /** Pictures that move, cut behind their first frame. Each is as small as its kind allows. */
 import { expect, test } from 'vitest';
 import { sizeOfGif } from './gif.ts';
-import { firstFrameOf, type Part } from './still.ts';
+import type { Part } from './bytes.ts';
+import { firstFrameOf } from './still.ts';
 
 const text = (signs: string): number[] => Array.from(signs, (sign) => sign.charCodeAt(0));
 const cut = (bytes: readonly number[], parts: readonly Part[]): readonly number[] =>
