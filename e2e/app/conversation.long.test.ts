@@ -341,10 +341,12 @@ test('a long conversation is there wherever one scrolls', async () => {
     const { gap, seqs } = await onScreen(list);
     // A day's heading has room between two messages, and nothing else.
     if (gap < 60) for (const seq of seqs) passed.add(seq);
-    await app.page.mouse.wheel(0, -300);
+    if (passed.size < QUIET_ROWS) await app.page.mouse.wheel(0, -300);
     return passed.size;
   };
   await expect.poll(scrolled, { interval: 30 }).toBe(QUIET_ROWS);
+  // A turn of the wheel that is still under way would move the list after the key.
+  await expect.poll(() => list.getAttribute('data-still')).toBe('true');
   await list.press('End');
   await expect.poll(async () => (await onScreen(list)).seqs.at(-1)).toBe(last);
   await list.press('Home');

@@ -158,7 +158,8 @@ test('a deleted file goes from every disk: while it comes, where somebody was aw
 
 /** A newcomer's copy of a file does not count for an hour. A restarted peer takes no voter that it knows for a newcomer. */
 async function endNewcomersHour(cluster: Cluster): Promise<void> {
-  await cluster.stop();
+  // A kill could come before the newest voter is stored as known.
+  await Promise.all(cluster.running().map((peer) => peer.quit()));
   await Promise.all([...cluster.peers.keys()].map((id) => cluster.startPeer(id)));
   await cluster.settled();
 }
