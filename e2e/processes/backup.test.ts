@@ -17,6 +17,9 @@ test('a restored backup of the higher of two gives no number twice', async () =>
   const run = spawnSync(process.execPath, [cliPath, 'backup', copy, '--data', group.dataOf(2)]);
   expect([run.status, String(run.stderr)]).toEqual([0, '']);
   await group.allFinal([await second.say({ cmd: 'send', text: 'after the backup' })]);
+  // Peer 2 is a quorum alone, so peer 1 may not have stored it yet. Its store answers a read behind all earlier writes.
+  first.send({ cmd: 'history', limit: 100 });
+  await first.event('history');
   await group.stop();
   rmSync(group.dataOf(2), { recursive: true });
   renameSync(copy, group.dataOf(2));
