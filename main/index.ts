@@ -336,11 +336,11 @@ function applyToSystem(now: Settings, before: Settings, words: readonly string[]
 
 /** What the page may do, before there is one. */
 function guardPage({ spelling }: Settings, findFile: FindFile): void {
+  checkSpelling(spelling, log);
   servePage(join(dist, 'renderer'), findFile, log);
   limitPermissions();
   denyNetwork(log);
   denyDownloads(log);
-  checkSpelling(spelling, log);
 }
 
 /** The icon in the tray, as soon as the system answers that it has a place for it. */

@@ -10,19 +10,21 @@ import type { Logger } from '../log.ts';
 import { language } from '../../shared/texts/texts.ts';
 import { DICTIONARIES, type Language, namesOf, writtenBy } from './dictionaries.ts';
 
-/** Checks what is typed, or does not. Must run before there is a page: it ends the first download before that begins. */
+/**
+ * Turns spell checking on or off. At the start it must be the first use of the session: a new session loads the system's
+ * dictionary on another thread, and deletes one that is half written. This also ends its download before that begins.
+ */
 export function checkSpelling(isWanted: boolean, log: Logger): void {
-  const { defaultSession } = session;
   if (process.platform === 'darwin') {
-    defaultSession.setSpellCheckerEnabled(isWanted);
+    session.defaultSession.setSpellCheckerEnabled(isWanted);
     return;
   }
+  const languages = isWanted ? writtenBy([...app.getPreferredSystemLanguages(), language]) : [];
+  const known = languages.filter((one) => namesOf(one).every((name) => isInPlace(one, name, log)));
+  const { defaultSession } = session;
   // Chromium looks for a dictionary once, when its language comes, and by itself it begins with the system's.
   defaultSession.setSpellCheckerLanguages([]);
-  if (!isWanted) return;
-  const languages = writtenBy([...app.getPreferredSystemLanguages(), language]);
-  const known = languages.filter((one) => namesOf(one).every((name) => isInPlace(one, name, log)));
-  defaultSession.setSpellCheckerLanguages(known);
+  if (isWanted) defaultSession.setSpellCheckerLanguages(known);
 }
 
 /** Whether a dictionary is where Chromium looks for it; puts it there if it is not. */
