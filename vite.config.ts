@@ -39,7 +39,7 @@ const rendererConfig = {
     target: 'chrome130',
     sourcemap: true,
     license,
-    rolldownOptions: { input: [`${root}renderer/index.html`, `${root}renderer/sight.html`] },
+    rolldownOptions: { input: [`${root}renderer/index.html`, `${root}renderer/inspector.html`] },
     // The page's content security policy forbids data: fonts and scripts; files are as fast.
     assetsInlineLimit: 0,
     // The default of 500 kB is meant for downloads. These files come from the local disk, the large ones only when needed.
@@ -52,8 +52,8 @@ const mainConfig: InlineConfig = {
   ...programsConfig('main', {
     index: `${root}main/index.ts`,
     cli: `${root}main/cli/launcher.ts`,
-    'storage-worker': `${root}main/storage/storage-worker.ts`,
-    'view-worker': `${root}main/view/view-worker.ts`,
+    'storage-worker': `${root}main/platform/workers/storage-worker.ts`,
+    'view-worker': `${root}main/platform/workers/view-worker.ts`,
   }),
   plugins: [dictionaries()],
 };
@@ -61,7 +61,7 @@ const mainConfig: InlineConfig = {
 /** The headless peer alone, for `npm run pack -- --server`. */
 const serverConfig = programsConfig('server', {
   cli: `${root}main/cli/launcher.ts`,
-  'storage-worker': `${root}main/storage/storage-worker.ts`,
+  'storage-worker': `${root}main/platform/workers/storage-worker.ts`,
 });
 
 /** Programs that run in Node: ESM in one flat folder, so that a path beside `import.meta.url` is right from every chunk. */
@@ -148,7 +148,7 @@ function namesOfRequests(): Plugin {
 
 /** The playground is one page that opens from a file, where a browser loads neither scripts nor styles. */
 const playgroundConfig: InlineConfig = {
-  root: `${root}playground`,
+  root: `${root}teaching/playground`,
   configFile: false,
   base: './',
   cacheDir: `${root}node_modules/.vite`,
@@ -235,7 +235,7 @@ export default defineConfig({
           testTimeout: BUSY_MS,
           hookTimeout: BUSY_MS,
           ...testsIn(
-            '{shared,main,preload,playground,scripts,site}/**/*.test.ts',
+            '{shared,main,preload,teaching,scripts,web}/**/*.test.ts',
             'e2e/*.test.ts',
             'e2e/sim/**/*.test.ts',
           ),
@@ -253,7 +253,7 @@ export default defineConfig({
           pool: 'vmForks',
           testTimeout: BUSY_MS,
           hookTimeout: BUSY_MS,
-          ...testsIn('renderer/**/*.test.{ts,tsx}', 'playground/**/*.test.tsx'),
+          ...testsIn('renderer/**/*.test.{ts,tsx}', 'teaching/**/*.test.tsx'),
         },
       },
       {

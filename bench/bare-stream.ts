@@ -1,8 +1,8 @@
 /** Sends so many bytes over TLS to whoever calls, as fast as that goes: `npx node bench/bare-stream.ts BYTES` prints its port. */
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
-import { createCertificate } from '../main/links/certificate.ts';
-import { TLS } from '../main/links/tls-carrier.ts';
+import { createCertificate } from '../main/platform/network/certificate.ts';
+import { TLS } from '../main/platform/network/tls-transport.ts';
 
 const CHUNK = Buffer.alloc(64 * 1024, 7);
 

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Page, chromium } from '@playwright/test';
 import { root } from '../scripts/lib/paths.mjs';
-import type { Fact } from '../shared/seeing/facts.ts';
-import { recordingOf } from '../shared/seeing/recording.ts';
-import { Play } from '../shared/sim/play.ts';
+import type { Fact } from '../shared/trace/events.ts';
+import { recordingOf } from '../shared/trace/recording.ts';
+import { Play } from '../shared/sim/interactive.ts';
 
 const FRAMES = 10_000;
 /** Pictures that are timed in each part. */

@@ -5,9 +5,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createIdentity } from '../main/keys/identity.ts';
-import { RecordWriter, type Wish } from '../main/record/record-writer.ts';
-import { ViewDatabase } from '../main/view/view-database.ts';
+import { createIdentity } from '../main/peer/keys/identity.ts';
+import { RecordWriter, type Wish } from '../main/peer/record/record-writer.ts';
+import { ViewDatabase } from '../main/peer/view/view-database.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { Entry } from '../shared/protocol/types.ts';
 import { FILING, TEXT } from '../shared/record/record.ts';

@@ -1,6 +1,6 @@
-/** Puts the dictionaries of the spell checker beside the program; main/app/spelling.ts uses them. */
+/** Puts the dictionaries of the spell checker beside the program; main/app/window/spell-check.ts uses them. */
 import type { Plugin } from 'vite';
-import { DICTIONARIES } from '../main/app/dictionaries.ts';
+import { DICTIONARIES } from '../main/app/window/dictionaries.ts';
 import { encodeBdic } from './bdic.ts';
 
 /** Each with the package that it comes from. */

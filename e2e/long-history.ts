@@ -5,20 +5,20 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Seq } from '../shared/model.ts';
-import { encodeVoters, groupHash } from '../shared/protocol/codec.ts';
+import { encodeVoters, groupHash } from '../shared/protocol/wire/codec.ts';
 import type { Entry, UnhashedEntry } from '../shared/protocol/types.ts';
 import { Random } from '../shared/random.ts';
-import { encodeAdmission } from '../shared/record/belonging.ts';
+import { encodeAdmission } from '../shared/record/membership.ts';
 import { ADMISSION, recordId, TEXT } from '../shared/record/record.ts';
-import { groupOf } from '../main/keys/group.ts';
-import { type Identity, identityWith, random, sha256 } from '../main/keys/identity.ts';
-import { useTicket } from '../main/keys/invite.ts';
-import { stored, ticketBy } from '../main/keys/testing/groups.ts';
-import { chainHash } from '../main/record/proofs.ts';
-import { RecordWriter, type Wish } from '../main/record/record-writer.ts';
-import { DATABASE_FILE } from '../main/storage/place.ts';
-import type { LogStore } from '../main/storage/log-store.ts';
-import { openSqliteLogStore } from '../main/storage/sqlite-log-store.ts';
+import { groupOf } from '../main/peer/keys/group-id.ts';
+import { type Identity, identityWith, random, sha256 } from '../main/peer/keys/identity.ts';
+import { useTicket } from '../main/peer/keys/invite.ts';
+import { stored, ticketBy } from '../main/peer/keys/testing/groups.ts';
+import { chainHash } from '../main/peer/record/verification.ts';
+import { RecordWriter, type Wish } from '../main/peer/record/record-writer.ts';
+import { DATABASE_FILE } from '../main/platform/sqlite/data-files.ts';
+import type { LogStore } from '../main/peer/storage/log-store.ts';
+import { openSqliteLogStore } from '../main/peer/storage/sqlite-log-store.ts';
 
 export const PEOPLE = ['Ada', 'Ben', 'Clara', 'David', 'Émile', 'Fatima', 'Grace', 'Hugo'];
 

@@ -1,6 +1,6 @@
 /** The plan of the nemesis depends on nothing but its options. */
 import { expect, test } from 'vitest';
-import { drawPlan } from './processes/nemesis-plan.ts';
+import { drawPlan } from './processes/nemesis/plan.ts';
 
 test('a seed and a length draw the same plan again', () => {
   const options = { seed: 7, lastsMs: 60_000, peers: 5, kinds: ['kill', 'split'] as const };

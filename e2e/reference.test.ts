@@ -1,8 +1,8 @@
 /** docs/reference.md has every option, command and error code of the program, and no others. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { HELP } from '../main/cli/terminal-interface.ts';
-import { OPTIONS, USAGE } from '../main/config.ts';
+import { HELP } from '../main/cli/terminal/terminal-interface.ts';
+import { OPTIONS, USAGE } from '../main/cli/options.ts';
 
 function read(file: string): string {
   return readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');

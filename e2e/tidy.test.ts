@@ -185,7 +185,7 @@ function treeOfFolders(): { entries: readonly string[]; problems: readonly strin
 }
 
 test('migrations are unchanged', () => {
-  const folder = 'main/storage/migrations/';
+  const folder = 'main/peer/storage/migrations/';
   const numbered = files.filter((file) => file.startsWith(folder) && /\/\d{4}-/.test(file));
   const hashes = Object.fromEntries(
     numbered

@@ -4,16 +4,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseSync, Visitor } from 'vite';
 import { expect, test } from 'vitest';
-import { english as protocol } from '../playground/texts/en.ts';
-import { t } from '../shared/texts/texts.ts';
+import { english as protocol } from '../teaching/i18n/en.ts';
+import { t } from '../shared/i18n/texts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const CATALOGUES = [
-  'shared/texts/english',
-  'shared/texts/german',
-  'playground/texts',
-  'site/texts',
-];
+const CATALOGUES = ['shared/i18n/en', 'shared/i18n/de', 'teaching/i18n', 'web/site/texts'];
 
 /** Code that ends where a locator takes its text. */
 const LOCATOR =

@@ -6,26 +6,26 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { checkPlace } from './cli/finding-lines.ts';
+import { checkPlace } from './cli/terminal/diagnostics.ts';
 import { parentInput, pipeInput, Terminal } from './cli/input.ts';
-import { MachineInterface } from './cli/machine-interface.ts';
-import { boundHeap } from './cli/memory.ts';
+import { MachineInterface } from './cli/json/json-interface.ts';
+import { boundHeap } from './cli/heap-limits.ts';
 import { Output } from './cli/output.ts';
 import { Session } from './cli/session.ts';
-import { TerminalInterface } from './cli/terminal-interface.ts';
+import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import type { SessionActions } from './cli/user-interface.ts';
 import {
   answerCommands,
   describeRunning,
   inviteOfRunning,
   type LogPart,
-} from './cli/running-peer.ts';
-import { verifyFile } from './cli/verify.ts';
+} from './cli/control-socket.ts';
+import { verifyFile } from './cli/commands/verify.ts';
 import type { Seq } from '../shared/model.ts';
-import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './config.ts';
-import { createLogger } from './log.ts';
-import { openNearby } from './nearby/nearby.ts';
-import type { Peer } from './node/peer.ts';
+import { type CommandLine, parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
+import { createLogger } from './platform/logger.ts';
+import { openNearby } from './platform/mdns/discovery.ts';
+import type { Peer } from './peer/node/peer.ts';
 
 /** Exit codes: a wrong option, and a bug as in sysexits(3). */
 const EXIT_BAD_OPTION = 2;
@@ -116,8 +116,8 @@ async function withoutPeer([name, ...others]: readonly string[]): Promise<number
     // A peer starts faster without these.
     const { code, words } =
       name === 'export'
-        ? await (await import('./cli/exporting.ts')).exportAs(others)
-        : await (await import('./cli/backup.ts')).backUp(others);
+        ? await (await import('./cli/commands/export.ts')).exportAs(others)
+        : await (await import('./cli/commands/backup.ts')).backUp(others);
     await say(code === 0 ? process.stdout : process.stderr, `${words}\n`);
     return code;
   }

@@ -3,8 +3,8 @@
  * rest in `boot`. Nothing here waits at the top level: in a package that would keep Electron from
  * ever becoming ready.
  */
-import { within } from './home/within.ts';
-import { Neighbours } from './home/neighbours.ts';
+import { within } from './peer/with-timeout.ts';
+import { Neighbours } from './peer/groups/discovery.ts';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,28 +18,28 @@ import {
   powerSaveBlocker,
   type BrowserWindow,
 } from 'electron';
-import { Announcer } from './home/announcer.ts';
-import { goesOnClosed, isDischarging, startsAtLogin, Wakefulness } from './app/always-on.ts';
+import { Announcer } from './peer/groups/notifier.ts';
+import { goesOnClosed, isDischarging, startsAtLogin, Wakefulness } from './app/system/always-on.ts';
 import { hasInvite, readCommandLine, type CommandLine } from './app/command-line.ts';
-import { endOnBugs } from './app/crash.ts';
-import { prefillFrom, takeFirstStep } from './app/first-step.ts';
-import { answerCommands } from './cli/running-peer.ts';
-import { NewerFile, openGroups, type Groups } from './home/groups.ts';
-import { askWhere } from './app/exports.ts';
-import { createComputer } from './app/computer.ts';
-import { keepDumps } from './app/faults.ts';
-import type { FindFile } from './app/file-origin.ts';
-import { startDrag } from './app/file-dragging.ts';
-import { askWhereFile } from './app/file-saving.ts';
-import { APP_ID, dataFolder } from './app/identity.ts';
+import { endOnBugs } from './app/diagnostics/crash.ts';
+import { prefillFrom, takeFirstStep } from './app/startup-action.ts';
+import { answerCommands } from './cli/control-socket.ts';
+import { NewerFile, openGroups, type Groups } from './peer/groups/settings-store.ts';
+import { askWhere } from './app/files/export-dialog.ts';
+import { createComputer } from './app/system-requests.ts';
+import { keepDumps } from './app/diagnostics/crash-dumps.ts';
+import type { FindFile } from './app/files/file-protocol.ts';
+import { startDrag } from './app/files/drag-out.ts';
+import { askWhereFile } from './app/files/save-dialog.ts';
+import { APP_ID, dataFolder } from './app/app-id.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
 import { followLinks, leaveOnClose } from './app/lifecycle.ts';
-import { startLabProcess } from './app/lab-process.ts';
-import { openLogFile } from './app/log-file.ts';
-import { setMenu } from './app/menu.ts';
-import { Notifications } from './app/notifications.ts';
-import { systemRegion } from './app/region.ts';
-import { canInstall, releasesOf, siteOf } from './app/releases.ts';
+import { startLabProcess } from './app/inspector/lab-process.ts';
+import { openLogFile } from './app/diagnostics/log-file.ts';
+import { setMenu } from './app/window/menu.ts';
+import { Notifications } from './app/system/notifications.ts';
+import { systemRegion } from './app/system/region.ts';
+import { canInstall, releasesOf, siteOf } from './app/updates/releases.ts';
 import {
   denyDownloads,
   denyHosts,
@@ -50,32 +50,32 @@ import {
   openExternalLink,
   registerPageScheme,
   servePage,
-} from './app/security.ts';
-import { Home } from './home/home.ts';
-import { Viewer } from './home/viewer.ts';
-import { delaySleep } from './app/sleep-lock.ts';
-import { leaveForSleep } from './app/sleep.ts';
-import { Sights } from './app/sights.ts';
-import { Sleeper } from './home/sleeper.ts';
-import { checkSpelling } from './app/spelling.ts';
-import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/start-at-login.ts';
-import { TrayIcon } from './app/tray.ts';
-import { Updates } from './app/updates.ts';
-import { applyTextSize, focusWindow, openWindow } from './app/window.ts';
-import type { Command } from '../shared/commands.ts';
+} from './app/security/hardening.ts';
+import { Home } from './peer/groups/group-manager.ts';
+import { Viewer } from './peer/groups/window/window-session.ts';
+import { delaySleep } from './app/system/sleep-inhibitor.ts';
+import { leaveForSleep } from './app/system/sleep.ts';
+import { Sights } from './app/inspector/inspector-windows.ts';
+import { Sleeper } from './peer/groups/suspendable-peer.ts';
+import { checkSpelling } from './app/window/spell-check.ts';
+import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
+import { TrayIcon } from './app/system/tray.ts';
+import { Updates } from './app/updates/updates.ts';
+import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
+import type { Command } from '../shared/ui-commands.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
 import type { PageEvent, PageLook, Settings } from '../shared/ipc/contract.ts';
-import { speak, t } from '../shared/texts/texts.ts';
-import { makePrivateFolder } from './folders.ts';
-import { GIGABYTE, Room } from './files/room.ts';
-import { forgetInvite } from './keys/invite-store.ts';
-import { SharedTimer } from './links/together.ts';
-import { createLogger, type Logger } from './log.ts';
-import { asksPeople } from './node/firewall.ts';
-import { openPeer } from './node/peer.ts';
-import { prepareThread } from './storage/storage-threads.ts';
-import { Views } from './view/views.ts';
-import { WAYS_OUT } from './web/ways-out.ts';
+import { speak, t } from '../shared/i18n/texts.ts';
+import { makePrivateFolder } from './platform/fs/private-folder.ts';
+import { GIGABYTE, Room } from './peer/files/disk-quota.ts';
+import { forgetInvite } from './peer/keys/invite-store.ts';
+import { SharedTimer } from './peer/network/shared-timer.ts';
+import { createLogger, type Logger } from './platform/logger.ts';
+import { asksPeople } from './platform/network/firewall.ts';
+import { openPeer } from './peer/node/peer.ts';
+import { prepareThread } from './platform/workers/storage-threads.ts';
+import { Views } from './peer/view/views.ts';
+import { WAYS_OUT } from './link-preview/network.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
@@ -285,7 +285,8 @@ function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
 /** Hears of new versions, if this build names a place for them. */
 function openUpdates(changed: () => void): Updates {
   const installs = canInstall(process.resourcesPath);
-  const loadUpdater = async () => (await import('./app/updater.ts')).createUpdater(log, installs);
+  const loadUpdater = async () =>
+    (await import('./app/updates/updater.ts')).createUpdater(log, installs);
   const updates = new Updates({
     load: releases === null ? null : loadUpdater,
     canInstall: installs,
@@ -307,7 +308,7 @@ async function openLink(window: BrowserWindow, url: string): Promise<void> {
 async function lookAtPage(window: BrowserWindow, url: string): Promise<PageLook | null> {
   const isMeant = await isPreviewWanted(url, window.webContents);
   // Its reader of HTML is large, and most starts never need it.
-  return isMeant ? (await import('./web/page-look.ts')).lookAt(url, WAYS_OUT) : null;
+  return isMeant ? (await import('./link-preview/preview.ts')).lookAt(url, WAYS_OUT) : null;
 }
 
 /** How much of a long task is done, in the system's list of windows. */

@@ -6,9 +6,9 @@
 import { contextBridge, ipcRenderer } from 'electron';
 import type { PageEvent } from '../shared/ipc/contract.ts';
 import { EVENTS, REQUEST_NAMES } from '../shared/ipc/requests.ts';
-import { SIGHT_CHANNELS, type SightBridge, type SightView } from '../shared/ipc/sight.ts';
+import { SIGHT_CHANNELS, type SightBridge, type SightView } from '../shared/ipc/inspector.ts';
 import type { MessageId } from '../shared/model.ts';
-import type { Fact } from '../shared/seeing/facts.ts';
+import type { Fact } from '../shared/trace/events.ts';
 
 /** As the type `LockstepBridge` says. The main process checks the arguments. */
 const bridge = {
@@ -37,5 +37,6 @@ const sight: SightBridge = {
 };
 
 // Each page gets what it needs, and nothing of the other's.
-if (location.pathname === '/sight.html') contextBridge.exposeInMainWorld('lockstepSight', sight);
+if (location.pathname === '/inspector.html')
+  contextBridge.exposeInMainWorld('lockstepSight', sight);
 else contextBridge.exposeInMainWorld('lockstep', bridge);

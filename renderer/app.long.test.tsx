@@ -3,9 +3,9 @@ import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-libra
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TEXT_BYTES_MAX } from '../shared/model.ts';
-import type { Said } from '../shared/record/said.ts';
+import type { Said } from '../shared/record/payload.ts';
 import { err, ok } from '../shared/result.ts';
-import { t } from '../shared/texts/texts.ts';
+import { t } from '../shared/i18n/texts.ts';
 import { dayOf } from './text/dates.ts';
 import { daysAfter, typedDay } from './text/month.ts';
 import { createFakeBridge } from './testing/fake-bridge.ts';

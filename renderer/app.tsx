@@ -1,22 +1,27 @@
 /** The list of groups, and beside it which screen stands for which phase; the theme; the window's title. */
-import { AskerNotice } from './components/nearby.tsx';
+import { AskerNotice } from './features/invite/nearby.tsx';
 import { useEffect, useState } from 'react';
-import { language as spoken } from '../shared/texts/texts.ts';
+import { language as spoken } from '../shared/i18n/texts.ts';
 import { assertNever } from '../shared/assert.ts';
-import { Boundary } from './components/boundary.tsx';
-import { ChatWindow } from './components/chat-window.tsx';
-import { DropZone } from './components/drop-zone.tsx';
-import { GroupList } from './components/group-list.tsx';
-import { BrokenCard, EndedCard, LoadingCard, UnreachableCard } from './components/plain-cards.tsx';
-import { JoiningWindow } from './components/joining-window.tsx';
-import { OpenDialog } from './components/open-dialog.tsx';
-import { GroupsButton } from './components/groups-button.tsx';
-import { StartCard } from './components/start-card.tsx';
-import type { TypedForm } from './components/start-form.ts';
-import { useShortcuts } from './components/use-shortcuts.ts';
-import { useSides } from './components/use-sides.ts';
-import type { Sides } from './components/use-sides.ts';
-import { useHasWaited } from './components/welcome-line.tsx';
+import { Boundary } from './ui/error-boundary.tsx';
+import { ChatWindow } from './features/shell/chat-window.tsx';
+import { DropZone } from './features/composer/drop-zone.tsx';
+import { GroupList } from './features/groups/group-list.tsx';
+import {
+  BrokenCard,
+  EndedCard,
+  LoadingCard,
+  UnreachableCard,
+} from './features/shell/phase-cards.tsx';
+import { JoiningWindow } from './features/onboarding/joining-window.tsx';
+import { OpenDialog } from './features/shell/dialog-host.tsx';
+import { GroupsButton } from './features/groups/groups-button.tsx';
+import { StartCard } from './features/onboarding/start-card.tsx';
+import type { TypedForm } from './features/onboarding/start-form.ts';
+import { useShortcuts } from './hooks/use-shortcuts.ts';
+import { useSides } from './features/shell/use-sidebars.ts';
+import type { Sides } from './features/shell/use-sidebars.ts';
+import { useHasWaited } from './features/conversation/welcome-line.tsx';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 

@@ -11,7 +11,7 @@ import { runScript, say, secondsSince } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
 /** The TypeScript projects of the source. tsconfig.json lists the tests as well, for editors and the linter. */
-const source = 'shared main preload renderer playground inspector site scripts'.split(' ');
+const source = 'shared main preload renderer teaching web/site scripts'.split(' ');
 
 /** What each check is called, and the program in node_modules that does it. */
 const checks = /** @type {const} */ ([

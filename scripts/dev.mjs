@@ -24,7 +24,7 @@ runScript(async () => {
   let changed = false;
   /** @type {NodeJS.Timeout | undefined} */
   let quiet;
-  const watchers = ['main', 'preload', 'renderer', 'shared'].map((folder) =>
+  const watchers = ['main', 'preload', 'renderer', 'shared', 'teaching'].map((folder) =>
     watch(join(root, folder), { recursive: true }, () => {
       clearTimeout(quiet);
       quiet = setTimeout(() => {

@@ -13,7 +13,7 @@ export const FEATURE = {
   longRefusals: 0,
   /** Reads records that bring files, and passes the bytes on (files/frames.ts). */
   files: 1,
-  /** Ignores the frames that fill writes up (main/links/padding.ts). */
+  /** Ignores the frames that fill writes up (main/peer/network/connection/padding.ts). */
   padding: 2,
   /** Shows previews of links. Other apps have a line for one that is not final, which only a newer version can read. */
   linkPreviews: 3,

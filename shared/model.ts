@@ -4,7 +4,7 @@
  * The protocol core has its own richer types (protocol/types.ts); this file is what leaves the node.
  */
 import type { Features } from './features.ts';
-import type { Said } from './record/said.ts';
+import type { Said } from './record/payload.ts';
 import type { Result } from './result.ts';
 
 /** A peer's number in its group, 1 … 2^31-1. A higher id has priority in elections. */

@@ -1,5 +1,5 @@
 /** What people are called on screen and in messages: so that nobody is taken for somebody else. Pure. */
-import { lookOf } from './look-alikes.ts';
+import { lookOf } from './confusables.ts';
 import {
   isThere,
   type MemberEntry,
@@ -7,12 +7,12 @@ import {
   type Mention,
   type PersonKey,
 } from './model.ts';
-import { oneLine } from './one-line.ts';
-import { encodeUtf8 } from './protocol/utf8.ts';
-import { ownWordsIn } from './text/own-words.ts';
-import { parseText } from './text/parse-text.ts';
-import { plainLetters } from './text/plain-letters.ts';
-import { BEGINNING, endBehind } from './text/word-borders.ts';
+import { oneLine } from './sanitize-line.ts';
+import { encodeUtf8 } from './protocol/wire/utf8.ts';
+import { ownWordsIn } from './markup/prose.ts';
+import { parseText } from './markup/parse-text.ts';
+import { plainLetters } from './markup/fold-case.ts';
+import { BEGINNING, endBehind } from './markup/word-boundaries.ts';
 
 /** More people than this cannot be called by one message. */
 export const MENTIONS_MAX = 32;

@@ -23,7 +23,7 @@ jobs:
           - name: property tests
             command: LOCKSTEP_SEED=$RANDOM$RANDOM npm run unit
           - name: nemesis
-            command: for run in {1..10}; do npx node e2e/processes/nemesis.ts --minutes 1 || exit; done
+            command: for run in {1..10}; do npx node e2e/processes/trials/nemesis.ts --minutes 1 || exit; done
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
-import { within } from '../../main/home/within.ts';
+import { within } from '../../main/peer/with-timeout.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
 import { spreadOf, textOf } from '../measure.ts';
 import type { Contender, Send, Trio } from './contender.ts';

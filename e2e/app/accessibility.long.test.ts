@@ -3,8 +3,8 @@
  * dialogs of a group, a window in which everything is twice as large, and the states that need a real peer.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
-import { german } from '../../shared/texts/german.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { german } from '../../shared/i18n/de.ts';
 import { findings } from './axe.ts';
 import { type App, pressAt } from './electron-app.ts';
 import { type Gallery, openGallery } from './gallery.ts';

@@ -4,7 +4,7 @@
  */
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { findings } from './axe.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';

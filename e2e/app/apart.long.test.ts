@@ -1,7 +1,7 @@
 /** People who do not meet at first, or not for days: nobody ends up alone without a word, and nobody is given up too early. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { clockAhead } from '../processes/wrong-clock.ts';
 import type { App } from './electron-app.ts';
@@ -87,7 +87,7 @@ test('nobody is asked to give somebody up because he has not come back yet', asy
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** As in shared/coming-along.ts, which must not export it (e2e/processes/injected-wait.ts). */
+/** As in shared/fork-policy.ts, which must not export it (e2e/processes/injected-wait.ts). */
 const MISSING_MS = 15_000;
 
 test('somebody who comes back after the others went on is asked to come along, and has everything', async () => {

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { cliPath } from '../processes/peer-process.ts';
 import { PATIENCE_MS } from './electron-app.ts';

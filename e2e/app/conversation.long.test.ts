@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import type { App } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
 import { ANY, like } from './text-patterns.ts';

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { processorMsOf } from '../usage.ts';

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { findings } from './axe.ts';
 import { type App, PATIENCE_MS } from './electron-app.ts';
 import { desk } from './shared-desk.ts';

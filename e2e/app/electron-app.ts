@@ -20,7 +20,7 @@ import { expect } from 'vitest';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
 import { must } from '../../shared/assert.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));

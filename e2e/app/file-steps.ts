@@ -1,6 +1,6 @@
 /** Steps that the window tests of files share. */
 import { readFileSync } from 'node:fs';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import type { App } from './electron-app.ts';
 import { ANY, like } from './text-patterns.ts';
 

@@ -3,7 +3,7 @@ import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { type App, pressAt } from './electron-app.ts';
 import { PASTED, pastePicture, pictures, read } from './file-steps.ts';
 import { desk } from './shared-desk.ts';

@@ -1,7 +1,7 @@
 /** A photo in two windows: sent from one, seen and saved in the other. */
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { type App, pressAt } from './electron-app.ts';
 import { PASTED, pastePicture, pictures, read } from './file-steps.ts';
 import { desk } from './shared-desk.ts';

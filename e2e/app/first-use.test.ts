@@ -1,6 +1,6 @@
 /** The README's first use in three windows, started with nothing but id, host, port and seed. */
 import { expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { desk } from './own-desk.ts';
 import { settled } from './settled.ts';

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { Cluster } from '../processes/cluster.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { damage } from './damage.ts';

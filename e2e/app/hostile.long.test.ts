@@ -3,8 +3,8 @@
  * somebody else. The window shows the conversation, then and after a restart.
  */
 import { expect, test } from 'vitest';
-import { createIdentity } from '../../main/keys/identity.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { createIdentity } from '../../main/peer/keys/identity.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { forge, intrude, newerRecord } from '../processes/attacker.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';

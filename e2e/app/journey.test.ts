@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest';
 import type { Page } from '@playwright/test';
-import { t } from '../../shared/texts/texts.ts';
-import { german } from '../../shared/texts/german.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { german } from '../../shared/i18n/de.ts';
 import type { App } from './electron-app.ts';
 import { desk } from './own-desk.ts';
 import { expectSameConversation, openThree } from './three-people.ts';

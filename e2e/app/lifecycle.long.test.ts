@@ -2,7 +2,7 @@
  * How an app comes and goes: by a command line that names everything, by a signal, by a page that dies.
  */
 import { expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { desk } from './own-desk.ts';
 import { settled } from './settled.ts';

@@ -2,8 +2,8 @@
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createCertificate } from '../../main/links/certificate.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { createCertificate } from '../../main/platform/network/certificate.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { findings } from './axe.ts';
 import type { App } from './electron-app.ts';
 import { desk } from './own-desk.ts';

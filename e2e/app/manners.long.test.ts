@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { findings } from './axe.ts';
 import { freePort } from '../free-port.ts';
 import { type App, pressAt } from './electron-app.ts';

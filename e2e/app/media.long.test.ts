@@ -5,7 +5,7 @@ import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';
 import { latin1Bytes } from '../../shared/files/bytes.ts';
 import { segment, tiff } from '../../shared/files/testing/samples.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { type App, PATIENCE_MS } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
 

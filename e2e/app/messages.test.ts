@@ -1,7 +1,7 @@
 /** What people do with messages besides writing them, with a quorum and without one. */
 import { expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { type App, pressAt } from './electron-app.ts';
 import { desk } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';

@@ -3,9 +3,9 @@
  * elsewhere.
  */
 import { expect, onTestFinished, test } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { farThingsOf } from '../processes/far-things.ts';
-import { openPublicNetwork } from '../../main/links/testing/public-network.ts';
+import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 import { desk } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
 

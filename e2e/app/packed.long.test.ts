@@ -9,14 +9,17 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openPublicNetwork, type PublicNetwork } from '../../main/links/testing/public-network.ts';
+import {
+  openPublicNetwork,
+  type PublicNetwork,
+} from '../../main/platform/network/testing/local-dht.ts';
 import { openDisplay } from '../../scripts/lib/display.mjs';
 import { projectNode, root } from '../../scripts/lib/paths.mjs';
 import { capture } from '../../scripts/lib/processes.mjs';
 import { fingerprint, targets } from '../../scripts/lib/freshness.mjs';
 import { findElectron } from '../../scripts/set-up/electron-runtime.mjs';
-import { t } from '../../shared/texts/texts.ts';
-import { english as protocol } from '../../playground/texts/en.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { english as protocol } from '../../teaching/i18n/en.ts';
 import { packagesIn } from '../bundled-packages.ts';
 import { PATIENCE_MS } from './electron-app.ts';
 import { openReleases, type Releases } from './releases.ts';

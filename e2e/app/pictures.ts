@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CDPSession } from '@playwright/test';
 import { root } from '../../scripts/lib/paths.mjs';
-import { t } from '../../shared/texts/texts.ts';
-import { english as protocol } from '../../playground/texts/en.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { english as protocol } from '../../teaching/i18n/en.ts';
 import { type App, Desk } from './electron-app.ts';
 import { supported } from './story-texts.ts';
 
@@ -161,5 +161,5 @@ async function photographForSite(session: CDPSession, colorScheme: string): Prom
   const clip = { x: 0, y: 0, width, height, scale: 1440 / width / view.deviceScaleFactor };
   const webp = { format: 'webp', quality: 80, clip } as const;
   const { data } = await session.send('Page.captureScreenshot', webp);
-  writeFileSync(join(root, 'site', 'pictures', `${colorScheme}.webp`), data, 'base64');
+  writeFileSync(join(root, 'web', 'site', 'pictures', `${colorScheme}.webp`), data, 'base64');
 }

@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
-import { verifyFile } from '../../main/cli/verify.ts';
-import { textOf } from '../../main/view/row-record.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { verifyFile } from '../../main/cli/commands/verify.ts';
+import { textOf } from '../../main/peer/view/row-record.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';

@@ -10,7 +10,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REQUEST_NAMES } from '../../shared/ipc/requests.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import type { App } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
 

@@ -1,6 +1,6 @@
 /** The one wait for a group at rest, as its windows show it. */
 import { expect, vi } from 'vitest';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
 import type { App } from './electron-app.ts';
 

@@ -8,13 +8,13 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { CDPSession, Page } from '@playwright/test';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { formatInvite } from '../../main/keys/invite.ts';
-import { founder, testGroup, ticketBy } from '../../main/keys/testing/groups.ts';
+import { formatInvite } from '../../main/peer/keys/invite.ts';
+import { founder, testGroup, ticketBy } from '../../main/peer/keys/testing/groups.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { onSite } from '../../shared/invites/link.ts';
 import { must } from '../../shared/assert.ts';
-import { english } from '../../site/texts/english.ts';
-import { german } from '../../site/texts/german.ts';
+import { english } from '../../web/site/i18n/en.ts';
+import { german } from '../../web/site/i18n/de.ts';
 import { findings } from './axe.ts';
 import { desk } from './shared-desk.ts';
 

@@ -5,7 +5,7 @@
 import type { Page } from '@playwright/test';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { missingDesktop } from '../../scripts/set-up/system-libraries.mjs';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { freePort } from '../free-port.ts';
 import { Desk } from './electron-app.ts';

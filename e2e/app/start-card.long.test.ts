@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';

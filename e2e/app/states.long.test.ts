@@ -6,12 +6,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { chainHash } from '../../main/record/proofs.ts';
+import { chainHash } from '../../main/peer/record/verification.ts';
 import { unsignedText } from '../../shared/record/testing/unsigned.ts';
 import type { EntryKind } from '../../shared/protocol/types.ts';
-import { readUuid } from '../../shared/protocol/uuid.ts';
+import { readUuid } from '../../shared/protocol/wire/uuid.ts';
 import { ChaosProxy } from '../../main/lab/proxy.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import type { PeerProcess } from '../processes/peer-process.ts';
 import { freePort } from '../free-port.ts';
 import { openStoredRows } from '../stored-rows.ts';

@@ -1,6 +1,6 @@
 /** Sentences of the story panel in the playground, the lab and the inspector, built by their catalogue. */
-import { english } from '../../playground/texts/en.ts';
-import type { Event } from '../../shared/seeing/story.ts';
+import { english } from '../../teaching/i18n/en.ts';
+import type { Event } from '../../shared/trace/narrative.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 const nameOf = (id: number): string => english.names[id - 1] ?? ANY;

@@ -1,5 +1,5 @@
 /** How people at windows come together, each in an app of its own. */
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';
 import { settled } from './settled.ts';

@@ -24,6 +24,6 @@ export const protocol = {};
 export const session = {};
 export const systemPreferences = {};
 
-/** Main's `ports.ts`, on a machine where every port is free. */
+/** Main's `free-port.ts`, on a machine where every port is free. */
 export const FIRST_PORT = 6001;
 export const nextFreePort = async (_host: string, from: number): Promise<number> => from;

@@ -3,15 +3,15 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chainHashWith, encodeVoters, groupHash } from '../../shared/protocol/codec.ts';
+import { chainHashWith, encodeVoters, groupHash } from '../../shared/protocol/wire/codec.ts';
 import type { WriteOp } from '../../shared/protocol/ready.ts';
 import { idOf, memberOf, messageOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { sha256 } from '../../main/keys/identity.ts';
-import { stored, testGroup } from '../../main/keys/testing/groups.ts';
-import { LogDatabase } from '../../main/storage/database.ts';
-import { DATABASE_FILE } from '../../main/storage/place.ts';
-import { packOps } from '../../main/storage/write-codec.ts';
+import { sha256 } from '../../main/peer/keys/identity.ts';
+import { stored, testGroup } from '../../main/peer/keys/testing/groups.ts';
+import { LogDatabase } from '../../main/peer/storage/database.ts';
+import { DATABASE_FILE } from '../../main/platform/sqlite/data-files.ts';
+import { packOps } from '../../main/peer/storage/write-codec.ts';
 import type { Input } from './kind.ts';
 
 const ENTRIES = 12;

@@ -1,6 +1,6 @@
 /** Peers that reach one of them through the public network only; here that is a small one on loopback. */
 import { expect, test } from 'vitest';
-import { openPublicNetwork } from '../../main/links/testing/public-network.ts';
+import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 import { plain, trial } from './trial.ts';
 
 test('a leader that is reached through the public network only orders messages, and is followed by the next one', async () => {

@@ -3,13 +3,13 @@
  * any frame the protocol has. Nothing here is polite.
  */
 import { connect, type Socket } from 'node:net';
-import { hexOf } from '../../main/bytes.ts';
-import { chainHash } from '../../main/record/proofs.ts';
-import { RecordWriter } from '../../main/record/record-writer.ts';
-import { LogDatabase } from '../../main/storage/database.ts';
-import { store } from '../../main/storage/testing/conversation.ts';
-import { unpackEntries } from '../../main/storage/write-codec.ts';
-import { RawPeer } from '../../main/links/testing/raw-peer.ts';
+import { hexOf } from '../../main/peer/bytes.ts';
+import { chainHash } from '../../main/peer/record/verification.ts';
+import { RecordWriter } from '../../main/peer/record/record-writer.ts';
+import { LogDatabase } from '../../main/peer/storage/database.ts';
+import { store } from '../../main/peer/storage/testing/conversation.ts';
+import { unpackEntries } from '../../main/peer/storage/write-codec.ts';
+import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import {
   createIdentity,
   type Identity,
@@ -17,14 +17,17 @@ import {
   random,
   sha256,
   signedBytes,
-} from '../../main/keys/identity.ts';
-import { parseInvite, useTicket } from '../../main/keys/invite.ts';
-import { type Credentials, decodeCredentials } from '../../main/links/credentials.ts';
-import type { Roots } from '../../main/keys/group.ts';
-import { HEADER_BYTES, sealFrame } from '../../main/links/frame-codec.ts';
-import { FRAME, type Hello, PING_FRAME } from '../../main/links/handshake.ts';
-import { FRAME_BYTES_MAX } from '../../main/links/limits.ts';
-import { decodeMessage, encodeVoters } from '../../shared/protocol/codec.ts';
+} from '../../main/peer/keys/identity.ts';
+import { parseInvite, useTicket } from '../../main/peer/keys/invite.ts';
+import {
+  type Credentials,
+  decodeCredentials,
+} from '../../main/peer/network/connection/credentials.ts';
+import type { Roots } from '../../main/peer/keys/group-id.ts';
+import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import { FRAME, type Hello, PING_FRAME } from '../../main/peer/network/connection/handshake.ts';
+import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
+import { decodeMessage, encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import type { Heartbeat, ProtocolMessage } from '../../shared/protocol/messages.ts';
 import {
   type Entry,

@@ -3,8 +3,8 @@
  * they were once given. Afterwards the group must talk as before, and have one history.
  */
 import { describe, expect, test } from 'vitest';
-import { HEADER_BYTES, sealFrame } from '../../main/links/frame-codec.ts';
-import { encodeMessage } from '../../shared/protocol/codec.ts';
+import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { Entry, Epoch } from '../../shared/protocol/types.ts';
 import { forge, forgedText, hasRead, heartbeat, intrude } from './attacker.ts';
 import { sharedTrial } from './shared-trial.ts';

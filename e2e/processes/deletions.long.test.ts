@@ -1,6 +1,6 @@
 /** Deletion of edits and previews, without a quorum, and beside a peer that withholds a text. */
 import { expect, test } from 'vitest';
-import { sha256 } from '../../main/keys/identity.ts';
+import { sha256 } from '../../main/peer/keys/identity.ts';
 import { lastingPart } from '../../shared/record/record.ts';
 import { openStoredRows } from '../stored-rows.ts';
 import { plain, trial } from './trial.ts';

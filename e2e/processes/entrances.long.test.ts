@@ -3,7 +3,7 @@
  * The peer has little memory, and goes on serving its group.
  */
 import { expect, test } from 'vitest';
-import type { RawPeer } from '../../main/links/testing/raw-peer.ts';
+import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { peakMbOf } from '../usage.ts';
 import { crowd, crumble, intrude } from './attacker.ts';
 import { plain, trial } from './trial.ts';

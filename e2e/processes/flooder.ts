@@ -4,12 +4,12 @@
  */
 import { connect } from 'node:net';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
-import { parseInvite, useTicket } from '../../main/keys/invite.ts';
-import { random, sha256 } from '../../main/keys/identity.ts';
-import type { Credentials } from '../../main/links/credentials.ts';
-import { HEADER_BYTES, sealFrame } from '../../main/links/frame-codec.ts';
-import { RawPeer } from '../../main/links/testing/raw-peer.ts';
-import { encodeMessage } from '../../shared/protocol/codec.ts';
+import { parseInvite, useTicket } from '../../main/peer/keys/invite.ts';
+import { random, sha256 } from '../../main/peer/keys/identity.ts';
+import type { Credentials } from '../../main/peer/network/connection/credentials.ts';
+import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
+import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
+import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
 import type { Message, PeerKey } from '../../shared/protocol/types.ts';
 import {
@@ -21,7 +21,7 @@ import {
   TEXT,
 } from '../../shared/record/record.ts';
 import { heartbeat } from './attacker.ts';
-import type { Flood } from './floods.ts';
+import type { Flood } from './trials/floods.ts';
 
 /** Frames and calls so far. */
 let sent = 0;

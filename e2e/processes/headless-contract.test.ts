@@ -17,7 +17,7 @@ const uuidV7 = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]
 
 describe('options', () => {
   test.each([
-    // main/config.test.ts has the others.
+    // main/cli/options.test.ts has the others.
     [[], '--id'],
     [['--id', '1', '--port', '70000'], '--port'],
   ])('%j is refused by name', async (args, named) => {

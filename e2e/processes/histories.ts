@@ -1,5 +1,5 @@
 /** The judge of a lab, which may also ask the processes of a test what they have stored. */
-import { Judge } from '../../main/lab/judge.ts';
+import { Judge } from '../../main/lab/checker.ts';
 import type { FinalEvent, PeerEvent, PeerProcess } from './peer-process.ts';
 
 /** The one history of a group, and everything that must agree with it. */

@@ -1,5 +1,5 @@
 /** The nodes of a pretend public network, as a process of their own: `internet-nodes.ts HOST PORT`. */
-import { openPublicNetwork } from '../../main/links/testing/public-network.ts';
+import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 
 const [host = '127.0.0.1', port = '0'] = process.argv.slice(2);
 const { bootstrap } = await openPublicNetwork(host, Number(port));

@@ -1,5 +1,5 @@
 /**
- * Lets two peers of a released version write the data folders that main/storage/fixture.test.ts opens:
+ * Lets two peers of a released version write the data folders that main/peer/storage/fixture.test.ts opens:
  * `node e2e/processes/make-fixtures.ts RELEASE`. Run it once for each release. One peer quits, the other is killed, and
  * `told.json` in each folder has what that peer reported.
  */
@@ -23,7 +23,9 @@ async function final(peer: PeerProcess, command: object): Promise<string> {
 
 /** Copies the folder of a peer that has ended. `runs`: every process that has used it. */
 function keep(id: number, name: string, runs: readonly PeerProcess[]): void {
-  const folder = fileURLToPath(new URL(`../../main/storage/testdata/${name}`, import.meta.url));
+  const folder = fileURLToPath(
+    new URL(`../../main/peer/storage/testdata/${name}`, import.meta.url),
+  );
   const filter = (path: string): boolean => !path.endsWith('.sock');
   cpSync(group.dataOf(id), folder, { recursive: true, force: false, errorOnExist: true, filter });
   const told = {

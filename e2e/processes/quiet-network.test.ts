@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.ts';
 import { farThingsOf } from './far-things.ts';
-import { openPublicNetwork } from '../../main/links/testing/public-network.ts';
+import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 
 test.runIf(process.platform === 'linux')(
   'without --anywhere there is no UDP socket, with it there is',

@@ -1,13 +1,13 @@
 /** Strangers at the addresses where peers look for each other: what they say means nothing. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseInvite } from '../../main/keys/invite.ts';
-import type { Channel } from '../../main/links/carrier.ts';
-import { FrameDecoder } from '../../main/links/frame-codec.ts';
-import { FRAME, knockFrame } from '../../main/links/handshake.ts';
-import { FRAME_BYTES_MAX } from '../../main/links/limits.ts';
-import type { RefusalCode } from '../../main/links/links.ts';
-import { createTlsCarrier } from '../../main/links/tls-carrier.ts';
+import { parseInvite } from '../../main/peer/keys/invite.ts';
+import type { Channel } from '../../main/peer/network/transport.ts';
+import { FrameDecoder } from '../../main/peer/network/connection/frame-codec.ts';
+import { FRAME, knockFrame } from '../../main/peer/network/connection/handshake.ts';
+import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
+import type { RefusalCode } from '../../main/peer/network/connections.ts';
+import { createTlsCarrier } from '../../main/platform/network/tls-transport.ts';
 import { PeerProcess } from './peer-process.ts';
 import { plain, trial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';

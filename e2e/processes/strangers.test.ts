@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseInvite, useTicket } from '../../main/keys/invite.ts';
-import { FRAME } from '../../main/links/handshake.ts';
-import { RawPeer } from '../../main/links/testing/raw-peer.ts';
+import { parseInvite, useTicket } from '../../main/peer/keys/invite.ts';
+import { FRAME } from '../../main/peer/network/connection/handshake.ts';
+import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { PeerProcess } from './peer-process.ts';
 import { plain, trial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';

@@ -5,8 +5,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { Gate } from '../../main/links/gate.ts';
-import { createTlsCarrier } from '../../main/links/tls-carrier.ts';
+import { Gate } from '../../main/peer/network/connection-limiter.ts';
+import { createTlsCarrier } from '../../main/platform/network/tls-transport.ts';
 import { loopback, type Wiring } from './wiring.ts';
 
 /** What becomes of a piece that was heard; by default it passes as it is. */

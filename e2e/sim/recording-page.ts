@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../../scripts/lib/paths.mjs';
-import type { Fact } from '../../shared/seeing/facts.ts';
-import { recordingOf } from '../../shared/seeing/recording.ts';
+import type { Fact } from '../../shared/trace/events.ts';
+import { recordingOf } from '../../shared/trace/recording.ts';
 
 /** Writes the page into a folder of its own. Returns where it is. */
 export function writeRecording(name: string, facts: readonly Fact[]): string {

@@ -5,10 +5,10 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { mayStop } from '../../main/node/refusals.ts';
-import { foundGroup } from '../../shared/protocol/membership.ts';
+import { mayStop } from '../../main/peer/node/runtime/refusals.ts';
+import { foundGroup } from '../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
-import type { Fact } from '../../shared/seeing/facts.ts';
+import type { Fact } from '../../shared/trace/events.ts';
 import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
 import { type Coverage, addCoverage, emptyCoverage } from '../../shared/sim/coverage.ts';
 import { minimize } from '../../shared/sim/minimize.ts';
@@ -20,13 +20,13 @@ import {
   withLiar,
 } from '../../shared/sim/options.ts';
 import { type RunSettings, type Outcome, runSchedule } from '../../shared/sim/simulator.ts';
-import { variants } from '../../shared/sim/variants/index.ts';
+import { variants } from '../../shared/sim/mutants/index.ts';
 import { recorded } from '../../shared/sim/workload.ts';
 import { buildIfStale } from '../../scripts/build.mjs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
 import { failedOnce } from './failed-once.ts';
 import { writeRecording } from './recording-page.ts';
-import { hunt } from './variants.ts';
+import { hunt } from './mutants.ts';
 
 /** Schedules of a quick run: a few seconds. */
 const QUICK_RUNS = 300;

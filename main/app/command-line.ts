@@ -6,7 +6,7 @@
 import { parseArgs } from 'node:util';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { PEER_ID_MAX } from '../../shared/model.ts';
-import { parseTile, type Tile } from './tile.ts';
+import { parseTile, type Tile } from './window/tile.ts';
 
 /** What to do at start. */
 export interface CommandLine {

@@ -2,9 +2,9 @@
  * Which pages may ask the main process, with which requests, and what a bug in it gives away.
  */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createLogger } from '../log.ts';
+import { createLogger } from '../platform/logger.ts';
 import { type Answerers, sendEvent, serveRequests } from './ipc-server.ts';
-import { PAGE_URL } from './security.ts';
+import { PAGE_URL } from './security/hardening.ts';
 
 type Listener = (event: unknown, args: unknown) => Promise<unknown>;
 

@@ -22,10 +22,10 @@ import {
   TOPIC_REQUESTS,
   VIEWER_REQUESTS,
 } from '../../shared/ipc/requests.ts';
-import { t } from '../../shared/texts/texts.ts';
-import type { Participant } from '../home/participant.ts';
-import type { Logger } from '../log.ts';
-import { PAGE_ORIGIN } from './security.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { Participant } from '../peer/groups/user-commands.ts';
+import type { Logger } from '../platform/logger.ts';
+import { PAGE_ORIGIN } from './security/hardening.ts';
 
 /** A group; while it is open, its participant answers, too. */
 type AnsweringGroup = GroupAnswers & { readonly participant: Participant | null };

@@ -13,19 +13,19 @@ import {
   powerMonitor,
 } from 'electron';
 import { isInviteLink } from '../../shared/invites/link.ts';
-import { oneLine } from '../../shared/one-line.ts';
-import { t } from '../../shared/texts/texts.ts';
-import { closingQuestion } from '../home/closing-question.ts';
-import type { Groups } from '../home/groups.ts';
-import type { Neighbours } from '../home/neighbours.ts';
-import type { Home } from '../home/home.ts';
-import type { Viewer } from '../home/viewer.ts';
-import { within } from '../home/within.ts';
-import type { Views } from '../view/views.ts';
-import type { Notifications } from './notifications.ts';
-import type { TrayIcon } from './tray.ts';
-import type { Updates } from './updates.ts';
-import { focusWindow } from './window.ts';
+import { oneLine } from '../../shared/sanitize-line.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { closingQuestion } from '../peer/groups/window/quit-warning.ts';
+import type { Groups } from '../peer/groups/settings-store.ts';
+import type { Neighbours } from '../peer/groups/discovery.ts';
+import type { Home } from '../peer/groups/group-manager.ts';
+import type { Viewer } from '../peer/groups/window/window-session.ts';
+import { within } from '../peer/with-timeout.ts';
+import type { Views } from '../peer/view/views.ts';
+import type { Notifications } from './system/notifications.ts';
+import type { TrayIcon } from './system/tray.ts';
+import type { Updates } from './updates/updates.ts';
+import { focusWindow } from './window/window.ts';
 
 /** Longest wait for a page that is being closed, for a notification to show, and for a thread to end, milliseconds. */
 const lastWordsMs = 500;
@@ -200,7 +200,7 @@ async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<vo
 
 /**
  * Tells the page that it is about to go, as unloading it would, while its requests are still answered:
- * what was typed or recorded last is handed over now (renderer/store/last-words.ts). A page that hangs is not waited for long.
+ * what was typed or recorded last is handed over now (renderer/store/before-unload.ts). A page that hangs is not waited for long.
  */
 async function lastWords(window: BrowserWindow): Promise<void> {
   const page = window.webContents;

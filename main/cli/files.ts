@@ -2,16 +2,16 @@
 import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
-import { stripMetadata } from '../../shared/files/cleaning.ts';
+import { stripMetadata } from '../../shared/files/strip-metadata.ts';
 import { fileNameOf } from '../../shared/files/names.ts';
 import { FILE_BYTES_MAX, PIECE_BYTES } from '../../shared/files/pieces.ts';
 import { probe } from '../../shared/files/probe.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
-import { markAsForeign } from '../files/marks.ts';
-import { piecesOf, type WholeFile } from '../files/whole-file.ts';
-import { badCommand } from '../node/own-messages.ts';
-import type { Peer } from '../node/peer.ts';
-import type { Context } from '../node/speech.ts';
+import { markAsForeign } from '../platform/fs/quarantine.ts';
+import { piecesOf, type WholeFile } from '../peer/files/complete-file.ts';
+import { badCommand } from '../peer/node/commands/outbox.ts';
+import type { Peer } from '../peer/node/peer.ts';
+import type { Context } from '../peer/node/commands/message-commands.ts';
 
 /** What is said with a file. */
 interface SaidWithFile extends Context {

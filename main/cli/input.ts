@@ -5,7 +5,7 @@
 import { fstatSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { clearLine, createInterface, cursorTo, type Interface } from 'node:readline';
-import { LineCutter } from './lines.ts';
+import { LineCutter } from './line-splitter.ts';
 
 /** What is done with input. */
 export interface InputHandlers {

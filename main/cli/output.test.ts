@@ -2,7 +2,7 @@
 import { PassThrough, Writable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { JsonBytes } from './json-bytes.ts';
+import type { JsonBytes } from './json/json-writer.ts';
 import { Output } from './output.ts';
 
 test('the lines of one turn leave in one write', async () => {

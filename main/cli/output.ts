@@ -5,7 +5,7 @@
  * behind it.
  */
 import type { Writable } from 'node:stream';
-import { JsonBytes } from './json-bytes.ts';
+import { JsonBytes } from './json/json-writer.ts';
 
 /** Bytes that may wait for the reader before the output counts as congested. */
 const CONGESTED_BYTES = 4 * 1024 * 1024;

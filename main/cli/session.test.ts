@@ -6,14 +6,14 @@ import type { NodeError, NodeEvent } from '../../shared/model.ts';
 import { chain, epoch, idOf, keyOf, messageOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import { createLogger } from '../log.ts';
-import type { Peer, PeerOptions } from '../node/peer.ts';
+import { createLogger } from '../platform/logger.ts';
+import type { Peer, PeerOptions } from '../peer/node/peer.ts';
 import type { Input, InputHandlers } from './input.ts';
 import { Output } from './output.ts';
 import { Session } from './session.ts';
 import type { UserInterface } from './user-interface.ts';
 
-vi.mock(import('../node/peer.ts'), () => ({
+vi.mock(import('../peer/node/peer.ts'), () => ({
   openPeer: (options, onEvent) => peer.open(options, onEvent),
 }));
 

@@ -5,12 +5,12 @@
  */
 import type { MessageId, NodeError, NodeEvent, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { CommandLine } from '../config.ts';
-import type { Logger } from '../log.ts';
-import { decisionOf, type GoingOn } from '../node/going-on.ts';
-import { type Leaving, openPeer, type Peer, type PeerOptions } from '../node/peer.ts';
+import type { CommandLine } from './options.ts';
+import type { Logger } from '../platform/logger.ts';
+import { decisionOf, type GoingOn } from '../peer/node/membership/fork.ts';
+import { type Leaving, openPeer, type Peer, type PeerOptions } from '../peer/node/peer.ts';
 import type { Input } from './input.ts';
-import { noteFile } from './memory.ts';
+import { noteFile } from './heap-limits.ts';
 import type { Output } from './output.ts';
 import type { UserInterface } from './user-interface.ts';
 

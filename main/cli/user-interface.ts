@@ -4,9 +4,9 @@
  */
 import type { NodeError, NodeEvent } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { Telling } from '../../shared/seeing/facts.ts';
-import type { GoingOn } from '../node/going-on.ts';
-import type { Leaving, Peer } from '../node/peer.ts';
+import type { Telling } from '../../shared/trace/events.ts';
+import type { GoingOn } from '../peer/node/membership/fork.ts';
+import type { Leaving, Peer } from '../peer/node/peer.ts';
 
 /** Events that an interface shows; final entries come one by one through `showFinal`. */
 export type ShownEvent = Exclude<NodeEvent, { kind: 'closed' }>;

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { encodeVoters } from '../../shared/protocol/codec.ts';
+import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
 import {
   DELETION,
@@ -23,17 +23,17 @@ import {
   REFERRING_TEXT,
   TEXT,
 } from '../../shared/record/record.ts';
-import { speak } from '../../shared/texts/texts.ts';
+import { speak } from '../../shared/i18n/texts.ts';
 import type { Row } from '../../shared/view/row.ts';
-import { verifyFile } from '../cli/verify.ts';
-import { createGroup } from '../keys/group.ts';
-import { createIdentity } from '../keys/identity.ts';
-import { Author, logOf } from '../storage/testing/conversation.ts';
-import { packEntries } from '../storage/write-codec.ts';
+import { verifyFile } from '../cli/commands/verify.ts';
+import { createGroup } from '../peer/keys/group-id.ts';
+import { createIdentity } from '../peer/keys/identity.ts';
+import { Author, logOf } from '../peer/storage/testing/conversation.ts';
+import { packEntries } from '../peer/storage/write-codec.ts';
 import { jsonOf } from './json.ts';
 import { sourceOfLog } from './log-source.ts';
 import { plainTextOf } from './plain-text.ts';
-import { saveAs } from './save.ts';
+import { saveAs } from './atomic-write.ts';
 import { Interrupted, type Source } from './source.ts';
 import { webPageOf } from './web-page.ts';
 

@@ -1,7 +1,7 @@
 /** A message's text as HTML that is written down, with the same marks as on screen. */
-import { parseText } from '../../shared/text/parse-text.ts';
-import { withReferences } from '../../shared/text/references.ts';
-import type { TextNode } from '../../shared/text/text-node.ts';
+import { parseText } from '../../shared/markup/parse-text.ts';
+import { withReferences } from '../../shared/markup/references.ts';
+import type { TextNode } from '../../shared/markup/text-node.ts';
 import type { Row } from '../../shared/view/row.ts';
 
 const SIGNS: Readonly<Record<string, string>> = {

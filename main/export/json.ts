@@ -6,9 +6,9 @@ import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
-import { JsonBytes } from '../cli/json-bytes.ts';
-import { writeFields } from '../cli/machine-interface.ts';
-import { GROUP_ID_BYTES } from '../keys/identity.ts';
+import { JsonBytes } from '../cli/json/json-writer.ts';
+import { writeFields } from '../cli/json/json-interface.ts';
+import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { entriesOf, type Source } from './source.ts';
 
 const FORMAT = 'lockstep-conversation';

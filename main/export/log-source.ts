@@ -17,15 +17,15 @@ import { GroupState } from '../../shared/record/group-state.ts';
 import { isAct } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { Topics } from '../../shared/record/topics.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { waitingHiders } from '../../shared/view/changes.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
-import { hexOf } from '../bytes.ts';
-import { branchesOf, type Group } from '../keys/group.ts';
-import { verifySignature } from '../keys/identity.ts';
-import { membersOf } from '../node/views.ts';
-import { Signatures } from '../record/proofs.ts';
-import { ViewDatabase } from '../view/view-database.ts';
+import { hexOf } from '../peer/bytes.ts';
+import { branchesOf, type Group } from '../peer/keys/group-id.ts';
+import { verifySignature } from '../peer/keys/identity.ts';
+import { membersOf } from '../peer/node/runtime/status.ts';
+import { Signatures } from '../peer/record/verification.ts';
+import { ViewDatabase } from '../peer/view/view-database.ts';
 import { entriesOf, type Source, withHidden } from './source.ts';
 
 /** The log of a group. */

@@ -3,9 +3,9 @@
  * that looks like somebody else's.
  */
 import type { Row } from '../../shared/view/row.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { type Piece, rowsOf, type Source } from './source.ts';
-import { harmless, isSaid, momentOf, nameIn, linesBelow, topicIn, wordsOf } from './words.ts';
+import { harmless, isSaid, momentOf, nameIn, linesBelow, topicIn, wordsOf } from './row-text.ts';
 
 /** Whatever some program takes for the end of a line. */
 const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;

@@ -3,7 +3,7 @@ import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts
 import type { Entry } from '../../shared/protocol/types.ts';
 import { type Hiders, rowHiddenBy } from '../../shared/view/changes.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import { unpackEntries } from '../storage/write-codec.ts';
+import { unpackEntries } from '../peer/storage/write-codec.ts';
 
 /** Rows that are read at once. */
 const ROWS = 500;

@@ -3,12 +3,12 @@
  * read is what was recorded, and who has signed it. It needs no peer and no key.
  */
 import type { Seq } from '../../shared/model.ts';
-import { groupHash } from '../../shared/protocol/codec.ts';
+import { groupHash } from '../../shared/protocol/wire/codec.ts';
 import { bytesEqual, type Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import { withoutControls } from '../cli/json-bytes.ts';
-import { sha256 } from '../keys/identity.ts';
-import { chainHash, Signatures } from '../record/proofs.ts';
+import { withoutControls } from '../cli/json/json-writer.ts';
+import { sha256 } from '../peer/keys/identity.ts';
+import { chainHash, Signatures } from '../peer/record/verification.ts';
 import { END, entryIn, groupIn, headOf, lineOf, unreadLineOf } from './json.ts';
 
 /** The result of a check. */

@@ -2,7 +2,7 @@
  * A conversation as a web page that works alone: it loads nothing and runs nothing.
  */
 import type { Row } from '../../shared/view/row.ts';
-import { language, locale, t } from '../../shared/texts/texts.ts';
+import { language, locale, t } from '../../shared/i18n/texts.ts';
 import { escaped, markedText } from './html.ts';
 import { type Piece, rowsOf, type Source } from './source.ts';
 import {
@@ -14,7 +14,7 @@ import {
   linesBelow,
   topicIn,
   wordsOf,
-} from './words.ts';
+} from './row-text.ts';
 
 const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 

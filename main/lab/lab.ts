@@ -5,12 +5,12 @@
 import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type LabAct, LAB_PEERS_MAX } from '../../shared/ipc/sight.ts';
+import { type LabAct, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
-import type { Fact, Judgement, Telling } from '../../shared/seeing/facts.ts';
-import { LineCutter } from '../cli/lines.ts';
-import { commonNow } from '../node/clock.ts';
-import { type FinalWord, Judge, type Teller, type Word } from './judge.ts';
+import type { Fact, Judgement, Telling } from '../../shared/trace/events.ts';
+import { LineCutter } from '../cli/line-splitter.ts';
+import { commonNow } from '../peer/clock.ts';
+import { type FinalWord, Judge, type Teller, type Word } from './checker.ts';
 import { LabNetwork } from './network.ts';
 import { type Command, Scenarios } from './scenarios.ts';
 import type { ListLine } from './seat-race.ts';

@@ -1,6 +1,6 @@
 /** The links between the peers of a lab. Each goes through a proxy, so that a way can be slow, lossy or cut. */
 import type { PeerId } from '../../shared/model.ts';
-import type { WayState } from '../../shared/seeing/facts.ts';
+import type { WayState } from '../../shared/trace/events.ts';
 import { ChaosProxy, type Treatment } from './proxy.ts';
 
 const HOST = '127.0.0.1';

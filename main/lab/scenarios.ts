@@ -2,11 +2,11 @@
  * Stories that a lab plays at a click. Each begins with a whole group in which everybody is up, and waits for what the
  * peers say, never for a time. Another story takes the place of the one that is played.
  */
-import { type LabAct, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/sight.ts';
+import { type LabAct, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey, Seq } from '../../shared/model.ts';
-import type { Standing, Telling } from '../../shared/seeing/facts.ts';
-import { t } from '../../shared/texts/texts.ts';
-import { PICK_REF } from './judge.ts';
+import type { Standing, Telling } from '../../shared/trace/events.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { PICK_REF } from './checker.ts';
 import { type ListLine, SeatRace } from './seat-race.ts';
 
 export interface Command {

@@ -1,6 +1,6 @@
 /** What the peers of a lab have said about one list with one seat: who has clicked, and which result each of them has. */
 import type { MessageId, PeerId, PeerKey, Seq } from '../../shared/model.ts';
-import { type FinalWord, PICK_REF } from './judge.ts';
+import { type FinalWord, PICK_REF } from './checker.ts';
 
 /** The lines of a peer that concern a list. */
 export type ListLine =

@@ -1,17 +1,17 @@
 /**
  * What components can do: ask the app, and change what the window shows. chat-store.ts does it. Nothing here throws.
  */
-import type { Command } from '../../shared/commands.ts';
+import type { Command } from '../../shared/ui-commands.ts';
 import type { Aim, Settings } from '../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
-import type { Asks } from './asks.ts';
+import type { Asks } from './requests.ts';
 import type { Dialog } from './chat-state.ts';
-import type { ChoiceActions } from './choice.ts';
-import type { TypedList } from './list-form.ts';
-import type { OwnFileActions } from './own-files.ts';
-import type { TextRow } from './rows.ts';
-import type { SentFileActions } from './sent-files.ts';
+import type { ChoiceActions } from './conversation/selection.ts';
+import type { TypedList } from '../features/lists/list-draft.ts';
+import type { OwnFileActions } from './files/draft-attachments.ts';
+import type { TextRow } from './conversation/rows.ts';
+import type { SentFileActions } from './files/attachment-actions.ts';
 
 export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFileActions {
   /** Finds out how much of a message's file is here, for {@link ChatState.files}. */

@@ -1,6 +1,6 @@
 /**
  * Everything that the page knows: the app with its groups, and the conversation of the selected one. Types only;
- * apply-event.ts makes and changes it.
+ * reducer.ts makes and changes it.
  */
 import type {
   Aim,
@@ -21,9 +21,9 @@ import type {
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { Look } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import type { Conversation } from './conversation.ts';
-import type { TypedList } from './list-form.ts';
-import type { OwnFile, Recorded } from './own-files.ts';
+import type { Conversation } from './conversation/conversation.ts';
+import type { TypedList } from '../features/lists/list-draft.ts';
+import type { OwnFile, Recorded } from './files/draft-attachments.ts';
 
 /** Before the first snapshot, or when it could not be had; and while no group is selected. */
 export type LocalPhase =

@@ -18,7 +18,7 @@ import {
   waitingMessage,
 } from '../testing/samples.ts';
 import { createChatStore } from './chat-store.ts';
-import { finalRowAt } from './conversation.ts';
+import { finalRowAt } from './conversation/conversation.ts';
 
 /** An open group, of whose rows only the last is loaded. */
 function endingWith(last: number): Snapshot {

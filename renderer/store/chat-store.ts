@@ -1,6 +1,6 @@
 /**
  * The store: a vanilla zustand store that the events of the bridge feed, and what the window can do. It
- * decides when to ask for a snapshot or a page, never what an event means (apply-event.ts). Closing it ends
+ * decides when to ask for a snapshot or a page, never what an event means (reducer.ts). Closing it ends
  * every subscription.
  */
 import { createStore } from 'zustand/vanilla';
@@ -9,20 +9,26 @@ import type { Aim, AppView, GroupRef, PageEvent, Snapshot } from '../../shared/i
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
-import { speak } from '../../shared/texts/texts.ts';
-import { INITIAL_STATE, applyEvent } from './apply-event.ts';
-import type { ChatEvent } from './apply-event.ts';
-import { type Asks, createAsks, describeFailure } from './asks.ts';
+import { speak } from '../../shared/i18n/texts.ts';
+import { INITIAL_STATE, applyEvent } from './reducer.ts';
+import type { ChatEvent } from './reducer.ts';
+import { type Asks, createAsks, describeFailure } from './requests.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
-import { createChoice } from './choice.ts';
-import { createRunner } from './commands.ts';
+import { createChoice } from './conversation/selection.ts';
+import { createRunner } from './ui-commands.ts';
 import { createDraftSaver } from './draft-saver.ts';
-import { createForwarding } from './forwarding.ts';
-import { OwnFiles } from './own-files.ts';
-import { PAGE_SIZE, finalRowAt, isPageComplete, pageOf, within } from './conversation.ts';
-import { editOf, lastOwn, messageWith } from './references.ts';
-import { createSentFiles } from './sent-files.ts';
+import { createForwarding } from './conversation/forwarding.ts';
+import { OwnFiles } from './files/draft-attachments.ts';
+import {
+  PAGE_SIZE,
+  finalRowAt,
+  isPageComplete,
+  pageOf,
+  within,
+} from './conversation/conversation.ts';
+import { editOf, lastOwn, messageWith } from './conversation/references.ts';
+import { createSentFiles } from './files/attachment-actions.ts';
 import { topicFor } from './topics.ts';
 
 /** Messages that one request may ask for. */

@@ -2,8 +2,8 @@
  * Which colour people and groups have: the same on every screen. Pure. The colours themselves are `--face-0` and on, in
  * tokens.css.
  */
-import { lookOf } from '../../shared/look-alikes.ts';
-import { plainLetters } from '../../shared/text/plain-letters.ts';
+import { lookOf } from '../../shared/confusables.ts';
+import { plainLetters } from '../../shared/markup/fold-case.ts';
 
 /** Few enough to be told apart at a glance. */
 export const COLOURS = 8;

@@ -4,9 +4,9 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Aim } from '../../shared/ipc/contract.ts';
-import type { Asks } from './asks.ts';
+import type { Asks } from './requests.ts';
 import type { ChatState } from './chat-state.ts';
-import { within } from './conversation.ts';
+import { within } from './conversation/conversation.ts';
 
 /** Longest time for which typed text is not saved yet, milliseconds: a crash costs no more than that. */
 const DRAFT_SAVE_MS = 400;

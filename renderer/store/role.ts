@@ -1,6 +1,6 @@
 /** This peer's role and its leader in words, for the status panel, the header and the window's title. Pure. */
 import type { NodeStatus } from '../../shared/model.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { formatTime } from '../text/dates.ts';
 import { isInPublicNetwork } from '../text/reach.ts';
 import type { ChatState } from './chat-state.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { PresenceView } from '../../shared/ipc/contract.ts';
 import type { NodeStatus } from '../../shared/model.ts';
 import { appView, groupCard, keyOf, member, openPhase, peer, status } from '../testing/samples.ts';
-import { INITIAL_STATE } from './apply-event.ts';
+import { INITIAL_STATE } from './reducer.ts';
 import { colourIn, describeWay, groupColours, lostVoters, nameOf, peopleOf } from './selectors.ts';
 import { titleOf } from './role.ts';
 

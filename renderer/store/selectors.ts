@@ -12,10 +12,10 @@ import { namesakesIn, namesOf, plainName } from '../../shared/names.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, coloursOfNames, favouriteOf } from './colours.ts';
-import { finalRowAt } from './conversation.ts';
-import { oneLine } from '../../shared/one-line.ts';
+import { finalRowAt } from './conversation/conversation.ts';
+import { oneLine } from '../../shared/sanitize-line.ts';
 import { formatSince } from '../text/dates.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 
 /** More people than this are not named where one of them is enough. */
 const AWAITED_MAX = 2;

@@ -2,7 +2,7 @@
 import type { GroupRef, TopicsHere } from '../../shared/ipc/contract.ts';
 import type { MessageId, NodeStatus, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
-import { messageWith } from './references.ts';
+import { messageWith } from './conversation/references.ts';
 import { canSpeak, isAdmin, isSelf, selectedGroup } from './selectors.ts';
 
 const NONE: readonly TopicView[] = [];

@@ -3,7 +3,7 @@
  * function that makes history, records every request, and emits what it is told to. It follows no protocol:
  * what a real node would say next is the test's to decide.
  */
-import type { Finding } from '../../shared/findings.ts';
+import type { Finding } from '../../shared/diagnostics/findings.ts';
 import type {
   AppView,
   FormError,

@@ -8,7 +8,7 @@ import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
 import type { Theme } from '../../shared/ipc/contract.ts';
-import { type LanguageChoice, speak } from '../../shared/texts/texts.ts';
+import { type LanguageChoice, speak } from '../../shared/i18n/texts.ts';
 import { App } from '../app.tsx';
 import { createChatStore } from '../store/chat-store.ts';
 import { ChatProvider } from '../store/store-context.tsx';

@@ -7,7 +7,7 @@ import {
 } from '../../shared/ipc/contract.ts';
 import type { DeadEnd, MessageId, NodeStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';

@@ -2,7 +2,7 @@
  * Times and days as people read them. Pure: the clock and the time zone are the caller's. A time that somebody else
  * sent may be any number, and nothing here throws for one: what is no time has no day, and is called unknown.
  */
-import { locale, t } from '../../shared/texts/texts.ts';
+import { locale, t } from '../../shared/i18n/texts.ts';
 
 function isTime(at: number): boolean {
   return !Number.isNaN(new Date(at).getTime());

@@ -1,5 +1,5 @@
 /** What a list has room for of a text in which something was found: the words around the first mark. Pure. */
-import { fitLength } from '../../shared/text/beginning.ts';
+import { fitLength } from '../../shared/markup/truncate.ts';
 import type { Mark } from '../../shared/view/search-text.ts';
 
 /** Part of a text, which was looked for or not. */

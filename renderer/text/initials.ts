@@ -1,5 +1,5 @@
 /** The letters that stand for a person or a group. */
-import { lettersOf } from '../../shared/text/beginning.ts';
+import { lettersOf } from '../../shared/markup/truncate.ts';
 
 /** First characters, as people see them, of the first word and the last one; what stands in brackets after them is no name. */
 export function initialsOf(name: string, most: number): string {

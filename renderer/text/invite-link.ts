@@ -1,7 +1,7 @@
 /** What a link says that people are invited with: where it leads, and the message that it is sent in. */
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { reachOf } from './reach.ts';
 
 /** Where it leads, each `ID:HOST:PORT`. */

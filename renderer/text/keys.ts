@@ -1,5 +1,5 @@
-/** Keys as they are pressed, in the words of shared/commands.ts, and as people read them. Pure. */
-import { t } from '../../shared/texts/texts.ts';
+/** Keys as they are pressed, in the words of shared/ui-commands.ts, and as people read them. Pure. */
+import { t } from '../../shared/i18n/texts.ts';
 
 /** What an event of the keyboard says. */
 export type Pressed = Pick<

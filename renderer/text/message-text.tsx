@@ -9,13 +9,13 @@ import type { Mention, PersonKey, Seq } from '../../shared/model.ts';
 import { namesOf } from '../../shared/names.ts';
 import { isSelf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
-import { fitLength } from '../../shared/text/beginning.ts';
-import { parseText } from '../../shared/text/parse-text.ts';
-import { withReferences } from '../../shared/text/references.ts';
-import type { TextNode, TextTag } from '../../shared/text/text-node.ts';
-import { t } from '../../shared/texts/texts.ts';
+import { fitLength } from '../../shared/markup/truncate.ts';
+import { parseText } from '../../shared/markup/parse-text.ts';
+import { withReferences } from '../../shared/markup/references.ts';
+import type { TextNode, TextTag } from '../../shared/markup/text-node.ts';
+import { t } from '../../shared/i18n/texts.ts';
 import { Code } from './code.tsx';
-import { whenNeeded } from '../../shared/when-needed.ts';
+import { whenNeeded } from '../../shared/lazy.ts';
 
 /** A text with more than this is folded: about half a window. Length in UTF-16 units. */
 const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;

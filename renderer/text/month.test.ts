@@ -1,6 +1,6 @@
 /** What a calendar shows, and where its keys lead. */
 import { afterEach, expect, test } from 'vitest';
-import { speak } from '../../shared/texts/texts.ts';
+import { speak } from '../../shared/i18n/texts.ts';
 import { daysAfter, monthsAfter, typedDay, weeksAround } from './month.ts';
 
 const day = (month: number, date: number, year = 2026): number =>

@@ -1,5 +1,5 @@
 /** The days of a month as a calendar shows them. Pure; a day is its local beginning, milliseconds since 1970. */
-import { locale } from '../../shared/texts/texts.ts';
+import { locale } from '../../shared/i18n/texts.ts';
 
 /** A month of a calendar always takes the same room. */
 const WEEKS = 6;

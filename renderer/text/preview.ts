@@ -1,11 +1,11 @@
 /** A message in one line, as lists and answers show it. Pure. */
 import type { Mention } from '../../shared/model.ts';
-import { oneLine } from '../../shared/one-line.ts';
-import { fitLength } from '../../shared/text/beginning.ts';
-import { parseText } from '../../shared/text/parse-text.ts';
-import { plainOwnText } from '../../shared/text/plain-text.ts';
-import { withReferences } from '../../shared/text/references.ts';
-import type { TextNode } from '../../shared/text/text-node.ts';
+import { oneLine } from '../../shared/sanitize-line.ts';
+import { fitLength } from '../../shared/markup/truncate.ts';
+import { parseText } from '../../shared/markup/parse-text.ts';
+import { plainOwnText } from '../../shared/markup/plain-text.ts';
+import { withReferences } from '../../shared/markup/references.ts';
+import type { TextNode } from '../../shared/markup/text-node.ts';
 
 /** More than any line shows, UTF-16 units. */
 const LENGTH = 300;

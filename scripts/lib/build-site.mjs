@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { build, runnerImport } from 'vite';
 import { nodeModules, root } from './paths.mjs';
 
-const source = join(root, 'site');
+const source = join(root, 'web', 'site');
 
 /** @typedef {{ readonly site: string | null, readonly releases: string | null }} Addresses */
 

@@ -12,8 +12,8 @@ const inputsOf = {
   main: ['main', 'shared'],
   server: ['main', 'shared'],
   preload: ['preload', 'shared'],
-  renderer: ['renderer', 'inspector', 'playground', 'shared'],
-  playground: ['playground', 'renderer', 'shared'],
+  renderer: ['renderer', 'teaching', 'shared'],
+  playground: ['teaching', 'renderer', 'shared'],
 };
 /** What every target depends on. */
 const common = [

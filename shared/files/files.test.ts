@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
 import { decodeFileFrame, encodeFileFrame, type FileFrame } from './frames.ts';
-import { KEEPERS, keepersBefore } from './keepers.ts';
+import { KEEPERS, keepersBefore } from './replica-placement.ts';
 import { canBeOpened, fileNameOf, isFileName } from './names.ts';
 import { fileDigest, pieceBytes, pieceCount, PIECE_BYTES } from './pieces.ts';
 import { sizeOfWebp } from './webp.ts';

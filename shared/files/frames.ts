@@ -6,8 +6,8 @@
  *     WANT 3 · digest 32 · piece 4 · from 4 · length 4      give me these bytes of a piece, or of the list of digests
  *     PART 4 · digest 32 · piece 4 · from 4 · bytes         here they are; none if they are gone
  */
-import { ByteReader } from '../protocol/byte-reader.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { FILE_BYTES_MAX, PIECE_BYTES, pieceCount } from './pieces.ts';
 
 /** In the place of a piece: the list of the digests of all pieces. */

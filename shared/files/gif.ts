@@ -1,5 +1,5 @@
 /** The blocks of a GIF picture. Reads behind the last byte throw a RangeError. */
-import { ByteWriter } from '../protocol/byte-writer.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { indexOfLatin1, latin1At, unlessMalformed, viewOf } from './bytes.ts';
 import type { Size } from './webp.ts';
 

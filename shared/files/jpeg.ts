@@ -1,5 +1,5 @@
 /** The segments of a JPEG file. Like a decoder, this tolerates stray bytes between them and a missing end. */
-import { ByteWriter } from '../protocol/byte-writer.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { embedsCameraMetadata, EXIF, exifWith, orientationIn } from './exif.ts';
 import type { Size } from './webp.ts';

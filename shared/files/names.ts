@@ -1,6 +1,6 @@
 /** Names of files as their senders have them. */
-import { encodeUtf8 } from '../protocol/utf8.ts';
-import { fitBytes } from '../text/beginning.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { fitBytes } from '../markup/truncate.ts';
 
 /** As much as common file systems take. */
 const NAME_BYTES_MAX = 255;

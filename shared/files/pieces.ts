@@ -3,8 +3,8 @@
  * that of the list of the digests of its pieces.
  */
 import type { Sha256 } from '../record/record.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
-import { encodeUtf8 } from '../protocol/utf8.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 export const PIECE_BYTES = 1024 * 1024;
 export const DIGEST_BYTES = 32;

@@ -1,5 +1,5 @@
 /** The chunks of a PNG file. The last one may be cut off. */
-import { ByteWriter } from '../protocol/byte-writer.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { indexOfLatin1, latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { exifWith, orientationIn } from './exif.ts';
 

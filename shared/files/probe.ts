@@ -5,7 +5,7 @@ import { type ByteSource, indexOfLatin1, latin1At, unlessMalformed } from './byt
 import { isQuarterTurn } from './exif.ts';
 import { headerOfHeif } from './heif.ts';
 import { headerOfJpeg } from './jpeg.ts';
-import { headOf, kindOf } from './kinds.ts';
+import { headOf, kindOf } from './sniff.ts';
 import { videoSizeOf } from './movie.ts';
 import { orientationOfPng } from './png.ts';
 import type { Size } from './webp.ts';

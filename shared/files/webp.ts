@@ -1,5 +1,5 @@
 /** The chunks of a WebP picture. */
-import { ByteWriter } from '../protocol/byte-writer.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { exifWith, orientationIn } from './exif.ts';
 

@@ -2,7 +2,7 @@
  * Finds the invite link in a text as mails, chats and word processors hand it on: broken over lines, quoted, encoded, or
  * with characters that nobody sees. It knows where a link begins and ends, and nothing of what is in it. Pure.
  */
-import { decodeUtf8 } from '../protocol/utf8.ts';
+import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 
 /** Longest link that is looked at, characters with breaks. A link with the most addresses has about 800. */
 const LINK_CHARACTERS_MAX = 4_096;

@@ -3,7 +3,7 @@
  * invitations read it here, so a link that one of them takes is one for the other, too. The keys in it stay text. Pure.
  */
 import { NAME_BYTES_MAX } from '../model.ts';
-import { encodeUtf8 } from '../protocol/utf8.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../result.ts';
 import { linkQueriesIn } from './link-text.ts';
 

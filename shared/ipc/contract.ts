@@ -2,7 +2,7 @@
  * What crosses between the page and the app: everything that the page draws, and everything that it hears. What it may ask
  * stands in requests.ts. The app is in all of its groups at once, so whatever concerns a conversation names its group.
  */
-import type { Command } from '../commands.ts';
+import type { Command } from '../ui-commands.ts';
 import type {
   DeadEnd,
   FileState,
@@ -16,7 +16,7 @@ import type {
   TopicId,
   WaitingMessage,
 } from '../model.ts';
-import type { LanguageChoice } from '../texts/texts.ts';
+import type { LanguageChoice } from '../i18n/texts.ts';
 import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { Mark } from '../view/search-text.ts';
 import type { Turn } from '../view/seats.ts';

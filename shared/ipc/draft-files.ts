@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { FILE_BYTES_MAX } from '../files/pieces.ts';
 import { PREVIEW_BYTES_MAX } from '../record/attachment.ts';
-import { integer, line, listOf, place, topic } from './checks.ts';
+import { integer, line, listOf, place, topic } from './schemas.ts';
 
 /** The app copies this many bytes of all waiting files together, and recordings beyond that. Of the others it keeps the names. */
 export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;

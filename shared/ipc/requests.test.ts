@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { PEER_ID_MAX } from '../model.ts';
-import { LINE_LENGTH_MAX, TEXT_LENGTH_MAX } from './checks.ts';
+import { LINE_LENGTH_MAX, TEXT_LENGTH_MAX } from './schemas.ts';
 import { checkArgs, COPIED_LENGTH_MAX, REQUEST_NAMES, type RequestName } from './requests.ts';
-import { fieldsOf, rightArgs } from './testing/right-args.ts';
+import { fieldsOf, rightArgs } from './testing/valid-args.ts';
 
 const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 

@@ -9,7 +9,7 @@ import * as v from 'valibot';
 import { PIECE_BYTES } from '../files/pieces.ts';
 import { PIXELS_MAX } from '../record/attachment.ts';
 import { LOOKS, OPTIONS_MAX } from '../record/list.ts';
-import type { Finding } from '../findings.ts';
+import type { Finding } from '../diagnostics/findings.ts';
 import {
   type FileState,
   type GroupCode,
@@ -46,7 +46,7 @@ import {
   settings,
   text,
   topic,
-} from './checks.ts';
+} from './schemas.ts';
 import type {
   AppView,
   FileRoom,
@@ -106,7 +106,7 @@ const always = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** About a group, whether it is open or not: main/home/open-group.ts answers. */
+/** About a group, whether it is open or not: main/peer/groups/open-group.ts answers. */
 export const GROUP_REQUESTS = {
   /** Tries once more to open a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
@@ -129,7 +129,7 @@ export const GROUP_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** What this user says in an open group: main/node/speech.ts answers. */
+/** What this user says in an open group: main/peer/node/commands/message-commands.ts answers. */
 export const SPEECH_REQUESTS = {
   /** Gives the group another name, for everybody. */
   nameGroup: inGroup({ name: line }, outcome<MessageId>),
@@ -160,7 +160,7 @@ export const SPEECH_REQUESTS = {
   hideMessage: inGroup({ message, isHidden: v.boolean() }, outcome<MessageId>),
 };
 
-/** What this user does with a list in an open group: main/node/lists.ts answers. */
+/** What this user does with a list in an open group: main/peer/node/commands/list-commands.ts answers. */
 export const LIST_REQUESTS = {
   /** Puts this user on an option, or takes them off. */
   pick: inGroup({ message, option, isOn: v.boolean() }, outcome<MessageId>),
@@ -170,7 +170,7 @@ export const LIST_REQUESTS = {
   closeList: inGroup({ message }, outcome<MessageId>),
 };
 
-/** What this user does with the topics of an open group: main/node/own-topics.ts answers. */
+/** What this user does with the topics of an open group: main/peer/node/commands/topic-commands.ts answers. */
 export const TOPIC_REQUESTS = {
   /** The topic with this name. If the group has none, this opens it. */
   openTopic: inGroup({ name: line }, outcome<TopicId>),
@@ -181,7 +181,7 @@ export const TOPIC_REQUESTS = {
   moveMessage: inGroup({ message, topic: v.nullable(topic) }, outcome<MessageId>),
 };
 
-/** What this user does about who belongs to an open group: main/node/belonging.ts answers. */
+/** What this user does about who belongs to an open group: main/peer/node/commands/membership-commands.ts answers. */
 export const BELONGING_REQUESTS = {
   /** Takes back an invite; its maker and admins can. */
   revokeInvite: inGroup({ invite: key }, outcome<MessageId>),
@@ -196,7 +196,7 @@ export const BELONGING_REQUESTS = {
   appoint: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
 };
 
-/** Invites for others, and what this user looks up in an open group: main/home/participant.ts answers. */
+/** Invites for others, and what this user looks up in an open group: main/peer/groups/user-commands.ts answers. */
 export const PARTICIPANT_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
@@ -233,7 +233,7 @@ export const PARTICIPANT_REQUESTS = {
   findPlace: inGroup({ seq: place, topic: v.optional(topic) }, (): Place => 1),
 };
 
-/** Files that this user sends in an open group, and those that came: main/home/group-files.ts answers. */
+/** Files that this user sends in an open group, and those that came: main/peer/groups/group-files.ts answers. */
 export const FILE_REQUESTS = {
   /** Begins to take in a file of this size. One that was begun before and not sent is dropped. */
   beginFile: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
@@ -259,7 +259,7 @@ export const FILE_REQUESTS = {
   freeFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
-/** What a window looks at: main/home/viewer.ts answers. */
+/** What a window looks at: main/peer/groups/window/window-session.ts answers. */
 export const VIEWER_REQUESTS = {
   getApp: ask({}, always<AppView>),
   /** Shows a group's conversation, or with null the first card. No group is left by that. */
@@ -301,7 +301,7 @@ export const VIEWER_REQUESTS = {
   answerAsker: ask({ asker: place, isWelcome: v.boolean() }, done),
 };
 
-/** For the computer that the app runs on, so not for a page that is open elsewhere: main/app/computer.ts answers. */
+/** For the computer that the app runs on, so not for a page that is open elsewhere: main/app/system-requests.ts answers. */
 export const COMPUTER_REQUESTS = {
   /** Asks where to, and saves the whole conversation there. The path; null if somebody thought better of it. */
   exportConversation: inGroup(

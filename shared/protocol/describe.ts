@@ -5,7 +5,7 @@
  */
 import { assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
-import { decodeVoters } from './codec.ts';
+import { decodeVoters } from './wire/codec.ts';
 import type { Electorate, LogView, ProtocolMessage, Run } from './messages.ts';
 import type { CoreEvent, Inspection, WriteOp } from './ready.ts';
 import { type Entry, type Epoch, type MessageId, type Position, compareEpochs } from './types.ts';

@@ -1,12 +1,12 @@
 /** Frames that are well laid out and make no sense: from a member, the worst that they may do is nothing. */
 import { expect, test } from 'vitest';
 import { VOTERS_MAX } from '../model.ts';
-import { decodeMessage, encodeMessage } from './codec.ts';
+import { decodeMessage, encodeMessage } from './wire/codec.ts';
 import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
 import { memberOf, messageOf } from './testing/entries.ts';
 import type { Heartbeat, ProtocolMessage } from './messages.ts';
 import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
-import { Stage } from '../sim/stage.ts';
+import { Stage } from '../sim/scripted.ts';
 
 /** A group of three that 3 leads. */
 function groupOfThree(config: Partial<ProtocolConfig> = {}): Stage {

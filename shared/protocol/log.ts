@@ -5,7 +5,7 @@
  * appended or cut; it asserts that what it is told keeps seq and order.
  */
 import { assert, must } from '../assert.ts';
-import { decodeVoters } from './codec.ts';
+import { decodeVoters } from './wire/codec.ts';
 import type { DurableState } from './ready.ts';
 import {
   type Entry,

@@ -5,7 +5,7 @@
  * This file also keeps a promise about order. A frame that speaks for a promise, for stored entries or for an
  * own message leaves only when the disk has stored them (I12).
  */
-import { framedBytes } from './entry-codec.ts';
+import { framedBytes } from './wire/entry-codec.ts';
 import type { ProtocolMessage, Run, Submit, Tentative } from './messages.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
 import type { State } from './state.ts';

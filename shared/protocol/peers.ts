@@ -2,9 +2,9 @@
  * What this peer knows of each other peer it has a link with, or had one: the link, the failure
  * detector, the last heartbeat. It judges who is connected; it never acts on it.
  */
-import type { Allowance } from './allowance.ts';
+import type { Allowance } from '../token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
-import { FailureDetector } from './failure-detector.ts';
+import { FailureDetector } from './election/failure-detector.ts';
 import type { Heartbeat, Run } from './messages.ts';
 import type { LinkedPeer } from './ready.ts';
 import type { State } from './state.ts';

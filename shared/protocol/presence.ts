@@ -5,9 +5,9 @@
  */
 import { assertNever } from '../assert.ts';
 import type { Seq } from '../model.ts';
-import { ByteReader } from './byte-reader.ts';
-import { ByteWriter } from './byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from './utf8.ts';
+import { ByteReader } from './wire/byte-reader.ts';
+import { ByteWriter } from './wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
 
 /** What one peer's user does now. */
 export type Presence =
@@ -26,7 +26,7 @@ export type Presence =
 export type Look =
   /** Somebody would like to see it. Said again every few seconds while it goes on. */
   | { readonly kind: 'looks'; readonly isLooking: boolean }
-  /** What has happened at a peer, as JSON of the facts of shared/seeing, and what its clock shows. */
+  /** What has happened at a peer, as JSON of the facts of shared/trace, and what its clock shows. */
   | { readonly kind: 'shows'; readonly at: number; readonly facts: string };
 
 /** First of the kind bytes of presence. The links' own begin at 0xf0. */

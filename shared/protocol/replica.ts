@@ -6,7 +6,7 @@
  */
 import { assert, assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
-import { takeBack } from './append.ts';
+import { takeBack } from './replication/append.ts';
 import {
   checkCatchUp,
   continueCatchUp,
@@ -14,9 +14,9 @@ import {
   onEntriesRead,
   onFetch,
   serveFetches,
-} from './catch-up.ts';
-import { counts, epochIn, isPossible, isTalk } from './credit.ts';
-import { onDiverged } from './divergence.ts';
+} from './replication/catch-up.ts';
+import { counts, epochIn, isPossible, isTalk } from './trust.ts';
+import { onDiverged } from './replication/divergence.ts';
 import {
   checkAttempt,
   maybeStand,
@@ -28,10 +28,10 @@ import {
   onPromise,
   onSynchronisingEntries,
   prepare,
-} from './election.ts';
-import { flushAck, onAccept, onCoordinator } from './follower.ts';
-import { maybeLeave, startLeaving } from './goodbye.ts';
-import { onHeartbeat, sendHeartbeats } from './heartbeat.ts';
+} from './election/election.ts';
+import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
+import { maybeLeave, startLeaving } from './membership/graceful-leave.ts';
+import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
 import {
   addresses,
   forgiveSilence,
@@ -41,7 +41,7 @@ import {
   onLinkDown,
   onLinkUp,
   refusalOf,
-} from './links.ts';
+} from './membership/connections.ts';
 import {
   canDecideWithout,
   isNewerThan,
@@ -54,7 +54,7 @@ import {
   onLeave,
   onMoved,
   onRename,
-} from './membership.ts';
+} from './membership/membership.ts';
 import type { ProtocolMessage, Reject } from './messages.ts';
 import {
   type AfterWrite,
@@ -68,11 +68,11 @@ import {
   takeOutbox,
 } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { hearOfNumber, notePromiseStored } from './promise.ts';
-import { isBusy, isQuiet, noteBusy } from './quiet.ts';
+import { hearOfNumber, notePromiseStored } from './election/promise.ts';
+import { isBusy, isQuiet, noteBusy } from './election/idle.ts';
 import type { Disconnect, Input, Inspection, LinkedPeer, Ready, ReplicaStart } from './ready.ts';
-import { flushAccepts, onAck, onBehind, onOwnStored } from './sequencer.ts';
-import { nextTurn, noteRaise, raisePatience, waitForNews } from './standing.ts';
+import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/sequencer.ts';
+import { nextTurn, noteRaise, raisePatience, waitForNews } from './election/candidacy.ts';
 import { State, electoratesInEffect, hearsQuorum, isConnected, isQuorumOfEach } from './state.ts';
 import { statusOf } from './status.ts';
 import {
@@ -85,7 +85,7 @@ import {
   onTentative,
   onWant,
   resubmit,
-} from './submission.ts';
+} from './replication/submission.ts';
 import {
   becomeLeaderless,
   becomeLeadingProvisionally,
@@ -101,7 +101,7 @@ import {
   type PeerKey,
   compareEpochs,
 } from './types.ts';
-import { hearsOfEstablished, yields } from './yielding.ts';
+import { hearsOfEstablished, yields } from './election/flap-damping.ts';
 
 /** The fields of the state that change here. */
 interface Clock {

@@ -8,19 +8,19 @@
 import { assert } from '../assert.ts';
 import { TIME_MAX } from '../model.ts';
 import { Random } from '../random.ts';
-import type { CatchUp } from './catch-up.ts';
+import type { CatchUp } from './replication/catch-up.ts';
 import type { ProtocolConfig } from './config.ts';
 import { Log } from './log.ts';
-import type { Membership } from './membership.ts';
+import type { Membership } from './membership/membership.ts';
 import type { Electorate, LogView } from './messages.ts';
-import { type Ordering, allowanceForStrangers } from './ordering.ts';
+import { type Ordering, allowanceForStrangers } from './replication/ordering.ts';
 import { type Outbox, type Writes, emptyOutbox } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { Pending } from './pending.ts';
+import { Pending } from './replication/pending.ts';
 import { isQuorum } from './quorum.ts';
 import type { KnownPeer, ReplicaStart } from './ready.ts';
 import type { Attempt, RoleState } from './roles.ts';
-import type { Standing } from './standing.ts';
+import type { Standing } from './election/candidacy.ts';
 import {
   type ChainHash,
   EPOCH_ZERO,
@@ -33,7 +33,7 @@ import {
   type Seq,
   compareEpochs,
 } from './types.ts';
-import { Wanted } from './wanted.ts';
+import { Wanted } from './replication/missing-messages.ts';
 
 /** At most 16 times as long: a batch of 192 KiB in 24 s by default, a poor mobile link. */
 const DOUBLINGS_MAX = 4;
@@ -64,7 +64,7 @@ export class State {
   readonly wallOffset: number = 0;
   /** When the last tick was. */
   readonly tickedAt: number = 0;
-  /** quiet.ts: when something last happened that is more than a heartbeat. */
+  /** idle.ts: when something last happened that is more than a heartbeat. */
   readonly busyAt: number = 0;
 
   // promise.ts: the promise as queued for the disk, and what surely is on disk.
@@ -75,9 +75,9 @@ export class State {
   /** The highest number of an epoch that this peer has heard of. */
   readonly highestNumber: number;
 
-  /** append.ts adds and cuts entries, delivery.ts drops old ones from memory. */
+  /** append.ts adds and cuts entries, commit.ts drops old ones from memory. */
   readonly log: Log;
-  /** delivery.ts: everything up to here is final. */
+  /** commit.ts: everything up to here is final. */
   readonly mark: Seq;
   /** submission.ts adds messages, append.ts takes them out when they get into the log, and back at a cut. */
   readonly pending: Pending;
@@ -86,9 +86,9 @@ export class State {
   /** submission.ts: messages that others are asked for. */
   readonly wanted = new Wanted();
 
-  /** known.ts */
+  /** known-peers.ts */
   readonly known: ReadonlyMap<PeerKey, KnownPeer>;
-  /** links.ts: everybody with whom there is, or was, a link. */
+  /** connections.ts: everybody with whom there is, or was, a link. */
   readonly peers: ReadonlyMap<PeerId, PeerState> = new Map<PeerId, PeerState>();
 
   // transitions.ts: the leader that this peer follows, or what it leads, and its attempt to lead.

@@ -4,7 +4,7 @@
  */
 import type { ReplicaStatus, PeerView, Role, MemberEntry, Takeover } from '../model.ts';
 import { leadWaitMs } from './config.ts';
-import { leaderOf } from './heartbeat.ts';
+import { leaderOf } from './election/heartbeat.ts';
 import type { PeerState } from './peers.ts';
 import { type State, electoratesInEffect, isConnected, newestList, wallNow } from './state.ts';
 import type { Member, PeerKey } from './types.ts';

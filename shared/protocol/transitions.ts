@@ -5,15 +5,15 @@
  * again), messages that wait are offered to the new leader, and the heartbeat that tells everyone leaves at once.
  */
 import { assert } from '../assert.ts';
-import { appendOwn } from './append.ts';
-import { forgetAsking, forgetUnheard, forgetWishes } from './membership.ts';
+import { appendOwn } from './replication/append.ts';
+import { forgetAsking, forgetUnheard, forgetWishes } from './membership/membership.ts';
 import { type Run, sameRun } from './messages.ts';
-import { forgetPlaces } from './ordering.ts';
+import { forgetPlaces } from './replication/ordering.ts';
 import { afterWrites, broadcast, noteStatusChange } from './output.ts';
 import { hurryHeartbeats } from './peers.ts';
-import { raisePromise } from './promise.ts';
+import { raisePromise } from './election/promise.ts';
 import type { Attempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
-import { endStaleness } from './stale.ts';
+import { endStaleness } from './replication/stale.ts';
 import {
   forgetFailures,
   forgetWinner,
@@ -21,9 +21,9 @@ import {
   noteLostLead,
   waitForWinner,
   waitNoLonger,
-} from './standing.ts';
+} from './election/candidacy.ts';
 import { type State, entryId, wallNow } from './state.ts';
-import { forgetOrder, orderOwn, resubmit } from './submission.ts';
+import { forgetOrder, orderOwn, resubmit } from './replication/submission.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
 /** The fields of the state that change here. */

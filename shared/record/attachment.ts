@@ -6,9 +6,9 @@
 import { isFileName } from '../files/names.ts';
 import { FILE_BYTES_MAX } from '../files/pieces.ts';
 import { sizeOfWebp } from '../files/webp.ts';
-import type { ByteReader } from '../protocol/byte-reader.ts';
-import type { ByteWriter } from '../protocol/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
+import type { ByteReader } from '../protocol/wire/byte-reader.ts';
+import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 /** By their numbers in the record. It is what the sender says; what is shown follows from the bytes. */
 export const MEDIA = ['file', 'picture', 'sound', 'video'] as const;

@@ -25,14 +25,14 @@ import {
   type Reaction,
 } from '../model.ts';
 import { MENTION_BYTES_MAX, MENTIONS_MAX } from '../names.ts';
-import { ByteReader } from '../protocol/byte-reader.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
-import { KEY_BYTES } from '../protocol/key.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { KEY_BYTES } from '../protocol/wire/key.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { type Attachment, readAttachment, writeAttachment } from './attachment.ts';
 import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
 import { type List, type NewList, readList, writeList } from './list.ts';
-import { lettersOf } from '../text/beginning.ts';
+import { lettersOf } from '../markup/truncate.ts';
 
 /** A text, with the message and the people that it refers to, and perhaps with a file or a list. */
 export interface Text {

@@ -7,10 +7,10 @@
  * So everybody can tell an erased record from one whose content somebody has withheld, without knowing anything else of
  * the history. Id, signature and hash chain hold as before.
  */
-import { ByteReader } from '../protocol/byte-reader.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Message } from '../protocol/types.ts';
-import { UUID_BYTES } from '../protocol/uuid.ts';
+import { UUID_BYTES } from '../protocol/wire/uuid.ts';
 import { deletedBy, isAct, isErased, lastingBytes, lastingPart, type Sha256 } from './record.ts';
 
 /** A deletion on its own: its author is that of the record that it deletes. */

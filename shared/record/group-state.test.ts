@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
-import { encodeUtf8 } from '../protocol/utf8.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
 import { GroupState } from './group-state.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record.ts';

@@ -8,7 +8,7 @@ import type { Features } from '../features.ts';
 import { type MessageId, type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isAct } from './record.ts';
-import { saidIn } from './said.ts';
+import { saidIn } from './payload.ts';
 
 /** A name that somebody has given. */
 interface Naming {

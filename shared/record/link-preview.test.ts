@@ -1,6 +1,6 @@
 /** What a preview of a link may say, and in which texts its address stands. */
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../protocol/utf8.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { hasAddress, isLinkPreview, previewLine } from './link-preview.ts';
 
 const preview = {

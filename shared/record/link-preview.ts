@@ -6,10 +6,10 @@
  */
 import { TURNING } from '../files/names.ts';
 import type { MessageId } from '../model.ts';
-import type { ByteReader } from '../protocol/byte-reader.ts';
-import type { ByteWriter } from '../protocol/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
-import { fitBytes } from '../text/beginning.ts';
+import type { ByteReader } from '../protocol/wire/byte-reader.ts';
+import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { fitBytes } from '../markup/truncate.ts';
 import { isPreview } from './attachment.ts';
 
 export interface LinkPreview {

@@ -9,9 +9,9 @@
  *     a closing          list 16
  */
 import type { MessageId, PersonKey } from '../model.ts';
-import { ByteReader } from '../protocol/byte-reader.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
-import { decodeUtf8, encodeUtf8 } from '../protocol/utf8.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 /** How a list is shown. The rules are the same for all. */
 export const LOOKS = ['poll', 'task', 'list', 'queue'] as const;

@@ -4,7 +4,7 @@
  *
  *     type 1 · steps 1 · place 2 · signature 64 · steps × 16 of its path · salt 16 · content
  *
- * Its id proves what it says, and its signature who says it (proof.ts). A type never changes its meaning: a new rule is
+ * Its id proves what it says, and its signature who says it (merkle-proof.ts). A type never changes its meaning: a new rule is
  * a new type.
  *
  * A record can be erased (erasure.ts): in the place of salt and content stands their digest then, and the highest bit of
@@ -12,9 +12,9 @@
  */
 import { assert } from '../assert.ts';
 import type { MessageId, PeerKey } from '../model.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
-import { writeKey } from '../protocol/key.ts';
-import { readUuid, UUID_BYTES, writeUuid } from '../protocol/uuid.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { writeKey } from '../protocol/wire/key.ts';
+import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
 
 /**
  * Types of records. A peer keeps and passes on those that it does not know. Types from 1 to 63 are said to people, and
@@ -54,7 +54,7 @@ export const GROUP_NAME = 65;
 export const MEMBER_NAME = 66;
 /** Its author has left the group for good. It has no content. */
 export const DEPARTURE = 67;
-/** Acts about who belongs to the group (belonging.ts). With this one its author makes an invite. */
+/** Acts about who belongs to the group (membership.ts). With this one its author makes an invite. */
 export const INVITE = 68;
 /** Its author lets somebody in who has shown an invite. */
 export const ADMISSION = 69;

@@ -9,7 +9,7 @@ import {
   encodeInvite,
   encodeKey,
   type Invite,
-} from './belonging.ts';
+} from './membership.ts';
 import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from './record.ts';
 import { Roster } from './roster.ts';
 import { unsigned } from './testing/unsigned.ts';

@@ -22,9 +22,9 @@ import {
   type Invite,
   inviteBytes,
   type MadeInvite,
-} from './belonging.ts';
+} from './membership.ts';
 import { ADMISSION, APPOINTMENT, INVITE, needsAdmin, REMOVAL } from './record.ts';
-import { type Said, saidIn } from './said.ts';
+import { type Said, saidIn } from './payload.ts';
 
 /** A member, as the log has it. */
 export interface Entrant {

@@ -8,9 +8,9 @@
  * The filing comes first, so that a message has its topic from the moment in which anybody sees it.
  */
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
-import { ByteReader } from '../protocol/byte-reader.ts';
-import { ByteWriter } from '../protocol/byte-writer.ts';
-import { encodeUtf8 } from '../protocol/utf8.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { nameIn } from './contents.ts';
 
 export const TOPIC_ID_BYTES = 8;

@@ -10,11 +10,11 @@ import {
   type TopicId,
   type TopicView,
 } from '../model.ts';
-import { oneLine } from '../one-line.ts';
+import { oneLine } from '../sanitize-line.ts';
 import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record.ts';
 import type { Roster } from './roster.ts';
-import { type IsSigned, saidBy } from './said.ts';
+import { type IsSigned, saidBy } from './payload.ts';
 import type { TopicAct } from './topic.ts';
 
 /** Topics of one group, the closed ones included. Each status has all of them. */

@@ -22,7 +22,7 @@ import {
 } from '../protocol/types.ts';
 import { type Disk, membersOf } from './disk.ts';
 import type { Host } from './host.ts';
-import type { Partings } from './partings.ts';
+import type { Partings } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** One message that a person wrote. */

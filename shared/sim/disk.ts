@@ -4,9 +4,9 @@
  * of the queue. It also holds the core to the rules of the real store: an append-only log, no cut at or
  * below the commit mark, unique message ids, never an entry above the stored promise.
  */
-import { decodeVoters } from '../protocol/codec.ts';
-import { knownInBranch } from '../protocol/known.ts';
-import { framedBytes } from '../protocol/entry-codec.ts';
+import { decodeVoters } from '../protocol/wire/codec.ts';
+import { knownInBranch } from '../protocol/membership/known-peers.ts';
+import { framedBytes } from '../protocol/wire/entry-codec.ts';
 import type { DurableState, Input, KnownPeer, Read, Write, WriteOp } from '../protocol/ready.ts';
 import {
   type ChainHash,

@@ -3,7 +3,7 @@
  * because a list from which some were left out must still be playable. Faults that nobody could tell
  * from a sound peer, and that the specification therefore excludes, are not carried out either.
  */
-import { decodeMessage } from '../protocol/codec.ts';
+import { decodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import { type PeerId, type PeerKey, compareEpochs } from '../protocol/types.ts';
 import { isQuorum } from './checkers.ts';
@@ -11,7 +11,7 @@ import { Disk } from './disk.ts';
 import type { Host, RefusalReason } from './host.ts';
 import type { Act, Operation } from './operations.ts';
 import { memberFor } from './machines.ts';
-import { isRemoved } from './partings.ts';
+import { isRemoved } from './departures.ts';
 import type { Simulation } from './simulation.ts';
 
 /** By what is on this disk, the host decides without anybody else. */

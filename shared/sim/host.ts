@@ -16,11 +16,11 @@ import {
 } from '../protocol/types.ts';
 import type { Random } from '../random.ts';
 import type { ReplicaUnderTest } from './core-under-test.ts';
-import type { Liar } from './liar.ts';
+import type { Liar } from './byzantine-peer.ts';
 import type { Disk, DiskQueue } from './disk.ts';
 import type { Timed } from './event-queue.ts';
-import { Outlook } from './outlook.ts';
-import type { Parting } from './partings.ts';
+import { Outlook } from './fork-detection.ts';
+import type { Parting } from './departures.ts';
 
 /** Something on the agenda. */
 export interface Actor extends Timed {

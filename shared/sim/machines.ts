@@ -2,12 +2,12 @@
  * The machines of one run and what happens on them. It feeds inputs to the replicas and carries out what is
  * ready, in the order of the contract (write, send, read, deliver), as the real shell does. There are two
  * kinds: on one, chance draws what happens (simulation.ts); on the other, a protocol script says it
- * (stage.ts). Checkers.ts decides whether all is well.
+ * (scripted.ts). Checkers.ts decides whether all is well.
  */
 import { assert } from '../assert.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
 import { InvariantWatch } from '../protocol/invariants.ts';
-import { goOnAlone } from '../protocol/membership.ts';
+import { goOnAlone } from '../protocol/membership/membership.ts';
 import { messagesIn, type ProtocolMessage } from '../protocol/messages.ts';
 import type {
   CoreEvent,
@@ -18,9 +18,9 @@ import type {
   WriteOp,
 } from '../protocol/ready.ts';
 import type { ChainHash, Member, Message, MessageId, PeerId } from '../protocol/types.ts';
-import { decodeUtf8 } from '../protocol/utf8.ts';
+import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { Random } from '../random.ts';
-import type { Judgement, PeerFact, Witness } from '../seeing/facts.ts';
+import type { Judgement, PeerFact, Witness } from '../trace/events.ts';
 import {
   beginningOf,
   factOfInput,
@@ -28,7 +28,7 @@ import {
   frameContentOf,
   HEARING_MS,
   hearingOf,
-} from '../seeing/testify.ts';
+} from '../trace/instrument.ts';
 import { cheapChainHash, cheapGroupHash } from './cheap-hash.ts';
 import { Checkers } from './checkers.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
@@ -47,8 +47,8 @@ import {
 } from './host.ts';
 import { type FrameWatch, Network, type NetworkHabits } from './network.ts';
 import type { SimOptions } from './options.ts';
-import { Outlook } from './outlook.ts';
-import { goneAt, isRemoved, type Parting, Partings } from './partings.ts';
+import { Outlook } from './fork-detection.ts';
+import { goneAt, isRemoved, type Parting, Partings } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** Wall clock at the start of a run. */

@@ -4,7 +4,7 @@
  * nothing of each other's time. Connections are dialled again like the real links are. It decides
  * when things arrive; what they mean is the receiver's business.
  */
-import { decodeMessage, encodeMessage } from '../protocol/codec.ts';
+import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { LinkedPeer } from '../protocol/ready.ts';
 import type { PeerId } from '../protocol/types.ts';

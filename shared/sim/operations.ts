@@ -4,7 +4,7 @@
  * sense (starting a peer that is up) does nothing. Hosts are named by their index, because one peer id
  * can stand on two machines.
  */
-import { decodeMessage } from '../protocol/codec.ts';
+import { decodeMessage } from '../protocol/wire/codec.ts';
 import { describeMessage } from '../protocol/describe.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { RefusalReason } from './host.ts';

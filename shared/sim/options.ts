@@ -44,7 +44,7 @@ export interface FaultWeights {
   readonly remove: number;
 }
 
-/** The machine with a hostile program; see liar.ts. */
+/** The machine with a hostile program; see byzantine-peer.ts. */
 export interface LiarOptions {
   readonly id: PeerId;
   /** A voter from the start, or somebody with an old invite who is never listed. */

@@ -3,7 +3,7 @@
  * id is somebody else's goes on under another one, and one that has left the group closes. Operations
  * (faults.ts) decide whom to disturb and when.
  */
-import { encodeVoters } from '../protocol/codec.ts';
+import { encodeVoters } from '../protocol/wire/codec.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
 import type { CoreEvent, Input, Ready } from '../protocol/ready.ts';
 import {
@@ -14,13 +14,13 @@ import {
   type PeerKey,
   compareEpochs,
 } from '../protocol/types.ts';
-import { encodeUtf8 } from '../protocol/utf8.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { Known } from './core-under-test.ts';
 import type { Disk } from './disk.ts';
 import type { Folder, Host, Pair, RefusalReason } from './host.ts';
 import { LEAD_AT_ONCE_MS } from './options.ts';
 import { Machines } from './machines.ts';
-import { isRemoved, type Parting } from './partings.ts';
+import { isRemoved, type Parting } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** Refusals that are right, by whose data the machine has. */
@@ -166,7 +166,7 @@ export class Simulation extends Machines {
   }
 
   /**
-   * Whoever has a vote ends only for what another voter says of its folder. Hostile voters say no such thing: see liar.ts.
+   * Whoever has a vote ends only for what another voter says of its folder. Hostile voters say no such thing: see byzantine-peer.ts.
    */
   protected override isBelieved(host: Host, by: Host, reason: RefusalReason): boolean {
     if (by.liar === null || host.remembers(host.self.key)?.bound !== true) return true;

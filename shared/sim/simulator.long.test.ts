@@ -1,6 +1,6 @@
 /** The guarantees hold in short schedules, too, with and without a liar. */
 import { describe, expect, test } from 'vitest';
-import { foundGroup } from '../protocol/membership.ts';
+import { foundGroup } from '../protocol/membership/membership.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
 import { drawOptions, withLiar } from './options.ts';

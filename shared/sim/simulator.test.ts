@@ -1,6 +1,6 @@
 /** The simulator repeats itself exactly, notices a broken core, and makes the failing run smaller. */
 import { describe, expect, test } from 'vitest';
-import { foundGroup } from '../protocol/membership.ts';
+import { foundGroup } from '../protocol/membership/membership.ts';
 import type { Ready, ReplicaStart } from '../protocol/ready.ts';
 import { Replica } from '../protocol/replica.ts';
 import type { CoreUnderTest } from './core-under-test.ts';

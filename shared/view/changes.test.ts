@@ -1,7 +1,7 @@
 /** What becomes of a message by what is said about it later. */
 import { expect, test } from 'vitest';
 import type { WaitingMessage } from '../model.ts';
-import type { Said } from '../record/said.ts';
+import type { Said } from '../record/payload.ts';
 import { foldWaiting, type MessageChange, rowAfter, whatAfter } from './changes.ts';
 import type { MessageWhat, Row } from './row.ts';
 import { cpuMsOf } from '../testing/cpu-time.ts';

@@ -20,7 +20,7 @@ import {
   removes,
   says,
   story,
-} from './testing/story.ts';
+} from './testing/log-builder.ts';
 import { cpuMsOf } from '../testing/cpu-time.ts';
 
 const [ada, ben, clara] = [keyOf(1), keyOf(2), keyOf(3)] as const;

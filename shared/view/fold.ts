@@ -4,11 +4,11 @@
  */
 import { assertNever } from '../assert.ts';
 import { type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
-import { decodeVoters } from '../protocol/codec.ts';
+import { decodeVoters } from '../protocol/wire/codec.ts';
 import type { Entry } from '../protocol/types.ts';
 import type { Decisions } from '../record/roster.ts';
 import { needsAdmin } from '../record/record.ts';
-import { filingIn, type IsSigned, type Said, saidBy } from '../record/said.ts';
+import { filingIn, type IsSigned, type Said, saidBy } from '../record/payload.ts';
 import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolRun, Row, What } from './row.ts';

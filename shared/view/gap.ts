@@ -1,6 +1,6 @@
 /** What took the numbers between two rows: every entry of the log has a number, and only some entries make a row. */
 import type { Entry } from '../protocol/types.ts';
-import { type Said, saidIn } from '../record/said.ts';
+import { type Said, saidIn } from '../record/payload.ts';
 
 /** Entries that are read to explain one gap. The rest of a longer gap counts as `other`. */
 export const GAP_READ_MAX = 200;

@@ -4,7 +4,7 @@
  */
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
-import type { Said } from '../record/said.ts';
+import type { Said } from '../record/payload.ts';
 
 /** Which row it is, from 1. */
 export type Place = number;

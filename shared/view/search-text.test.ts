@@ -1,7 +1,7 @@
 /** What is typed to find something, and where it stands in a text. */
 import { expect, test } from 'vitest';
 import { findIn, isCalled, parseSearch, plainWords } from './search-text.ts';
-import { FINDS, partsOf } from './testing/finds.ts';
+import { FINDS, partsOf } from './testing/search-cases.ts';
 
 test('words, names and days are told apart, and what is half typed narrows nothing', () => {
   expect(

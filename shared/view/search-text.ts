@@ -1,15 +1,15 @@
 /**
  * What somebody types to find something: words, and what narrows them down (`from:ada`, `in:trip`, `has:picture`, `before:2026-12-01`,
  * `after:2026-12-01`), in every language of the app. Also where those words stand in a text. Letters are compared as
- * shared/text/plain-letters.ts writes them. Pure.
+ * shared/markup/fold-case.ts writes them. Pure.
  */
 
 import type { TopicId, TopicView } from '../model.ts';
 import type { Media } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
-import { plainLetters } from '../text/plain-letters.ts';
-import { SPACELESS } from '../text/word-borders.ts';
+import { plainLetters } from '../markup/fold-case.ts';
+import { SPACELESS } from '../markup/word-boundaries.ts';
 
 /** What can come with a text. */
 export type Thing = Media | 'list';

@@ -4,7 +4,7 @@
  */
 import type { PersonKey } from '../model.ts';
 import type { List, ListOption } from '../record/list.ts';
-import type { Said } from '../record/said.ts';
+import type { Said } from '../record/payload.ts';
 
 /** What a member does with a list. */
 export type ListChange = { readonly author: PersonKey } & Extract<

@@ -20,7 +20,8 @@ await build({
       name: 'slow-disk',
       enforce: 'pre',
       resolveId(source, importer = '') {
-        const isDatabase = source === './database.ts' && importer.endsWith('/storage-worker.ts');
+        const isDatabase =
+          source.endsWith('/database.ts') && importer.endsWith('/storage-worker.ts');
         return isDatabase ? slowDisk : null;
       },
     },

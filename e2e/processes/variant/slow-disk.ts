@@ -1,12 +1,12 @@
 /**
- * Stands in for main/storage/database.ts in a build for tests: every transaction takes longer, by as
+ * Stands in for main/peer/storage/database.ts in a build for tests: every transaction takes longer, by as
  * many milliseconds as the file named by LOCKSTEP_SLOW_DISK says at that moment, or for ever. Everything
  * else is the real thing. It runs on the storage thread, which is what a slow disk holds up.
  */
 import { openSync, readFileSync, writeFileSync } from 'node:fs';
-import { LogDatabase } from '../../../main/storage/database.ts';
+import { LogDatabase } from '../../../main/peer/storage/database.ts';
 
-export * from '../../../main/storage/database.ts';
+export * from '../../../main/peer/storage/database.ts';
 
 const controlFile = process.env['LOCKSTEP_SLOW_DISK'] ?? '';
 const nothing = new Int32Array(new SharedArrayBuffer(4));

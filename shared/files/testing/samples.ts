@@ -1,6 +1,6 @@
 /** Small files of each container, laid out as cameras do. Their pixels are placeholders: {@link PIXELS}. */
 import { assemble, type ByteSource, latin1At, latin1Bytes, readRange } from '../bytes.ts';
-import { type Metadata, stripMetadata } from '../cleaning.ts';
+import { type Metadata, stripMetadata } from '../strip-metadata.ts';
 import { PLACE } from './photo.ts';
 
 export const PIXELS = 'the pixels';

@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { PEER_ID_MAX, TIME_MAX } from '../../model.ts';
-import { encodeVoters } from '../codec.ts';
-import { readKey } from '../key.ts';
+import { encodeVoters } from '../wire/codec.ts';
+import { readKey } from '../wire/key.ts';
 import type { LogView, ProtocolMessage, Run } from '../messages.ts';
 import type { Entry, Epoch, Member, Message, Position } from '../types.ts';
 

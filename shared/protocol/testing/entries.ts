@@ -2,7 +2,7 @@
  * Small entries, lists and logs for table tests: ids, keys and hashes that are easy to read, and a chain
  * hash that is the seq and the id, so that a wrong link shows. It checks nothing itself.
  */
-import { encodeVoters } from '../codec.ts';
+import { encodeVoters } from '../wire/codec.ts';
 import type { DurableState } from '../ready.ts';
 import {
   type ChainHash,
@@ -14,7 +14,7 @@ import {
   EPOCH_ZERO,
   POSITION_ZERO,
 } from '../types.ts';
-import { encodeUtf8 } from '../utf8.ts';
+import { encodeUtf8 } from '../wire/utf8.ts';
 
 /** Hash 0 of the logs made here. */
 export const hashZero = encodeUtf8('zero');

@@ -54,7 +54,7 @@ import { type ProtocolConfig, validateConfig } from '../config.ts';
 import { describeEntries, describeEpoch, describeMessage, describeStatus } from '../describe.ts';
 import type { ProtocolMessage } from '../messages.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
-import { type FramePattern, Stage } from '../../sim/stage.ts';
+import { type FramePattern, Stage } from '../../sim/scripted.ts';
 import type { LogLevel } from '../../sim/transcript.ts';
 import type { Command } from './script.ts';
 

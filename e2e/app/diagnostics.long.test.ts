@@ -1,0 +1,29 @@
+/** Somebody asks why others are not reached: the window says what stands in the way, and has the button that helps. */
+import { expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import type { App } from './electron-app.ts';
+import { cluster, desk } from './own-desk.ts';
+import { settled } from './settled.ts';
+
+async function found(app: App): Promise<string> {
+  return app.page.getByRole('dialog').getByRole('list').innerText();
+}
+
+test('a window tells why others are not reached, and lets them in', async () => {
+  const ben = await cluster.startPeer(1, ['--name', 'Ben']);
+  const invite = await ben.invite();
+  const args = ['--id', '2', '--name', 'Ada', '--host', '127.0.0.1', '--port', '0'];
+  const app = await desk.open({ args: [...args, '--invite', invite] });
+  await app.untilOpen();
+  await settled([app], { leader: 2, connected: 2 });
+  await ben.quit();
+  await app.page.getByRole('button', { name: t.header.invite }).first().click();
+  await app.page.getByText(t.invite.more).click();
+  await app.page.getByRole('button', { name: t.ways.title }).click();
+  await expect.poll(() => found(app)).toContain(t.ways.answers['for-itself']('Ben'));
+  await expect.poll(() => found(app)).toContain(t.ways.onlyHere);
+  await app.photograph('ways');
+  await app.page.getByRole('button', { name: t.invite.letIn }).click();
+  await expect.poll(() => found(app)).toContain(t.ways.nobodyToCall);
+  await app.photograph('ways-open');
+});

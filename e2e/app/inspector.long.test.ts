@@ -1,0 +1,223 @@
+/**
+ * Real peers at work in front of a person's eyes: the diagram, the story and the verdict tell the same true story.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { expect, test } from 'vitest';
+import { fromRecording } from '../../shared/trace/recording.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { english as protocol } from '../../teaching/i18n/en.ts';
+import type { PeerProcess } from '../processes/peer-process.ts';
+import { findings } from './axe.ts';
+import { type App, PATIENCE_MS, pressAt } from './electron-app.ts';
+import { cluster, desk } from './own-desk.ts';
+import { settled } from './settled.ts';
+import { becameFinal, began, crashed, MAY_I_LEAD, numbered, wrote } from './story-texts.ts';
+
+/** A window in the group of Cleo, who has none; she leads. */
+async function follow(cleo: PeerProcess, id: number, name: string): Promise<App> {
+  const listen = ['--host', '127.0.0.1', '--port', '0'];
+  const app = await desk.open({
+    args: ['--id', String(id), '--name', name, ...listen, '--invite', await cleo.invite()],
+  });
+  await app.untilOpen();
+  return app;
+}
+
+/** The window that this button opens. */
+async function opened(app: Pick<App, 'electron' | 'page'>, button: string): Promise<Page> {
+  const window = app.electron.waitForEvent('window');
+  await app.page.getByRole('button', { name: button }).click();
+  const page = await window;
+  page.setDefaultTimeout(PATIENCE_MS);
+  return page;
+}
+
+/** The head of somebody's lane, by name; others may say whom they follow. */
+function headIn(page: Page) {
+  return (name: string) =>
+    page.locator('.lane-head').filter({ has: page.locator('strong', { hasText: name }) });
+}
+
+/** For those who want to see it. */
+async function photograph(page: Page, name: string): Promise<void> {
+  const folder = process.env['LOCKSTEP_SCREENSHOTS'];
+  if (folder !== undefined) await page.screenshot({ path: `${folder}/${name}.png` });
+}
+
+test(
+  'a lab: the leader is killed, another leads, and nothing is lost, nor in any story',
+  { timeout: 300_000 },
+  async () => {
+    const app = await desk.open();
+    const page = await opened(app, t.sight.tryIt);
+    const story = page.getByRole('region', { name: protocol.story });
+    const verdict = page.locator('.verdict');
+    const head = headIn(page);
+    await head('Cleo').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
+
+    // It opens with a message, so there is something to follow.
+    await story.getByText(wrote('Ada', t.sight.said.lunch)).waitFor();
+    await page.getByRole('button', { name: protocol.say('Ada') }).click();
+    await page.keyboard.type('before the crash');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(2, 0));
+    await page.getByRole('button', { name: protocol.lab.scenarios['leader-dies'] }).click();
+    await head('Ben').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
+    await expect.poll(() => head('Cleo').innerText()).toContain(protocol.doing('gone', null));
+    await page.getByRole('button', { name: protocol.say('Ben') }).click();
+    await page.getByRole('textbox', { name: protocol.say('Ben') }).fill('after');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(3, 0));
+    expect(await verdict.innerText()).toContain(protocol.verdict.well);
+    const told = await story.innerText();
+    const sentences = [
+      wrote('Ada', 'before the crash'),
+      crashed('Cleo'),
+      `${protocol.elections.result('Ben', true)}.`,
+      wrote('Ben', 'after'),
+    ];
+    const places = sentences.map((sentence) => told.lastIndexOf(sentence));
+    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    expect(places).not.toContain(-1);
+    await photograph(page, 'lab');
+
+    // The election, the way of a message and the arrows tell the same.
+    await page.getByRole('tab', { name: protocol.tabs.elections }).click();
+    const election = page
+      .getByRole('listitem')
+      .filter({ hasText: protocol.elections.result('Ben', true) })
+      .first();
+    await election.getByText(crashed('Cleo')).waitFor();
+    expect(await election.getByRole('definition').last().innerText()).toBe('Ada');
+    await photograph(page, 'election');
+    await page.getByRole('tab', { name: protocol.tabs.ways }).click();
+    await page
+      .getByRole('combobox', { name: protocol.ways.choose, exact: true })
+      .selectOption({ index: 1 });
+    const way = page.getByRole('tabpanel');
+    const { steps } = protocol.ways;
+    for (const step of [steps.written('Ada'), steps.numbered('Cleo'), steps.final('Cleo')]) {
+      await way.getByText(step).waitFor();
+    }
+    await page.getByRole('checkbox', { name: protocol.asText }).check();
+    const asked = page.getByRole('row', {
+      name: `Ben Ada ${MAY_I_LEAD} ${protocol.fates.arrived}`,
+    });
+    await asked.first().waitFor();
+    await page.getByRole('checkbox', { name: protocol.asText }).uncheck();
+    await page.getByRole('tab', { name: protocol.tabs.story }).click();
+
+    // What was seen opens in another window, and tells the same there.
+    const file = join(desk.folder, 'recording.jsonl');
+    await app.electron.evaluate(({ dialog }, filePath) => {
+      dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath });
+    }, file);
+    await page.getByRole('button', { name: protocol.live.save }).click();
+    const saved = () => (existsSync(file) ? fromRecording(readFileSync(file, 'utf8')) : null);
+    await expect.poll(() => saved()?.lanes.map(({ name }) => name)).toEqual(['Ada', 'Ben', 'Cleo']);
+    const leaders = saved()?.story.flatMap((each) => (each.kind === 'led' ? [each.peer] : []));
+    expect(leaders?.slice(-2)).toEqual([3, 2]);
+    await app.electron.evaluate(({ dialog }, filePath) => {
+      dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [filePath] });
+    }, file);
+    const replay = await opened({ electron: app.electron, page }, protocol.live.open);
+    const replayed = replay.getByRole('region', { name: protocol.story });
+    await replayed.waitFor();
+    await replay.keyboard.press('End');
+    await replayed.getByText(wrote('Ben', 'after')).waitFor();
+    // The lab goes on meanwhile.
+    expect((await story.innerText()).startsWith(await replayed.innerText())).toBe(true);
+    expect(await replay.locator('.verdict').innerText()).toContain(protocol.verdict.counts(3, 0));
+    await replay.close();
+
+    // The network splits, and both sides talk. Then they meet again.
+    await page.getByRole('button', { name: protocol.start('Cleo') }).click();
+    await head('Cleo').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
+    await page.getByRole('button', { name: protocol.lab.scenarios.reunion }).click();
+    await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(5, 0));
+    expect(await verdict.innerText()).toContain(protocol.verdict.well);
+    await photograph(page, 'reunion');
+    expect(await findings({ page })).toEqual([]);
+
+    // Its stories end well, each after the other.
+    const stories = [
+      [protocol.lab.scenarios['all-write'], 8],
+      [protocol.lab.scenarios['late-joiner'], 11],
+      [protocol.lab.scenarios['last-standing'], 12],
+    ] as const;
+    for (const [name, messages] of stories) {
+      await page.getByRole('button', { name }).click();
+      await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(messages, 0));
+      expect(await verdict.innerText()).toContain(protocol.verdict.well);
+    }
+    // The last story's message may be final before Dina is back.
+    await head('Dina').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
+    await page.getByRole('tab', { name: protocol.tabs.elections }).click();
+    const comebacks = page.getByRole('definition').filter({ hasText: began('Dina') });
+    const before = await comebacks.count();
+    await page.getByRole('button', { name: protocol.lab.scenarios.flapping }).click();
+    for (const times of [1, 2, 3]) await comebacks.nth(before + times - 1).waitFor();
+    await head('Dina').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
+
+    // Dina does not hear Ada any more, but Ada hears Dina: nobody may fall out over that.
+    await page.getByRole('tab', { name: protocol.tabs.links }).click();
+    await page
+      .getByRole('combobox', { name: protocol.links.treat(protocol.arrow('Ada', 'Dina')) })
+      .selectOption(protocol.links.states.cut);
+    const oneWay = page.getByRole('row', { name: new RegExp(`^${protocol.arrow('Ada', 'Dina')}`) });
+    await oneWay
+      .getByText(new RegExp(`${protocol.links.silent}|${protocol.links.apart}`))
+      .waitFor();
+    await photograph(page, 'one-way');
+    await page.getByRole('button', { name: protocol.lab.scenarios['all-write'] }).click();
+    await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(16, 0));
+    expect(await verdict.innerText()).toContain(protocol.verdict.well);
+
+    const folder = join(app.data, 'lab');
+    expect(existsSync(folder)).toBe(true);
+    await app.electron.evaluate(({ BrowserWindow }, title) => {
+      BrowserWindow.getAllWindows()
+        .find((window) => window.getTitle() === title)
+        ?.close();
+    }, t.sight.lab);
+    await expect.poll(() => existsSync(folder)).toBe(false);
+  },
+);
+
+test('an inspector: one peer of a group shows what it sends, gets and decides', async () => {
+  const cleo = await cluster.startPeer(3, ['--name', 'Cleo']);
+  const [ada, ben] = [await follow(cleo, 1, 'Ada'), await follow(cleo, 2, 'Ben')];
+  await settled([ada, ben], { leader: 3, connected: 3 });
+  await ada.page.getByRole('tab', { name: t.hood.title }).click();
+  const page = await opened(ada, t.hood.watch);
+  const logs = page.getByRole('region', { name: protocol.logs });
+  await logs.getByRole('rowheader', { name: 'Ada' }).waitFor();
+  expect(await logs.getByRole('rowheader').count()).toBe(1);
+  const story = page.getByRole('region', { name: protocol.story });
+  await ben.say('who brings cake?');
+  await story.getByText(numbered('Cleo', 'who brings cake?')).waitFor();
+  await story.getByText(becameFinal('who brings cake?')).waitFor();
+  await page.getByRole('checkbox', { name: protocol.asText }).check();
+  await page.getByRole('cell', { name: '“who brings cake?”' }).first().waitFor();
+  await photograph(page, 'inspector');
+  // A message in the conversation leads to its way.
+  await pressAt(ada.page.getByRole('article').last(), t.message.moreActions);
+  await ada.page.getByRole('menuitem', { name: t.words.details }).click();
+  await ada.page.getByRole('button', { name: t.about.watch }).click();
+  await page.getByText(protocol.ways.steps.numbered('Cleo')).waitFor();
+  expect(await findings({ page })).toEqual([]);
+
+  // Ben lets members see what his computer does, and sees that Ada looks.
+  await ben.page.getByRole('button', { name: t.settings.title }).click();
+  await ben.page.getByRole('checkbox', { name: t.settings.shareProtocol }).check();
+  await ben.page.keyboard.press('Escape');
+  await ben.page.getByRole('button', { name: t.header.seenBy('Ada', 1) }).waitFor();
+  await logs.getByRole('rowheader', { name: 'Ben' }).waitFor();
+  await page.getByRole('tab', { name: protocol.tabs.story }).click();
+  await ben.say('look at this');
+  await story.getByText(wrote('Ben', 'look at this')).waitFor();
+  await photograph(page, 'shared');
+  await ben.photograph('seen');
+});

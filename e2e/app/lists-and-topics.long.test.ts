@@ -1,0 +1,117 @@
+/** Lists and topics in three real windows. Each test goes on where the one before it has ended. */
+import type { Locator } from '@playwright/test';
+import { expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { findings } from './axe.ts';
+import { type App, pressAt } from './electron-app.ts';
+import { desk } from './shared-desk.ts';
+import { openThree } from './three-people.ts';
+import { settled } from './settled.ts';
+import { ANY, like } from './text-patterns.ts';
+
+const QUESTION = 'Who rents the boat?';
+
+let ada: App;
+let ben: App;
+let cleo: App;
+
+function seat(app: App): Locator {
+  return app.conversation.getByRole('button', { name: new RegExp(`^${t.lists.take.task}`) });
+}
+
+/** The people on the task, the one who has it first. */
+async function peopleOn(app: App): Promise<readonly string[]> {
+  return (await seat(app).locator('.seat-person bdi').allInnerTexts()).map((name) => name.trim());
+}
+
+function topic(app: App, name: string): Locator {
+  return app.page
+    .getByRole('navigation', { name: t.topics.title })
+    .getByRole('button', { name: new RegExp(`^${name}`) });
+}
+
+test('three people click one seat while the leader is killed: one has it, on every screen', async () => {
+  [ada, ben, cleo] = await openThree(desk);
+  await ada.composer.pressSequentially('/task');
+  await ada.page.keyboard.press('Enter');
+  await ada.page.getByLabel(t.lists.form.question).fill(QUESTION);
+  await ada.page.keyboard.press('Enter');
+  for (const app of [ada, ben, cleo]) await seat(app).waitFor();
+  // Cleo leads. Her app dies as soon as it shows that its disk has her click.
+  const dies = async (): Promise<void> => {
+    await seat(cleo).click();
+    await seat(cleo).and(cleo.page.locator('[aria-pressed=true]')).waitFor();
+    await cleo.kill();
+  };
+  await Promise.all([seat(ada).click(), seat(ben).click(), dies()]);
+  cleo = await desk.open({ data: cleo.data });
+  await cleo.untilOpen();
+  await settled([ada, ben, cleo], { leader: 3 });
+  const apps = { Ada: ada, Ben: ben, Cleo: cleo };
+  for (const app of Object.values(apps)) {
+    await expect.poll(async () => (await peopleOn(app)).length).toBe(3);
+    await expect.poll(() => seat(app).innerText()).not.toMatch(like(t.lists.soFar(ANY)));
+  }
+  const order = await peopleOn(ada);
+  const [first, second, third] = order.map((name) => apps[name as keyof typeof apps]) as [
+    App,
+    App,
+    App,
+  ];
+  for (const app of [ben, cleo]) await expect.poll(() => peopleOn(app)).toEqual(order);
+  await seat(first).getByText(t.lists.yours).waitFor();
+  await seat(third).getByText(t.lists.waits(2)).waitFor();
+  await third.photograph('list-in-line');
+
+  await seat(first).press('Space');
+  await second.page.getByText(t.lists.turns.seated(QUESTION)).waitFor();
+  await seat(third).getByText(t.lists.waits(1)).waitFor();
+  await ada.page.getByRole('tab', { name: t.lists.title }).click();
+  await ada.page
+    .getByRole('button', { name: `${QUESTION} ${t.lists.looks.task} · ${t.lists.seats(1, 1)}` })
+    .waitFor();
+  expect(await findings(ada)).toEqual([]);
+  await ada.page.getByRole('button', { name: t.lists.close }).click();
+  await ada.page.getByRole('button', { name: t.lists.closeIt }).click();
+  await ada.page.getByText(t.lists.none).waitFor();
+  await expect.poll(() => seat(ben).isDisabled()).toBe(true);
+});
+
+test('a topic shows its own messages, counts what is new in it, and takes a moved one in its order', async () => {
+  await ada.say('Who has a tent?');
+  await expect.poll(() => ben.messages('final')).toContain('Who has a tent?');
+  await ada.page.getByRole('button', { name: t.lists.add }).click();
+  await ada.page.getByRole('menuitem', { name: t.commands.topic }).click();
+  await ada.page.getByLabel(t.topics.open.label).fill('Trip');
+  await ada.page.keyboard.press('Enter');
+  await ada.page.getByText(t.topics.empty).waitFor();
+  await ada.say('We leave at eight');
+  await ben.conversation.getByRole('button', { name: 'Trip' }).click();
+  await expect.poll(() => ben.messages('final')).toEqual(['We leave at eight']);
+
+  await topic(ada, t.topics.everything).click();
+  await pressAt(
+    ada.conversation.getByRole('article').filter({ hasText: 'Who has a tent?' }),
+    t.message.moreActions,
+  );
+  await ada.page.getByRole('menuitem', { name: t.topics.move }).press('ArrowRight');
+  await ada.page.getByRole('menuitemradio', { name: 'Trip' }).press('Enter');
+  await expect.poll(() => ben.messages('final')).toEqual(['Who has a tent?', 'We leave at eight']);
+
+  await cleo.page.getByRole('button', { name: t.topics.open.title }).click();
+  await cleo.page.getByLabel(t.topics.open.label).fill('Food');
+  await cleo.page.keyboard.press('Enter');
+  await cleo.page.getByText(t.topics.empty).waitFor();
+  await cleo.say('I bring bread');
+  await topic(ben, `Food 1 ${t.topics.unreadAloud}`).waitFor();
+  await ben.photograph('topics');
+  expect(await findings(ben)).toEqual([]);
+
+  // A hit in another topic leads out of this one.
+  await ben.page.keyboard.press('ControlOrMeta+f');
+  await ben.page.getByRole('combobox', { name: t.words.search }).fill(t.topics.search('food'));
+  await ben.page.getByRole('option', { name: /I bring bread/ }).click();
+  await ben.conversation.getByText('I bring bread').waitFor();
+  expect(await topic(ben, t.topics.everything).getAttribute('aria-current')).toBe('true');
+  expect([ada, ben, cleo].flatMap((app) => app.complaints)).toEqual([]);
+});

@@ -1,0 +1,116 @@
+/** People decide who is in their group: they invite, read out a code, compare, and remove somebody. */
+import { expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { freePort } from '../free-port.ts';
+import type { App } from './electron-app.ts';
+import { cluster, desk } from './own-desk.ts';
+import { settled } from './settled.ts';
+
+/** An app whose first card has this name, and a port that is free. */
+async function openAs(name: string): Promise<App> {
+  const port = String(await freePort());
+  return desk.open({ args: ['--name', name, '--host', '127.0.0.1', '--port', port] });
+}
+
+async function openInvites(app: App): Promise<void> {
+  await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+}
+
+function linkIn(app: App): Promise<string> {
+  return app.page.getByLabel(t.invite.link, { exact: true }).inputValue();
+}
+
+/** The digits that people compare. */
+async function codeIn(app: App): Promise<string> {
+  await app.page.getByRole('button', { name: t.people.compare }).click();
+  return app.page.getByRole('list', { name: t.comparing.digits }).innerText();
+}
+
+test(
+  'people invite, read out a code, compare, remove somebody, and hide what was said',
+  { timeout: 240_000 },
+  async () => {
+    const ada = await desk.open();
+    await ada.startGroup({ id: 9, name: 'Ada', port: await freePort() }, 'Lake weekend');
+    await ada.untilOpen();
+    await ada.say('Who comes along?');
+
+    // An invite for one person lets in one.
+    await openInvites(ada);
+    await ada.page.getByText(t.invite.more).click();
+    await ada.choose(t.invite.people, t.invite.uses(1));
+    await ada.page.getByText(t.invite.all(1)).waitFor();
+    await ada.page.getByRole('img', { name: t.invite.code }).waitFor();
+    const link = await linkIn(ada);
+    const ben = await cluster.startPeer(2, ['--name', 'Ben'], { joinBy: ['--invite', link] });
+    const eve = await openAs('Eve');
+    await eve.joinByLink(link);
+    await eve.page.getByText(t.form.inviteUsed).waitFor();
+    await eve.photograph('invite-used');
+
+    // One that is taken back lets in nobody.
+    await ada.page.getByRole('button', { name: t.invite.renew }).click();
+    const another = await linkIn(ada);
+    await ada.page.getByText(t.invite.all(1)).click();
+    await ada.photograph('invite');
+    await ada.page.getByRole('button', { name: t.invite.takeBack }).click();
+    await ada.page.getByRole('button', { name: t.invite.renew }).waitFor();
+    await eve.joinByLink(another);
+    await eve.page.getByText(t.form.inviteRevoked).waitFor();
+
+    const read = ada.page.getByRole('region', { name: t.code.title }).getByRole('definition');
+    await read.first().waitFor();
+    const [address = '', code = ''] = await read.allInnerTexts();
+    await ada.photograph('code');
+    await ada.page.keyboard.press('Escape');
+    const typed = code.toLowerCase().replaceAll('-', ' ');
+    await eve.joinGroup({ id: 3, name: 'Eve', port: await freePort() }, address, typed);
+    await eve.untilOpen();
+    await expect.poll(() => eve.messages('final')).toEqual(['Who comes along?']);
+
+    await ada.page.getByText(t.rows.invited(['Eve'], 'Ada')).waitFor();
+    await settled([ada, eve], { leader: 9, connected: 3 });
+    await ben.statusWhere('Ben knows Eve', ({ members }) => members.some(({ id }) => id === 3));
+    ben.send({ cmd: 'group-code' });
+    const { digits } = await ben.event('group-code');
+    expect((await codeIn(ada)).split(/\s+/)).toEqual(digits);
+    await ada.photograph('compare');
+    await ada.page.getByRole('button', { name: t.comparing.isSame }).click();
+    await ada.page.getByText(t.comparing.done).waitFor();
+    await ada.page.keyboard.press('Escape');
+    expect(await ada.page.getByLabel(t.people.compared, { exact: true }).count()).toBe(2);
+
+    await ada.page.getByRole('button', { name: 'Eve', exact: true }).click();
+    await ada.photograph('person');
+    await ada.page.getByRole('button', { name: t.person.remove }).click();
+    await ada.page.getByRole('button', { name: t.person.removing.remove, exact: true }).click();
+    await eve.page.getByText(t.situation.removed.headline('Ada')).first().waitFor();
+    await ada.page.getByText(t.rows.removed('Ada', 'Eve')).waitFor();
+    await ada.say('Only the two of us now.');
+    await expect.poll(() => ben.texts()).toContain('Only the two of us now.');
+    ben.send({ cmd: 'send', text: 'Good riddance!' });
+    const rude = ada.page.getByRole('article').filter({ hasText: 'Good riddance!' });
+    await rude.click({ button: 'right' });
+    await ada.page.getByRole('menuitem', { name: t.message.hide }).click();
+    await ada.photograph('hide');
+    await ada.page.getByRole('button', { name: t.hiding.hide }).click();
+    await ada.page.getByText(t.rows.hidden('Ada')).waitFor();
+    await ada.photograph('hidden');
+    expect(await rude.count()).toBe(0);
+    await ada.page.getByRole('button', { name: t.hiding.showAgain }).click();
+    await rude.waitFor();
+
+    expect(await eve.messages('final')).toEqual(['Who comes along?']);
+    expect(await eve.composer.count()).toBe(0);
+    await eve.photograph('removed');
+    await eve.page.getByRole('button', { name: t.situation.removed.forget }).click();
+    await eve.page.getByRole('button', { name: t.leaving.removed.leave }).click();
+    await eve.page.getByText(t.start.first.title).waitFor();
+
+    await ada.page.getByRole('button', { name: 'Ben', exact: true }).click();
+    await ada.page.getByRole('button', { name: t.person.appoint }).click();
+    await ben.statusWhere('Ben is an admin', ({ members }) =>
+      members.some(({ id, admin }) => id === 2 && admin === true),
+    );
+  },
+);

@@ -1,0 +1,100 @@
+/**
+ * The words behind the program's name, of the headless peer and of the app. Each line is understood or
+ * refused with a reason; then the peer itself looks at what was understood.
+ */
+import { readCommandLine } from '../../../main/app/command-line.ts';
+import { type CommandLine, parseCommandLine } from '../../../main/cli/options.ts';
+import { createLogger } from '../../../main/platform/logger.ts';
+import { checkOptions } from '../../../main/peer/node/peer-options.ts';
+import { PEER_ID_MAX } from '../../../shared/model.ts';
+import { linkWords, validLinks } from './invites.ts';
+import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+const valid = [
+  inputOf('--id', '3', '--port', '6003', '--seed', '1:127.0.0.1:6001', '--seed', '[::1]:6002'),
+  inputOf('--data', 'here', '--invite', validLinks[0] ?? '', '--name', 'Zoë', '--json'),
+  inputOf('--id=3', '--host=::', '--heartbeat-ms=50', '--evict-after-ms=2000', '--log-level=info'),
+  inputOf(
+    '--id',
+    '3',
+    '--dial',
+    '1=127.0.0.1:6001',
+    '--heartbeat-ms',
+    '250',
+    '--evict-after-ms',
+    '30000',
+  ),
+  inputOf('--start-group', '--id', '1000000', '--host', '0.0.0.0', '--port', '0'),
+  inputOf('--remote-debugging-port=0', '--no-sandbox', validLinks[1] ?? ''),
+];
+
+const words = [
+  ...'-- - --help -h --no-json --json=true --id --port --seed --name --data --host= -jh'.split(' '),
+  ...'--__proto__ --constructor=1 --toString --start-group=1 …'.split(' '),
+  ...linkWords,
+];
+
+const log = createLogger({ level: 'silent' });
+
+/** Damaged command lines. */
+export function commandLine(): Kind {
+  const draw = damaged({ valid, words });
+  return {
+    draw,
+    check: checkWords,
+    shortRuns: 5_000,
+    // Node takes a while over thousands of letters behind one dash.
+    limitMs: 1_000,
+  };
+}
+
+function checkWords(input: Input): void {
+  // No system passes a zero byte on.
+  const words = input.map((_piece, at) => textOf(input, at).replaceAll('\0', ''));
+  const parsed = parseCommandLine(words);
+  if (!parsed.ok) demand(parsed.error !== '', 'refused without a reason');
+  else if (typeof parsed.value !== 'string') checkPeer(parsed.value);
+
+  const app = readCommandLine(words);
+  demand(
+    app.problems.every((problem) => problem !== ''),
+    'a problem without words',
+  );
+  checkNumbers(app);
+  const { id, host, port, name, seeds, invite } = app;
+  const options = checkOptions({
+    data: 'here',
+    id,
+    host,
+    port,
+    name,
+    seeds,
+    invite,
+    code: null,
+    log,
+  });
+  if (!options.ok) demand(options.error.code === 'BAD_OPTION', `refused as ${options.error.code}`);
+}
+
+/** What the command line lets through, the peer takes. */
+function checkPeer(line: CommandLine): void {
+  checkNumbers(line);
+  demand(line.data !== '', 'no data folder');
+  const checked = checkOptions({ ...line, code: null, log });
+  demand(checked.ok, checked.ok ? '' : `the peer refuses it: ${checked.error.message}`);
+}
+
+function checkNumbers({
+  id,
+  port,
+}: {
+  readonly id: number | null;
+  readonly port: number | null;
+}): void {
+  demand(id === null || (Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX), `the id ${id}`);
+  demand(
+    port === null || (Number.isInteger(port) && port >= 0 && port <= 65_535),
+    `the port ${port}`,
+  );
+}

@@ -1,0 +1,102 @@
+/**
+ * What programs write to the headless peer (main/cli/README.md): damaged JSON lines, cut into reads at
+ * random places. Each line that is not blank has exactly one answer, and each answer is one line of JSON.
+ */
+import { Writable } from 'node:stream';
+import { LineCutter } from '../../../main/cli/line-splitter.ts';
+import { MachineInterface } from '../../../main/cli/json/json-interface.ts';
+import { Output } from '../../../main/cli/output.ts';
+import type { Peer } from '../../../main/peer/node/peer.ts';
+import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
+import type { SendOutcome } from '../../../shared/model.ts';
+import { ok } from '../../../shared/result.ts';
+import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
+import { demand, type Input, inputOf, type Kind } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+const valid = [
+  inputOf('{"cmd":"send","text":"hi","ref":7}\n', '{"cmd":"status"}\n'),
+  inputOf('{"cmd":"history","from":1,"limit":2,"ref":{"a":[1,null,"ö"]}}\n', '{"cmd":"quit"}\r\n'),
+  inputOf('{"cmd":"name-self","name":"Ada"}\n', '{"cmd":"name-group","name":"Lake","ref":1}\n'),
+  inputOf('{"cmd":"send","text":"\\ud83d\\ude00 \\"x\\"","ref":"a"}\n{"cmd":"history"}\n'),
+];
+
+const words = [
+  ...'"ref": "cmd": "text": "from": "limit": "send" "history" "status" "quit" "__proto__":'.split(
+    ' ',
+  ),
+  ...'{ } [ ] " , : \\ \\ud800 \\u0000 null true -0 1e999 0.5 [] {} \n \r \u2028 \ufeff'.split(' '),
+  ...'9007199254740991 9007199254740992'.split(' '),
+  ...['['.repeat(5_000), ']'.repeat(5_000), '{"a":'.repeat(3_000), 'x'.repeat(70_000)],
+];
+
+const entries = chain(epoch(1, 1), [[1, 2], 'leader', messageOf(1, 1), messageOf(2, 2)]);
+
+/** Damaged lines. */
+export function commands(): Kind {
+  return { draw: damaged({ valid, words }), check: checkLines, shortRuns: 4_000, limitMs: 500 };
+}
+
+async function checkLines(chunks: Input): Promise<void> {
+  const written: Buffer[] = [];
+  let quits = 0;
+  const stdout = new Writable({
+    write: (bytes: Buffer, _encoding, done) => {
+      written.push(Buffer.from(bytes));
+      done();
+    },
+  });
+  const output = new Output(stdout, () => undefined);
+  const shown = new MachineInterface(output, {
+    peer: () => peer,
+    quit: () => void quits++,
+    goOn: () => false,
+  });
+  const peer = fakePeer(shown);
+  const refuse = (message: string): void =>
+    shown.showError({ code: 'BAD_COMMAND', message, fatal: false });
+  const cutter = new LineCutter((line) => shown.takeLine(line), refuse);
+  for (const chunk of chunks) cutter.take(Buffer.from(chunk));
+  cutter.end();
+  await shown.settled();
+  await output.flushed(10_000);
+
+  const answers = Buffer.concat(written).toString().split('\n').slice(0, -1);
+  for (const answer of answers) {
+    const { event } = JSON.parse(answer) as { event?: unknown };
+    demand(typeof event === 'string', `an answer that is no event: ${answer.slice(0, 100)}`);
+  }
+  const asked = linesOf(Buffer.concat(chunks)).filter((line) => line.trim() !== '').length;
+  demand(answers.length + quits === asked, `${asked} lines, ${answers.length + quits} answers`);
+}
+
+/** By the newline alone, as in the contract. */
+function linesOf(bytes: Buffer): readonly string[] {
+  return bytes.toString().split('\n');
+}
+
+/** Accepts every text, and has a short log. */
+function fakePeer(shown: MachineInterface): Peer {
+  const author = keyOf(1);
+  const id = entries[0]?.id ?? '';
+  const accept = (text: string, ref: unknown): void =>
+    shown.show({
+      kind: 'accepted',
+      message: { id, author, said: { kind: 'text', text }, sentAt: 0, n: null },
+      ref,
+    });
+  const act = (_: string, ref: unknown): Promise<SendOutcome> => {
+    accept('', ref);
+    return Promise.resolve(ok(id));
+  };
+  const peer = {
+    speech: { send: accept, deleteMessage: act, hideMessage: act, nameSelf: act, nameGroup: act },
+    history: {
+      find: () => Promise.resolve({ author }),
+      entries: (from: number, limit: number) =>
+        Promise.resolve(entries.slice(from - 1, from - 1 + limit)),
+    },
+    status: () => ({ ...joiningStatus({ id: 1, key: author }), commit: entries.length }),
+  };
+  return peer as unknown as Peer;
+}

@@ -1,0 +1,82 @@
+/**
+ * Invite links in all the ways in which mails, chats and pages hand them on, several at a time. Whatever was done to a link,
+ * the same invite is in it.
+ */
+import { formatInvite, type Invitation, parseInvite } from '../../../main/peer/keys/invite.ts';
+import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { noise } from '../mutate.ts';
+
+const { invite } = ticketBy(founder);
+
+type Change = (text: string) => string;
+
+const asItIs: Change = (text) => text;
+
+/** One of each row happens to a link, from the first row to the last. A row has what one kind of program does. */
+const ways: readonly (readonly Change[])[] = [
+  [asItIs, (text) => `${text}\n`],
+  [asItIs, redirected, (text) => redirected(redirected(text))],
+  [
+    asItIs,
+    (text) => text.replaceAll('&', '&amp;'),
+    (text) => text.replaceAll(/[_&-]/g, String.raw`\$&`),
+  ],
+  [
+    asItIs,
+    (text) => `<${text}>`,
+    (text) => `“${text}”`,
+    (text) => `(${text}).`,
+    (text) => `[${text}](${text})`,
+    (text) => `<a href="${text}">${text}</a>`,
+  ],
+  [asItIs, (text) => `Hello, join us: ${text}`, (text) => `Use ${text}\nor call me: 030 1234`],
+  [asItIs, (text) => broken(text, 76, '\n'), (text) => broken(text, 60, '\r\n  ')],
+  [asItIs, (text) => text.replaceAll(/^/gm, '> '), (text) => text.replaceAll(/^/gm, '>> ')],
+  [asItIs, (text) => broken(text, 40, '\u200b'), (text) => broken(text, 9, '\u00ad')],
+  [asItIs, (text) => broken(text.replaceAll('=', '=3D'), 75, '=\r\n')],
+  // A field for one line.
+  [asItIs, (text) => text.replaceAll(/\r\n|\r|\n/g, ' ')],
+];
+
+/** Links that were handed on. The first piece of an input is what is in the link, the second what happened to it. */
+export function links(): Kind {
+  return {
+    draw: (random) => [noise(random, 128), noise(random, ways.length)],
+    check: ([content = new Uint8Array(0), choices = new Uint8Array(0)]) => {
+      const link = formatInvite(invitationOf(content));
+      const text = ways.reduce(
+        (changed, row, at) => (row[(choices[at] ?? 0) % row.length] as Change)(changed),
+        link,
+      );
+      const read = parseInvite(text);
+      demand(read.ok, `${read.ok ? '' : read.error}: ${text}`);
+      demand(formatInvite(read.value) === link, `another invite is read: ${text}`);
+    },
+    shortRuns: 2_000,
+    limitMs: 20,
+  };
+}
+
+/** An invite with these bytes in it; zeros where there are too few. */
+function invitationOf(input: Input[number]): Invitation {
+  const bytes = new Uint8Array(128);
+  bytes.set(input.subarray(0, bytes.length));
+  const [group, privateKey] = [bytes.slice(0, 16), bytes.slice(16, 48)];
+  const signature = bytes.slice(48, 112);
+  const [a = 0, b = 0, c = 0, name = 0] = bytes.subarray(112);
+  return {
+    group,
+    ticket: { invite: { ...invite, signature }, privateKey },
+    name: ['', 'Käse & Wein', "Ada's (old) *friends*!", '100 % =3D'][name % 4] ?? '',
+    seeds: [`${a + 1}:10.${b}.${c}.1:${6000 + a}`, `1:[fd00::${c + 1}]:6001`],
+  };
+}
+
+function redirected(text: string): string {
+  return `https://check.example/?to=${encodeURIComponent(text)}&by=1`;
+}
+
+function broken(text: string, length: number, lineBreak: string): string {
+  return text.replaceAll(new RegExp(`[^\\r\\n]{${length}}(?=.)`, 'g'), `$&${lineBreak}`);
+}

@@ -1,0 +1,188 @@
+/**
+ * Databases of a peer with flipped bits and with parts that are cut off, emptied or in another's place. A
+ * damaged one is refused with a code, or the damage was of no consequence: then the peer has exactly what it
+ * had before.
+ */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { messageOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import type { Random } from '../../../shared/random.ts';
+import { BackgroundCheck } from '../../../main/peer/storage/integrity-check.ts';
+import { LogDatabase, storageError } from '../../../main/peer/storage/database.ts';
+import { DATABASE_FILE } from '../../../main/platform/sqlite/data-files.ts';
+import type { Stored } from '../../../main/peer/storage/log-store.ts';
+import { unpackStored } from '../../../main/peer/storage/stored-state.ts';
+import { packIds, unpackEntries } from '../../../main/peer/storage/write-codec.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { packOps } from '../../../main/peer/storage/write-codec.ts';
+import { chainHash, CHECKPOINTED, log, makeFolders } from '../peer-folder.ts';
+import { scratchFolder } from '../scratch.ts';
+
+const CHANGES_MAX = 3;
+/** How seldom there is a write-ahead log: a damaged one is looked at again after a pause. */
+const KILLED_ONE_IN = 50;
+/** SQLite reads and writes whole pages; disks lose them. */
+const PAGE_BYTES = 4_096;
+const NOTHING = new Uint8Array(0);
+const TAIL = { entries: 1_000, bytes: 1_000_000 };
+
+const root = scratchFolder();
+const folder = join(root, 'damaged');
+mkdirSync(folder);
+
+/**
+ * Damaged databases: first the whole files (the second is the write-ahead log, empty in most), then each
+ * change in words, as in {@link CHANGE}.
+ */
+export function databases(): Kind {
+  const { closed, killed } = makeFolders(join(root, 'made'));
+  for (const [database = NOTHING, wal = NOTHING] of [closed, killed]) {
+    const content = contentOf(database, wal);
+    demand(typeof content === 'object', 'a whole database is refused');
+  }
+  const used = new Map([...closed, ...killed].map((bytes) => [bytes, placesIn(bytes)]));
+  return {
+    draw: (random) => {
+      const files = random.below(KILLED_ONE_IN) === 0 ? killed : closed;
+      const file = files === killed ? random.below(2) : 0;
+      const places = used.get(files[file] ?? NOTHING) ?? [];
+      const changes = Array.from({ length: 1 + random.below(CHANGES_MAX) }, () =>
+        Buffer.from(`${file} ${drawChange(random, random.pick(places), files[file]?.length ?? 0)}`),
+      );
+      return [...files, ...changes];
+    },
+    check: checkFiles,
+    shortRuns: 400,
+    limitMs: 1_000,
+  };
+}
+
+/** Where there is something: half of a database is empty. */
+function placesIn(bytes: Uint8Array): readonly number[] {
+  return [...bytes.keys()].filter((at) => bytes[at] !== 0);
+}
+
+function drawChange(random: Random, at: number, size: number): string {
+  const page = at - (at % PAGE_BYTES);
+  switch (random.below(8)) {
+    case 0:
+      return `cut ${random.pick([0, at, page])}`;
+    case 1:
+      return `empty ${at} ${random.pick([8, 512, PAGE_BYTES])}`;
+    case 2:
+      return `copy ${page} ${random.below(size / PAGE_BYTES) * PAGE_BYTES}`;
+    case 3:
+    case 4:
+      return `set ${at} ${random.below(256)}`;
+    default:
+      return `flip ${at} ${random.below(8)}`;
+  }
+}
+
+/** Which file is changed, how, where, and by what. */
+const CHANGE = /^([01]) (cut|empty|copy|set|flip) (\d+) ?(\d*)$/;
+
+/** Changes one of the files; a change that makes no sense changes nothing. */
+function change(files: Buffer[], text: string): void {
+  const [, file, what, first, second] = CHANGE.exec(text) ?? [];
+  const bytes = files[Number(file)];
+  const [at, value] = [Number(first), Number(second)];
+  if (bytes === undefined || at >= bytes.length) return;
+  if (what === 'cut') files[Number(file)] = bytes.subarray(0, at);
+  else if (what === 'empty') bytes.subarray(at, at + value).fill(0);
+  else if (what === 'copy') bytes.copy(bytes, value, at, at + PAGE_BYTES);
+  else if (what === 'set') bytes[at] = value;
+  else bytes[at] = (bytes[at] ?? 0) ^ (1 << value);
+}
+
+/** What whole files hold, by the first of them. */
+const wholes = new Map<Uint8Array, Content | string>();
+
+function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): void {
+  const whole = wholes.get(database) ?? contentOf(database, wal);
+  wholes.set(database, whole);
+  // A smaller input that is tried may be anything.
+  if (typeof whole === 'string') return;
+  const files: Buffer[] = [Buffer.from(database), Buffer.from(wal)];
+  for (const bytes of changes) change(files, Buffer.from(bytes).toString());
+  const [changed = NOTHING, changedWal = NOTHING] = files;
+  const content = contentOf(changed, changedWal);
+  if (typeof content === 'string') {
+    demand(/^(CORRUPT|VERSION|DISK)$/.test(content), `refused as ${content}`);
+    return;
+  }
+  // A file without a byte is what a crash leaves of the first start. SQLite takes one with a single byte for the same.
+  if (changed.length <= 1) return;
+  const { length } = content.entries;
+  // The end of a write-ahead log looks as if a crash had torn it off.
+  const mayBeTorn = wal.length > 0 && length >= CHECKPOINTED;
+  const expected = mayBeTorn ? without(whole, length) : whole;
+  const [found, had] = [fieldsOf(content), fieldsOf(expected)];
+  const other = Object.keys(had).filter((name) => !isDeepStrictEqual(found[name], had[name]));
+  demand(other.length === 0, `opened with another content: ${other.join(', ')}`);
+}
+
+/** A folder whose write-ahead log was cut to nothing is marked as stale, which is no other content. */
+function fieldsOf({ durable, facts, ...rest }: Content): Readonly<Record<string, unknown>> {
+  return { ...rest, ...durable, facts: facts && { ...facts, stale: null } };
+}
+
+/** The content before the entries behind `length` were written. */
+function without({ durable, ...whole }: Content, length: number): Content {
+  const entries = whole.entries.slice(0, length);
+  const tail = entries;
+  return {
+    ...whole,
+    durable: durable === null ? null : { ...durable, tail },
+    entries,
+    found: UUID_BYTES * entries.filter(({ kind }) => kind === 'message').length,
+  };
+}
+
+/** What a folder holds, and how many bytes of ids its index finds. */
+type Content = Stored & { readonly entries: readonly Entry[]; readonly found: number };
+
+/** Everything that a folder with these files holds, or the code with which it is refused. */
+function contentOf(database: Uint8Array, wal: Uint8Array): Content | string {
+  const file = join(folder, DATABASE_FILE);
+  writeFileSync(file, database);
+  if (wal.length > 0) writeFileSync(`${file}-wal`, wal);
+  else rmSync(`${file}-wal`, { force: true });
+  const opened = LogDatabase.open(folder);
+  if (!opened.ok) return opened.error.code;
+  const db = opened.value;
+  try {
+    const stored = db.load(TAIL);
+    if (!stored.ok) return stored.error.code;
+    const check = new BackgroundCheck(db);
+    for (let step = check.step(); step.kind !== 'done'; step = check.step()) {
+      if (step.kind === 'damaged') return 'CORRUPT';
+    }
+    const entries = unpackEntries(db.readEntries({ from: 1, to: 1_000, bytesMax: 1_000_000 }));
+    const found = db.findIds(Buffer.from(packIds(log.map(({ id }) => id))));
+    const problem = goOn(db, entries);
+    if (problem !== null) return problem;
+    return { ...unpackStored(stored.value), entries, found: found.length };
+  } catch (error) {
+    // As the storage thread does: damage that a read meets ends the peer with a code, a defect is thrown.
+    return storageError(error, folder).code;
+  } finally {
+    db.close();
+  }
+}
+
+/** Writes the next entry, which must change none of the others; a code if the database refuses it. */
+function goOn(db: LogDatabase, entries: readonly Entry[]): string | null {
+  const last = entries.at(-1);
+  if (last === undefined) return null;
+  const unhashed = { ...last, ...messageOf(99, 1), kind: 'message', seq: last.seq + 1 } as const;
+  const next = { ...unhashed, hash: new Uint8Array(chainHash(last.hash, unhashed)) };
+  const error = db.transaction(() => db.apply(packOps([{ kind: 'append', entries: [next] }])));
+  if (error !== null) return error.code;
+  const now = unpackEntries(db.readEntries({ from: 1, to: 1_000, bytesMax: 1_000_000 }));
+  demand(isDeepStrictEqual(now, [...entries, next]), 'another entry changes what was there');
+  return null;
+}

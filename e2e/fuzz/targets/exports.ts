@@ -1,0 +1,65 @@
+/** Exported conversations that somebody has changed. The check may miss none of it: a shorter one is the only other that holds. */
+import { encodeVoters } from '../../../shared/protocol/wire/codec.ts';
+import { TEXT } from '../../../shared/record/record.ts';
+import { LineCutter } from '../../../main/cli/line-splitter.ts';
+import { lineOf } from '../../../main/export/json.ts';
+import { Verifier } from '../../../main/export/verifier.ts';
+import { identityWith } from '../../../main/peer/keys/identity.ts';
+import { Author, logOf } from '../../../main/peer/storage/testing/conversation.ts';
+import { demand, type Input, inputOf, type Kind } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+const group = new Uint8Array(16).fill(7);
+const ada = new Author(group, identityWith(new Uint8Array(32).fill(1)));
+const member = { id: 1, key: ada.key, name: 'Ada', address: '127.0.0.1:6001' };
+const lines = logOf(group, [
+  {
+    id: '01a3185c-5000-7000-8000-000000000001',
+    author: ada.key,
+    after: null,
+    sentAt: 1_800_000_000_000,
+    kind: 'voters',
+    body: encodeVoters([member]),
+  },
+  ...['Who is coming?', 'I am. 🛶', 'Until Friday'].map((text) =>
+    ada.write(TEXT, Buffer.from(text)),
+  ),
+]).map(lineOf);
+const head = `{"format":"lockstep-conversation","version":1,"group":"${'07'.repeat(16)}","entries":[`;
+const valid = `${head}\n${lines.join(',\n')}\n]}\n`;
+
+const words = [
+  ...'{ } [ ] , " : null \n \r\n ]} {}'.split(' '),
+  '"text":"',
+  '"body":"',
+  '__proto__',
+];
+
+export function exportedFiles(): Kind {
+  const draw = damaged({ valid: [inputOf(valid)], words });
+  return { draw, check: verify, shortRuns: 3_000, limitMs: 100 };
+}
+
+function verify(input: Input): void {
+  const verifier = new Verifier();
+  const read: string[] = [];
+  const cutter = new LineCutter(
+    (line) => {
+      read.push(line.replace(/,$/, ''));
+      verifier.take(line);
+    },
+    (why) => verifier.take(why),
+  );
+  for (const piece of input) cutter.take(Buffer.from(piece));
+  cutter.end();
+  const verdict = verifier.end();
+  if (!verdict.ok) {
+    demand(verdict.error !== '', 'refused without a reason');
+    return;
+  }
+  const { seq, unsigned } = verdict.value;
+  const entries = read.filter((line) => line !== '').slice(1, -1);
+  demand(unsigned.length === 0, 'a signature does not hold, and the chain does');
+  demand(entries.length === seq, `${entries.length} lines for ${seq} entries`);
+  demand(entries.join('\n') === lines.slice(0, seq).join('\n'), 'a change was not noticed');
+}

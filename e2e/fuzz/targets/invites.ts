@@ -1,0 +1,66 @@
+/**
+ * Invite links and addresses, as people paste them and as members tell them. What is accepted must mean
+ * the same when it is written down again.
+ */
+import {
+  formatAddress,
+  parseAddress,
+  parseAddressList,
+} from '../../../main/peer/network/addresses.ts';
+import { formatInvite, INVITE_SEEDS_MAX, parseInvite } from '../../../main/peer/keys/invite.ts';
+import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
+import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+const invitation = { group: testGroup.id, ticket: ticketBy(founder), name: 'Käse & Wein' };
+
+/** Links and addresses that are right. */
+export const validLinks = [
+  formatInvite({ ...invitation, seeds: ['1:127.0.0.1:6001'] }),
+  formatInvite({
+    ...invitation,
+    seeds: ['7:[::1]:6001', 'ada.example:6002', '192.168.1.20:65535'],
+  }),
+];
+const validAddresses = ['2147483647:ada-1.example.org:1', '[fe80::1]:6001,10.0.0.1:6001'];
+
+/** Parts of links, and characters that texts bring along. */
+export const linkWords = [
+  ...'lockstep://join? lockstep: join/ group= &invite= &seed= = & ? %3A % : [ ] . ,'.split(' '),
+  ...'0 65536 2147483648 1e3 -1 " < > … \0 \u202e 💬 \ufeff __proto__'.split(' '),
+  ...[' ', '\n', '\u00a0', '!'.repeat(4_000), ' '.repeat(4_000)],
+];
+
+/** Damaged links and addresses. */
+export function invites(): Kind {
+  const valid = [...validLinks, ...validAddresses].map((text) => inputOf(text));
+  return {
+    draw: damaged({ valid, words: linkWords }),
+    check: checkText,
+    shortRuns: 8_000,
+    limitMs: 20,
+  };
+}
+
+function checkText(input: Input): void {
+  const text = textOf(input);
+  const invite = parseInvite(text);
+  if (invite.ok) {
+    const { seeds } = invite.value;
+    demand(seeds.length > 0 && seeds.length <= INVITE_SEEDS_MAX, `${seeds.length} seeds`);
+    for (const seed of seeds) demand(parseAddress(seed).ok, `the seed ${seed} is none`);
+    const written = formatInvite(invite.value);
+    const again = parseInvite(written);
+    const same = again.ok && formatInvite(again.value) === written;
+    demand(same, 'the link means something else when it is written again');
+  } else {
+    demand(invite.error !== '', 'refused without a reason');
+  }
+  const address = parseAddress(text);
+  if (!address.ok) demand(address.error !== '', 'refused without a reason');
+  for (const place of address.ok ? [address.value] : parseAddressList(text)) {
+    const again = parseAddress(formatAddress(place));
+    const same = again.ok && again.value.host === place.host && again.value.port === place.port;
+    demand(same, `the address ${formatAddress(place)} is read as another one`);
+  }
+}

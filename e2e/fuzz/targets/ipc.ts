@@ -1,0 +1,340 @@
+/**
+ * Requests of the window, whose page is not trusted: a few in a row, each with strange arguments. They pass
+ * through the real server and handlers of the main process, with a node that accepts every message. Wrong
+ * arguments are refused before a handler sees them, and no handler fails.
+ */
+import { register } from 'node:module';
+import type { WebContents } from 'electron';
+import * as v from 'valibot';
+import { FIRST_SETTINGS } from '../../../shared/ipc/contract.ts';
+import {
+  COPIED_LENGTH_MAX,
+  REQUEST_NAMES,
+  type RequestName,
+} from '../../../shared/ipc/requests.ts';
+import { fieldsOf, rightArgs } from '../../../shared/ipc/testing/valid-args.ts';
+import { INVITE_USES_MAX, PEER_ID_MAX, TIME_MAX } from '../../../shared/model.ts';
+import type { Random } from '../../../shared/random.ts';
+import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { err, ok } from '../../../shared/result.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import {
+  type GroupRecord,
+  Groups,
+  type Remembered,
+} from '../../../main/peer/groups/settings-store.ts';
+import type { Node, OpenNode } from '../../../main/peer/groups/open-group.ts';
+import { NO_FILES, quietDoor, together } from '../../../main/peer/groups/testing/fake-node.ts';
+import { createLogger } from '../../../main/platform/logger.ts';
+import { checkOptions } from '../../../main/peer/node/peer-options.ts';
+import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { opened, served } from '../electron.ts';
+import { validLinks } from './invites.ts';
+import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
+import { scratchFolder } from '../scratch.ts';
+import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
+
+// From here on an import of `electron` is one of the file beside this one, and so is the search for a free
+// port, which would be in the way of programs that listen.
+const stand = JSON.stringify(new URL('../electron.ts', import.meta.url).href);
+const resolve = `export const resolve = (name, context, next) =>
+  name === 'electron' || name.endsWith('/free-port.ts')
+    ? { url: ${stand}, shortCircuit: true }
+    : next(name, context);`;
+register(`data:text/javascript,${encodeURIComponent(resolve)}`);
+const { atHome } = await import('../../../main/peer/groups/testing/group-fixture.ts');
+const { createComputer } = await import('../../../main/app/system-requests.ts');
+const { serveRequests } = await import('../../../main/app/ipc-server.ts');
+const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
+
+/** Requests in one input at most, and strange values in the arguments of one. */
+const REQUESTS_MAX = 3;
+const STRANGE_MAX = 2;
+
+const [link = ''] = validLinks;
+const root = scratchFolder();
+
+const identity = { id: 3, name: 'Ann', host: '127.0.0.1', port: 6003 };
+const known: GroupRecord = {
+  ...identity,
+  ref: 'known',
+  group: 'bb',
+  title: 'Ben',
+  openedAt: 1,
+  activeAt: 1,
+  readTo: null,
+  announced: null,
+  joinedAt: 1,
+  people: {},
+  compared: [],
+  diverged: false,
+};
+
+const remembered: Remembered = {
+  version: 1,
+  groups: [known],
+  settings: FIRST_SETTINGS,
+  joins: [],
+  drafts: {},
+  aims: {},
+  early: {},
+  place: null,
+  closingExplained: true,
+};
+
+const MESSAGE = '01900000-0000-7000-8000-000000000009';
+
+/** Right arguments by the names of fields, where others would not lead far. */
+const preferred = {
+  ...identity,
+  group: known.ref,
+  link,
+  invite: '',
+  seed: '1:10.0.0.1:6001',
+  digits: ['12345'],
+  messages: [MESSAGE],
+  aim: { kind: 'reply', message: MESSAGE },
+  typed: 'from:ann hi',
+  url: 'https://example.org/',
+};
+
+/** What JSON cannot say, by the text that stands for it. Everything here survives the way from the page. */
+const unspeakable: Readonly<Record<string, () => unknown>> = {
+  $undefined: () => undefined,
+  $nan: () => Number.NaN,
+  $infinity: () => Number.POSITIVE_INFINITY,
+  $bigint: () => 1n,
+  $long: () => 'x'.repeat(300_000),
+  $deep: () => nested(10_000),
+  $date: () => new Date(0),
+  $map: () => new Map([['text', 'hi']]),
+  $bytes: () => new Uint8Array(9),
+  $string: () => new String('hi'),
+  $circle: () => {
+    const circle: { text?: unknown } = {};
+    circle.text = circle;
+    return circle;
+  },
+};
+
+const strange = [
+  ...Object.keys(unspeakable),
+  ...[
+    null,
+    true,
+    0,
+    -1,
+    1.5,
+    65_536,
+    2 ** 31,
+    2 ** 53,
+    '',
+    ' ',
+    'x',
+    '__proto__',
+    '\ud800',
+    '\u0000',
+  ],
+  ...[
+    'x'.repeat(5_000),
+    link,
+    `${link}&seed=x`,
+    'file:///etc/passwd',
+    'javascript:1',
+    '[::1]:1',
+    'a:0',
+  ],
+  ...['pink', 'system', '127.0.0.1', '::', [], ['hi'], {}, { length: 1 }, { text: 'hi' }, 1e300, 1],
+];
+const strangeNames = ['__proto__', 'constructor', 'toString', 'extra', 'text', 'id', 'invite', ''];
+
+/** Requests with arguments that are right, or strange in a place or two. */
+export function ipc(): Kind {
+  return { draw: drawRequests, check: sendRequests, shortRuns: 1_000, limitMs: 500 };
+}
+
+function drawRequests(random: Random): Input {
+  const texts: string[] = [];
+  for (let request = random.below(REQUESTS_MAX); request >= 0; request--) {
+    const name = random.pick(REQUEST_NAMES);
+    let args: unknown = rightArgs(name, preferred);
+    for (let change = random.below(STRANGE_MAX + 1); change > 0; change--) {
+      args = changedArguments(random, args);
+    }
+    texts.push(name, JSON.stringify(args, speakable));
+  }
+  return inputOf(...texts);
+}
+
+/** Bytes have no form in JSON. */
+function speakable(_name: string, value: unknown): unknown {
+  return value instanceof Uint8Array ? '$bytes' : value;
+}
+
+function changedArguments(random: Random, args: unknown): unknown {
+  if (typeof args !== 'object' || args === null || random.below(8) === 0) {
+    return random.pick(strange);
+  }
+  const fields = Object.entries(args);
+  const at = random.below(fields.length + 1);
+  const name = fields[at]?.[0] ?? random.pick(strangeNames);
+  const changed: [string, unknown] = [name, random.pick(strange)];
+  const isLeftOut = random.below(8) === 0;
+  return Object.fromEntries(fields.toSpliced(at, 1, ...(isLeftOut ? [] : [changed])));
+}
+
+async function sendRequests(input: Input): Promise<void> {
+  const logged: string[] = [];
+  const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
+  const groups = new Groups(root, remembered, log);
+  const { home, viewer } = atHome(openPeer, groups, { log });
+  const applySettings = (): void => undefined;
+  const askWhere = async (): Promise<null> => null;
+  const showProgress = (): void => undefined;
+  const sights = { inspect: () => undefined, openLab: () => undefined };
+  const page = {} as WebContents;
+  const openLink = (url: string): Promise<void> => openExternalLink(url, page, log);
+  const desktop = {
+    applySettings,
+    askWhere,
+    askWhereFile: askWhere,
+    openLink,
+    room: { bytes: 0, isFull: false },
+    // No input of a test leads to the internet.
+    lookAtPage: async () => null,
+    showProgress,
+    sights,
+    startDrag: () => undefined,
+    takeUpdate: () => undefined,
+    hasTray: () => Promise.resolve(false),
+  };
+  const computer = createComputer({ home, viewer, groups, ...desktop });
+  serveRequests({ groups: home, viewer, computer }, log);
+  await home.openAll();
+  opened.length = 0;
+  for (let at = 0; at + 1 < input.length; at += 2) {
+    const name = REQUEST_NAMES.find((each) => each === textOf(input, at));
+    const args = argumentsIn(textOf(input, at + 1));
+    if (name === undefined || args === undefined) continue;
+    const refused = await isRefused(name, args.value);
+    demand(
+      !logged.some((line) => line.includes('"request-failed"')),
+      `${name}: ${logged.join('')}`,
+    );
+    const wrong = whatIsWrong(name, args.value);
+    demand(wrong === null || refused, `${name} was served although ${wrong}`);
+  }
+  for (const url of opened) demand(/^(https?|mailto):/.test(url), `opened ${url}`);
+  await home.leave();
+  groups.flush();
+}
+
+/** What the text stands for; undefined if it is no JSON. */
+function argumentsIn(text: string): { readonly value: unknown } | undefined {
+  try {
+    const revive = (_name: string, value: unknown): unknown =>
+      typeof value === 'string' ? (unspeakable[value]?.() ?? value) : value;
+    return { value: JSON.parse(text, revive) as unknown };
+  } catch {
+    // A smaller input that is tried may be anything.
+    return undefined;
+  }
+}
+
+/** Asks as the page's own top frame does. */
+async function isRefused(name: RequestName, args: unknown): Promise<boolean> {
+  const frame = { url: PAGE_URL };
+  try {
+    await served.get(name)?.({ senderFrame: frame, sender: { mainFrame: frame } }, args);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+/** Compares arguments with right ones, field by field; null if they are of that kind. */
+function whatIsWrong(name: RequestName, args: unknown): string | null {
+  if (typeof args !== 'object' || args === null) return 'it has no arguments';
+  const right = rightArgs(name, preferred);
+  const extra = Object.keys(args).find((field) => !Object.hasOwn(right, field));
+  if (extra !== undefined) return `there is a field "${extra}"`;
+  for (const [field, schema] of Object.entries(fieldsOf(name))) {
+    const value: unknown = Reflect.get(args, field);
+    const isLeftOut = value === undefined && v.is(schema, undefined);
+    if (isLeftOut || (value === null && v.is(schema, null))) continue;
+    if (typeof value !== typeof right[field]) return `${field} is ${typeof value}`;
+    const longest = name === 'copyText' ? COPIED_LENGTH_MAX : 256 * 1024;
+    if (typeof value === 'string' && value.length > longest) return `${field} is too long`;
+    if (typeof value === 'number' && !isInRange(field, value)) return `${field} is ${value}`;
+  }
+  return null;
+}
+
+function isInRange(name: string, value: number): boolean {
+  const [least, most] = {
+    id: [1, PEER_ID_MAX],
+    port: [0, 65_535],
+    index: [0, Number.MAX_SAFE_INTEGER],
+    limit: [1, 500],
+    option: [1, OPTIONS_MAX],
+    seats: [0, SEATS_MAX],
+    until: [0, TIME_MAX],
+    uses: [0, INVITE_USES_MAX],
+    size: [0, Number.MAX_SAFE_INTEGER],
+    width: [0, PIXELS_MAX],
+    height: [0, PIXELS_MAX],
+  }[name] ?? [1, Number.MAX_SAFE_INTEGER];
+  return Number.isInteger(value) && value >= (least ?? 0) && value <= (most ?? 0);
+}
+
+/** A node whose group is there at once, unless it has to be found first. */
+const openPeer: OpenNode<Node> = async (options, onEvent) => {
+  const checked = checkOptions(options);
+  if (!checked.ok) return err(checked.error);
+  const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });
+  const peer: Node = {
+    speech: {
+      sendMessage: async () => ok(MESSAGE),
+      sendFile: async () => ok(MESSAGE),
+      sendList: async () => ok(MESSAGE),
+      forwardText: async () => ok(MESSAGE),
+      editMessage: async () => ok('01900000-0000-7000-8000-00000000000d'),
+      addLinkPreview: async () => ok('01900000-0000-7000-8000-00000000000f'),
+      react: async () => ok('01900000-0000-7000-8000-00000000000e'),
+      deleteMessage: async () => ok('01900000-0000-7000-8000-00000000000a'),
+      hideMessage: async () => ok('01900000-0000-7000-8000-000000000010'),
+      nameGroup: async () => ok('01900000-0000-7000-8000-00000000000b'),
+      nameSelf: async () => ok('01900000-0000-7000-8000-00000000000c'),
+    },
+    ...together(async () => ok(MESSAGE)),
+    belonging: quietDoor(() => link),
+    history: {
+      entries: async () => [],
+      packedEntries: async () => new Uint8Array(0),
+      waiting: () => [],
+    },
+    files: NO_FILES,
+    decidedFrom: () => NOTHING_DECIDED,
+    clocks: NO_CLOCKS,
+    show: () => undefined,
+    status: () => status,
+    testWays: async () => [],
+    watch: () => {},
+    leave: async () => undefined,
+    close: async () => undefined,
+  };
+  if (checked.value.seeds.length === 0) {
+    const { id, key } = status;
+    const place = { host: options.host ?? '', port: options.port ?? 0 };
+    onEvent({ kind: 'ready', id, key, ...place, group: 'bb', commit: 0 });
+  }
+  return ok(peer);
+};
+
+function nested(depth: number): unknown {
+  let value: unknown = 'x';
+  for (let i = 0; i < depth; i++) value = [value];
+  return value;
+}

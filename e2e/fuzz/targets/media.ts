@@ -1,0 +1,45 @@
+/** Pictures and videos, as a user may send them and any member may have. No parser throws, stalls, or makes much more than it got. */
+import { assemble, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
+import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
+import { kindOf } from '../../../shared/files/sniff.ts';
+import { probe } from '../../../shared/files/probe.ts';
+import { heif, LOCATED, png, sourceOf, u32 } from '../../../shared/files/testing/samples.ts';
+import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { stillOf } from '../../../main/peer/files/first-frame.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+const others = [
+  heif('avis'),
+  png(['acTL', u32(2, 0)]),
+  `BM${'\0'.repeat(12)}(\0\0\0\x04\0\0\0\x03\0\0\0`,
+  '\x1a\x45\xdf\xa3\x86\x86A_OPUS\x86\x85V_VP9\x1f\x43\xb6\x75',
+];
+const valid = [...Object.values(LOCATED), ...others].map((file) => [latin1Bytes(file)]);
+const words = 'moov trak mvex udta meta uuid free co64 iloc idat infe Exif ANMF IEND'.split(' ');
+
+/** What stripping may add: the end of a truncated picture, and its orientation. */
+const GROWTH_BYTES_MAX = 64;
+
+export function media(): Kind {
+  return { draw: damaged({ valid, words }), check: checkFile, shortRuns: 10_000, limitMs: 100 };
+}
+
+async function checkFile([bytes = new Uint8Array(0)]: Input): Promise<void> {
+  const before = Buffer.from(bytes);
+  const source = sourceOf(bytes);
+  const { metadata, parts } = await stripMetadata(source);
+  const stripped = assemble(source, parts);
+  demand(stripped.size <= bytes.length + GROWTH_BYTES_MAX, 'stripping has grown the file');
+  const sent = await readRange(stripped, 0, stripped.size);
+  demand(sent.length === stripped.size, 'a part lies outside of the file');
+  demand(before.equals(bytes), 'the original was changed');
+  demand(metadata !== 'none' || before.equals(sent), 'a file of another format was changed');
+  for (const file of [source, stripped]) {
+    const { height, width } = await probe(file);
+    demand(Math.min(width, height) >= 0, 'a side is negative');
+    demand(Math.max(width, height) <= PIXELS_MAX, 'no record can have this size');
+  }
+  const still = await stillOf(source, kindOf(bytes)?.type ?? '');
+  await readRange(still, 0, bytes.length + GROWTH_BYTES_MAX);
+}

@@ -1,0 +1,96 @@
+/**
+ * Frames of the protocol, as any linked peer may send them, through the decoder. What it accepts must be
+ * the one encoding of that message, with every number in its range.
+ */
+import * as fc from 'fast-check';
+import {
+  NAME_BYTES_MAX,
+  PEER_ID_MAX,
+  BODY_BYTES_MAX,
+  TIME_MAX,
+  VOTERS_MAX,
+} from '../../../shared/model.ts';
+import {
+  ADDRESS_BYTES_MAX,
+  decodeMessage,
+  encodeMessage,
+} from '../../../shared/protocol/wire/codec.ts';
+import { arbitraryProtocolMessage } from '../../../shared/protocol/testing/arbitrary-messages.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+/** Valid frames to start from, and the size up to which they are quick to damage. */
+const FRAMES = 2_000;
+const FRAME_BYTES = 1_000;
+
+/** As `shared/protocol/wire/entry-codec.ts` has it. */
+const EPOCH_NUMBER_MAX = 2 ** 48;
+
+/** Valid frames of every kind, always the same ones. */
+export function validFrames(): Input[] {
+  const messages = fc.sample(arbitraryProtocolMessage, { seed: 1, numRuns: FRAMES });
+  return messages
+    .map((message) => [encodeMessage(message)])
+    .filter(([frame]) => (frame?.length ?? 0) <= FRAME_BYTES);
+}
+
+/** Damaged frames. */
+export function messages(): Kind {
+  return {
+    draw: damaged({ valid: validFrames() }),
+    check: checkFrame,
+    shortRuns: 20_000,
+    limitMs: 50,
+  };
+}
+
+function checkFrame([frame = new Uint8Array(0)]: Input): void {
+  const decoded = decodeMessage(frame);
+  if (!decoded.ok) {
+    demand(decoded.error !== '' && decoded.error.length < 200, 'refused without a short reason');
+    return;
+  }
+  const again = encodeMessage(decoded.value);
+  // A later version may have more behind it.
+  const same = Buffer.compare(again, frame.subarray(0, again.length)) === 0;
+  demand(same, `${decoded.value.kind} encodes to other bytes`);
+  checkValue(decoded.value, '');
+}
+
+/** Upper ends of what is no plain integer, by the name of the field. */
+const MAXIMA: Readonly<Record<string, number>> = {
+  leader: PEER_ID_MAX,
+  id: PEER_ID_MAX,
+  hears: PEER_ID_MAX,
+  nonce: 2 ** 32 - 1,
+  sentAt: TIME_MAX,
+  number: EPOCH_NUMBER_MAX,
+  stamp: Number.MAX_VALUE,
+  intervalMs: Number.MAX_VALUE,
+  heldMs: Number.MAX_VALUE,
+};
+
+/** Longest texts and bytes, by the name of the field. */
+const LENGTHS: Readonly<Record<string, number>> = {
+  name: NAME_BYTES_MAX,
+  address: ADDRESS_BYTES_MAX,
+  body: BODY_BYTES_MAX,
+  list: VOTERS_MAX,
+  lists: VOTERS_MAX,
+};
+
+function checkValue(value: unknown, field: string): void {
+  if (typeof value === 'number') {
+    const max = MAXIMA[field] ?? Number.MAX_SAFE_INTEGER;
+    demand(value >= 0 && value <= max, `${field} is ${value}`);
+    demand(max === Number.MAX_VALUE || Number.isInteger(value), `${field} is ${value}`);
+  } else if (typeof value === 'string' || value instanceof Uint8Array) {
+    const length = LENGTHS[field] ?? 64;
+    demand(Buffer.byteLength(value) <= length, `${field} is longer than ${length}`);
+  } else if (Array.isArray(value)) {
+    demand(value.length <= (LENGTHS[field] ?? Infinity), `${field} has ${value.length} items`);
+    for (const item of value) checkValue(item, field);
+  } else if (typeof value === 'object' && value !== null) {
+    for (const [name, part] of Object.entries(value)) checkValue(part, name);
+  }
+}

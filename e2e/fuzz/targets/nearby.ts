@@ -1,0 +1,129 @@
+/**
+ * Datagrams of mDNS, as any device in the same network can send them. They cost no more steps than they are long, make this
+ * computer say no more than one thing, and whoever damages the answer of a member makes nobody call another place.
+ */
+import { hmac } from '../../../main/peer/keys/identity.ts';
+import { createLogger } from '../../../main/platform/logger.ts';
+import { Members } from '../../../main/platform/mdns/member-beacons.ts';
+import { Nearby } from '../../../main/platform/mdns/discovery.ts';
+import type { Listener } from '../../../main/platform/mdns/mdns-socket.ts';
+import { readWords, type Word, writeWord } from '../../../main/platform/mdns/service-records.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+/** Each byte of a datagram is read at most so often: as a part of the message, and of what its record says. */
+const READINGS = 5;
+/** A longer name of a group does not fit when signs that are none have become U+FFFD, UTF-8 bytes. */
+const NAME_BYTES = 250;
+/** Steps for the head of a message, and for what is missing behind its end. */
+const STEPS_MORE = 4_000;
+
+const group = chance(0).subarray(0, 16);
+const [member, place] = ['10.0.0.1', '10.0.0.1:6001'];
+const log = createLogger({ level: 'silent' });
+/** As long as an answer. */
+const noBits = new Uint8Array(246);
+
+/** Damaged datagrams, each with bits to turn in the answer of a member. */
+export function nearby(): Kind {
+  const to = chance(1).subarray(0, 16);
+  const visible = { kind: 'group', id: '00'.repeat(8), name: 'Käse & Wein', port: 6001 } as const;
+  const datagrams = [
+    writeWord({ kind: 'question', number: to }),
+    writeWord({ kind: 'question', number: null }),
+    writeWord({ kind: 'answer', to, number: to, entries: [chance(2).subarray(0, 18)] }),
+    writeWord(visible),
+    writeWord({ kind: 'goodbye', id: visible.id }),
+    ...[1, 250, 700].map(pointers),
+  ];
+  return {
+    draw: damaged({ valid: datagrams.map((datagram) => [datagram, noBits]) }),
+    check: checkDatagram,
+    shortRuns: 2_000,
+    limitMs: 50,
+  };
+}
+
+/** Bytes that look like chance, and are always the same. */
+function chance(number: number): Uint8Array {
+  return hmac(Uint8Array.of(number), new Uint8Array(0));
+}
+
+/** So many records, each of which points to the same long name. */
+function pointers(count: number): Uint8Array {
+  const head = Buffer.alloc(12);
+  head.writeUInt16BE(0x8400, 2);
+  head.writeUInt16BE(count, 6);
+  const name = Buffer.from(`\x09_lockstep\x04_tcp\x05local\0`);
+  const long = Buffer.from(`${`\x3c${'A'.repeat(60)}`.repeat(3)}\0`);
+  const record = Buffer.from('c00c000c0001000000780002c02b', 'hex');
+  const first = Buffer.from('000c00010000007800b8', 'hex');
+  return Buffer.concat([head, name, first, long, ...Array<Buffer>(count - 1).fill(record)]);
+}
+
+function checkDatagram([datagram = noBits, bits = noBits]: Input): void {
+  const { steps, words } = readCounting(datagram);
+  demand(steps <= READINGS * datagram.length + STEPS_MORE, `${steps} steps`);
+  for (const word of words) {
+    if (word.kind === 'group' && Buffer.byteLength(word.name) > NAME_BYTES) continue;
+    const again = readWords(writeWord(word));
+    const isSame = JSON.stringify(again) === JSON.stringify([word]);
+    demand(isSame, `a ${word.kind} means something else when it is written again`);
+  }
+  demand(saidAfter(datagram) <= 1, 'one datagram makes a computer say many');
+  const places = calledAfter(bits);
+  demand(places.length === 1 || bits.some((bit) => bit !== 0), 'a member is not found');
+  demand(
+    places.every((each) => each === place),
+    `a member calls ${places.join()}`,
+  );
+}
+
+/** Reads a datagram, and counts what is taken off it: one step for each call, and for each byte. */
+function readCounting(datagram: Uint8Array): { steps: number; words: readonly Word[] } {
+  const reader = ByteReader.prototype;
+  const u8 = Reflect.get(reader, 'u8') as (this: ByteReader) => number;
+  const bytes = Reflect.get(reader, 'bytes') as (this: ByteReader, length: number) => Uint8Array;
+  let steps = 0;
+  reader.u8 = function count() {
+    steps += 1;
+    return u8.call(this);
+  };
+  reader.bytes = function count(length) {
+    const taken = bytes.call(this, length);
+    steps += 1 + taken.length;
+    return taken;
+  };
+  try {
+    return { words: readWords(datagram), steps };
+  } finally {
+    Object.assign(reader, { bytes, u8 });
+  }
+}
+
+/** How many datagrams a member's computer sends because of this one. */
+function saidAfter(datagram: Uint8Array): number {
+  let said = 0;
+  let hear: Listener['heard'] = () => undefined;
+  const computer = new Nearby({ log, broadcast: null, changed: () => undefined }, (listener) => {
+    hear = listener.heard;
+    return { say: () => said++, close: () => undefined };
+  });
+  computer.seek({ group, port: 6002, found: () => undefined });
+  hear(datagram, '10.0.0.66');
+  computer.close();
+  return said;
+}
+
+/** Whom a member calls after the answer of another one, in which somebody has turned these bits. */
+function calledAfter(bits: Uint8Array): string[] {
+  const places: string[] = [];
+  const [ann, ben] = [new Members(), new Members()];
+  ann.add({ group, port: 6001, found: () => undefined });
+  ben.add({ group, port: 6002, found: (found) => places.push(found) });
+  const answer = writeWord(ann.answer(ben.ask(), member));
+  const turned = answer.map((byte, at) => byte ^ (bits[at] ?? 0));
+  for (const word of readWords(turned)) if (word.kind === 'answer') ben.hear(word, member);
+  return places;
+}

@@ -1,0 +1,58 @@
+/**
+ * The same session in other reads: in single bytes, with half a frame at the end of each read, with several frames in one,
+ * or cut anywhere. A connection must tell its host the same as when all comes at once.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { Random } from '../../../shared/random.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { damagedFrames, playSession } from './sessions.ts';
+
+/** Single bytes at the most: a stranger whose words come in more pieces than this is cut. */
+const SINGLE_BYTES_MAX = 900;
+/** Longest read of those that are cut anywhere, bytes. */
+const READ_BYTES_MAX = 100;
+
+/** Sessions cut into reads. */
+export function pieces(): Kind {
+  const draw = damagedFrames();
+  return {
+    draw: (random) => random.pick([inSingleBytes, inHalves, anywhere])(draw(random), random),
+    check: async (reads) => {
+      const [whole, cut] = [await playSession([Buffer.concat(reads)]), await playSession(reads)];
+      demand(isDeepStrictEqual(cut, whole), 'the same bytes in other reads say something else');
+    },
+    shortRuns: 1_000,
+    limitMs: 200,
+  };
+}
+
+function inSingleBytes(frames: Input): Input {
+  const stream = Buffer.concat(frames);
+  const single = stream.subarray(0, SINGLE_BYTES_MAX);
+  return [...Array.from(single, (byte) => Buffer.of(byte)), stream.subarray(single.length)];
+}
+
+/** Each read ends within a frame; some have whole frames before that. */
+function inHalves(frames: Input, random: Random): Input {
+  const reads: Uint8Array[] = [];
+  let read: Uint8Array[] = [];
+  for (const frame of frames) {
+    const middle = random.below(frame.length + 1);
+    read.push(frame.subarray(0, middle));
+    if (random.below(3) > 0) {
+      reads.push(Buffer.concat(read));
+      read = [];
+    }
+    read.push(frame.subarray(middle));
+  }
+  return [...reads, Buffer.concat(read)];
+}
+
+function anywhere(frames: Input, random: Random): Input {
+  const stream = Buffer.concat(frames);
+  const reads: Uint8Array[] = [];
+  for (let at = 0; at < stream.length; at += reads.at(-1)?.length ?? 1) {
+    reads.push(stream.subarray(at, at + 1 + random.below(READ_BYTES_MAX)));
+  }
+  return reads;
+}

@@ -1,0 +1,238 @@
+/**
+ * Bodies of messages, as any member may write them. Whatever a body says, every peer must make the same of it: read one
+ * meaning or none, give it one id, and find that id and the same place in the hash chain when its content is gone.
+ */
+import {
+  encodeEdit,
+  encodeFeatures,
+  encodeFile,
+  encodeHiding,
+  encodeLinkPreview,
+  encodeList,
+  encodeReaction,
+  encodeText,
+} from '../../../shared/record/contents.ts';
+import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
+import { encodeFiling, encodeMove, encodeTopicAct } from '../../../shared/record/topic.ts';
+import {
+  ADMIN_CLOSING,
+  ADMIN_MOVE,
+  CLOSING,
+  decodeRecord,
+  deletionOf,
+  DELETION,
+  digestOf,
+  EDIT,
+  FEATURES,
+  FILE,
+  FILING,
+  encodeRecord,
+  ERASED,
+  GROUP_NAME,
+  HIDING,
+  isAct,
+  isChange,
+  isErased,
+  LINK_PREVIEW,
+  lastingPart,
+  STEP_BYTES,
+  LIST,
+  MEMBER_NAME,
+  MOVE,
+  OPTION,
+  PICK,
+  REACTION,
+  recordId,
+  REFERRING_TEXT,
+  STEPS_MAX,
+  TEXT,
+  TOPIC,
+} from '../../../shared/record/record.ts';
+import { deletionIn, erase } from '../../../shared/record/erasure.ts';
+import { type Said, saidIn } from '../../../shared/record/payload.ts';
+import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { sha256 } from '../../../main/peer/keys/identity.ts';
+import { Signatures } from '../../../main/peer/record/verification.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+
+const group = new Uint8Array(16).fill(7);
+const saying = { group, author: keyOf(1), after: idOf(1), sentAt: 1_800_000_000_000 };
+const signatures = new Signatures(group);
+const NOTHING = new Uint8Array(0);
+const mentions = [
+  { name: 'Łucja', who: keyOf(5) },
+  { name: 'all', who: null },
+];
+
+const photo = {
+  digest: 'cd'.repeat(32),
+  size: 3_000_000,
+  media: 'picture',
+  width: 4000,
+  height: 3000,
+  name: 'Hütte 🛖.jpg',
+  preview: Buffer.from(`RIFF    WEBPVP8X${'\0'.repeat(8)}?\0\0?\0\0${'x'.repeat(30)}`, 'latin1'),
+} as const;
+
+const preview = {
+  address: 'https://hütte.example/zimmer?nacht=2#preise',
+  title: 'Hütte Łąka – Zimmer 🛖',
+  site: 'Alpenhütten',
+  picture: photo.preview,
+};
+const bare = { address: 'https://a.example', title: 'A', site: '', picture: NOTHING };
+
+/** A record with a path of this many steps. */
+function record(type: number, content: Uint8Array, steps = 0): Uint8Array {
+  const path = new Uint8Array(steps * STEP_BYTES).fill(3);
+  const proof = { place: 0, path, signature: new Uint8Array(64).fill(1) };
+  return encodeRecord({ type, salt: new Uint8Array(16).fill(2), content }, proof);
+}
+
+/** The message with this body, under its own id; null for a body that can have none. */
+function messageWith(body: Uint8Array): Message | null {
+  const digest = digestOf(sha256, saying, body);
+  if (digest === null) return null;
+  const { author, after, sentAt } = saying;
+  return { id: recordId(sentAt, digest), author, after, sentAt, body };
+}
+
+/** What its author deletes a message with. */
+function deletionFor({ id, author, sentAt }: Message): Message {
+  return { id: idOf(2), author, after: id, sentAt, body: record(DELETION, deletionOf(id)) };
+}
+
+/** Damaged bodies. */
+export function records(): Kind {
+  const text = record(TEXT, Buffer.from('Grüße aus Łódź 👋'), 3);
+  const message = messageWith(text);
+  const erased = message === null ? null : erase(sha256, message, deletionFor(message));
+  const bodies = [
+    text,
+    erased ?? NOTHING,
+    record(TEXT, NOTHING),
+    record(DELETION, deletionOf(idOf(3))),
+    record(GROUP_NAME, Buffer.from('Lake weekend')),
+    record(MEMBER_NAME, Buffer.from('Ada'), STEPS_MAX),
+    record(REFERRING_TEXT, encodeText({ re: idOf(4), text: 'Yes, @Łucja and @all', mentions })),
+    record(FILE, encodeFile({ re: idOf(4), text: 'Look, @Łucja and @all', mentions, file: photo })),
+    record(EDIT, encodeEdit({ message: idOf(4), text: 'No, @Łucja and @all', mentions })),
+    record(REACTION, encodeReaction({ message: idOf(4), emoji: '👩🏽‍💻', isOn: true })),
+    record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview })),
+    record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview: bare })),
+    record(FEATURES, encodeFeatures(6)),
+    record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
+    ...listsAndTopics(),
+    record(99, Buffer.from('of a newer version')),
+  ];
+  const valid = bodies.map((body) => [body]);
+  return { draw: damaged({ valid }), check: checkBody, shortRuns: 50_000, limitMs: 50 };
+}
+
+function listsAndTopics(): readonly Uint8Array[] {
+  const [message, topic] = [idOf(4), 'c0ffee00c0ffee00'];
+  const options = [
+    { label: 'Łucja’s car 🚗', seats: 4 },
+    { label: '', seats: 0 },
+  ];
+  return [
+    record(
+      LIST,
+      encodeList(
+        { text: 'Who drives, @Łucja and @all?', mentions },
+        { look: 'list', isSingle: true, options },
+      ),
+    ),
+    record(PICK, encodePick({ message, option: 2, isOn: true })),
+    record(OPTION, encodeOption({ message, option: 3, label: 'Zug', seats: 0 })),
+    record(CLOSING, encodeClosing({ message })),
+    record(ADMIN_CLOSING, encodeClosing({ message })),
+    record(FILING, encodeFiling({ topic })),
+    record(MOVE, encodeMove({ message, topic })),
+    record(ADMIN_MOVE, encodeMove({ message, topic: null })),
+    record(TOPIC, encodeTopicAct({ topic, verb: 'open', name: 'Hütte' })),
+    record(TOPIC, encodeTopicAct({ topic, verb: 'close' })),
+  ];
+}
+
+function checkBody([body = NOTHING]: Input): void {
+  const decoded = decodeRecord(body);
+  const said = saidIn(body);
+  const message = messageWith(body);
+  demand((decoded === null) === (message === null), 'a record without an id, or an id without one');
+  if (decoded === null || message === null) {
+    const saysNothing = said.kind === 'unknown' || said.kind === 'void';
+    demand(saysNothing, `what is no record says ${said.kind}`);
+    return;
+  }
+  const left = isChange(body) ? 'void' : 'erased';
+  demand(!isErased(body) || said.kind === left, `an erased record says ${said.kind}`);
+  if (isErased(body)) {
+    // A deletion can be there or not, but nobody here has signed one.
+    const frame = { kind: 'submit', messages: [message] } as const;
+    demand(!signatures.areTrue(frame), 'a text counts as deleted without its author');
+    return;
+  }
+  const again = encodeRecord(decoded, decoded.proof);
+  demand(Buffer.compare(again, body) === 0, 'a record is encoded to other bytes');
+  const content = contentOf(said, decoded.type);
+  if (content !== null) {
+    demand(Buffer.compare(content, decoded.content) === 0, `a ${said.kind} has two encodings`);
+  }
+  checkErasing(message);
+}
+
+/** What says the same again; null for what has no content of its own. */
+function contentOf(said: Said, type: number): Uint8Array | null {
+  switch (said.kind) {
+    case 'text':
+      if (said.file !== undefined) return encodeFile({ ...said, file: said.file });
+      if (said.list !== undefined) return encodeList(said, said.list);
+      return type === TEXT ? Buffer.from(said.text) : encodeText(said);
+    case 'edit':
+      return encodeEdit(said);
+    case 'reaction':
+      return encodeReaction(said);
+    case 'link-preview':
+      return encodeLinkPreview(said);
+    case 'pick':
+      return encodePick(said);
+    case 'option':
+      return encodeOption(said);
+    case 'closing':
+      return encodeClosing(said);
+    case 'filing':
+      return encodeFiling(said);
+    case 'move':
+      return encodeMove(said);
+    case 'topic':
+      return encodeTopicAct(said);
+    case 'features':
+      return encodeFeatures(said.features);
+    case 'hiding':
+      return encodeHiding(said);
+    case 'deletion':
+      return deletionOf(said.message);
+    default:
+      return null;
+  }
+}
+
+function checkErasing(message: Message): void {
+  const deletion = deletionFor(message);
+  const body = erase(sha256, message, deletion);
+  demand((body === null) === isAct(message.body), 'an act is erased, or a text is not');
+  if (body === null) return;
+  const erased = { ...message, body };
+  const left = isChange(body) ? 'void' : 'erased';
+  demand(saidIn(body).kind === left, 'what is erased says something');
+  demand(body[0] === ((message.body[0] ?? 0) | ERASED), 'the type is lost');
+  demand(messageWith(body)?.id === message.id, 'the id changes with the content');
+  const parts = [body, message.body].map((bytes) => lastingPart(sha256, bytes).slice());
+  demand(Buffer.compare(parts[0] ?? NOTHING, parts[1] ?? NOTHING) === 0, 'the chain breaks');
+  const found = deletionIn(erased)?.body ?? NOTHING;
+  demand(Buffer.compare(found, deletion.body) === 0, 'the deletion is lost');
+  demand(erase(sha256, erased, deletion) === null, 'it is erased twice');
+}

@@ -1,0 +1,201 @@
+/**
+ * A peer among hostile voters: both others of its group of three send it damaged frames, in whatever role it is.
+ * Whatever they say, it must not throw. What becomes of the group is for the simulator to tell (`--liars`).
+ */
+import { sha256 } from '../../../main/peer/keys/identity.ts';
+import {
+  chainHashWith,
+  decodeMessage,
+  encodeMessage,
+} from '../../../shared/protocol/wire/codec.ts';
+import { defaultConfig } from '../../../shared/protocol/config.ts';
+import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { Input as Happening } from '../../../shared/protocol/ready.ts';
+import { Replica } from '../../../shared/protocol/replica.ts';
+import { idOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Entry, Epoch, PeerId } from '../../../shared/protocol/types.ts';
+import type { Random } from '../../../shared/random.ts';
+import type { Host } from '../../../shared/sim/host.ts';
+import { Stage } from '../../../shared/sim/scripted.ts';
+import { type Input, type Kind, textOf } from '../kind.ts';
+import { damaged, EDGES } from '../mutate.ts';
+
+const IDS = [1, 2, 3];
+/** Frames of one input: a new peer for each of them would take long. */
+const FRAMES_MAX = 32;
+/** Valid frames of one kind to start from. */
+const ALIKE_MAX = 20;
+
+const chainHash = chainHashWith(sha256);
+
+/** What the members of a real group send each other, and their disks afterwards. */
+class Original extends Stage {
+  readonly messages = new Map<ProtocolMessage['kind'], ProtocolMessage[]>();
+
+  constructor() {
+    super();
+    this.transcript.level = 'none';
+    this.found(1);
+    this.run(4_000);
+    for (const id of IDS.slice(1)) {
+      this.startPeer(id);
+      this.run(4_000);
+    }
+    for (const id of IDS) {
+      this.send(id, `from-${id}`, 20);
+      this.run(100);
+    }
+    this.crash(this.host(3), { power: false, survivors: 0 });
+    this.run(2_000);
+    this.send(1, 'while-3-is-away', 20);
+    this.run(100);
+    this.startPeer(3);
+    this.run(4_000);
+  }
+
+  override give(host: Host, input: Happening): void {
+    if (input.kind === 'message') {
+      const { message } = input;
+      const alike = this.messages.get(message.kind) ?? [];
+      this.messages.set(message.kind, [...alike, message]);
+    }
+    super.give(host, input);
+  }
+}
+
+/** The first piece says who is honest and how time passes; the others are the frames that it gets. */
+export function replica(): Kind {
+  const original = new Original();
+  const kinds = [...original.messages.values()];
+  const valid = kinds.flatMap((alike) =>
+    alike.slice(0, ALIKE_MAX).map((one) => [encodeMessage(one)]),
+  );
+  const draw = damaged({ valid });
+  const drawFrame = (random: Random): Input =>
+    random.below(4) === 0 ? draw(random) : [strangeFrame(random, random.pick(random.pick(kinds)))];
+  return {
+    draw: (random) => [
+      Buffer.from(drawScenario(random)),
+      ...Array.from({ length: 1 + random.below(FRAMES_MAX) }, () => drawFrame(random)).flat(),
+    ],
+    check: (input) => playOut(original, input),
+    shortRuns: 400,
+    limitMs: 500,
+  };
+}
+
+/** The message with some numbers in it replaced by the ends of ranges. */
+function strangeFrame(random: Random, message: ProtocolMessage): Uint8Array {
+  const changed = structuredClone(message);
+  const places = numbersIn(changed);
+  for (let change = random.below(3); change > 0 && places.length > 0; change--) {
+    const [owner, name] = random.pick(places);
+    const now = Number(Reflect.get(owner, name));
+    Reflect.set(owner, name, random.pick([...EDGES, now + 1, Math.max(0, now - 1)]));
+  }
+  try {
+    return encodeMessage(changed);
+  } catch {
+    // Nobody can send that.
+    return encodeMessage(message);
+  }
+}
+
+/** Where the numbers in a message are, bytes left out. */
+function numbersIn(value: object): [object, string][] {
+  if (value instanceof Uint8Array) return [];
+  return Object.entries(value).flatMap(([name, part]: [string, unknown]): [object, string][] => {
+    if (typeof part === 'number') return [[value, name]];
+    return typeof part === 'object' && part !== null ? numbersIn(part) : [];
+  });
+}
+
+/** Which peers are honest, the pause between frames in milliseconds, and what {@link aimed} does to the frames. */
+const SCENARIO = /^([123]) (\d{1,4}) (as-is|now|next)$/;
+
+function drawScenario(random: Random): string {
+  const pause = random.pick([0, 1, 20, 300, 2_000]);
+  return `${random.pick(IDS)} ${pause} ${random.pick(['as-is', 'now', 'next'])}`;
+}
+
+function playOut(original: Original, input: Input): void {
+  const scenario = SCENARIO.exec(textOf(input));
+  // A smaller input that is tried may be anything.
+  if (scenario === null) return;
+  const [, honest, pause, aim = ''] = scenario;
+  const peer = new Victim(original, Number(honest));
+  const others = IDS.filter((id) => id !== Number(honest));
+  for (const id of others) {
+    const { self, promised } = original.host(id);
+    peer.take({ kind: 'link-up', peer: { ...self, promised, nonce: id } });
+  }
+  peer.take({ kind: 'submit', id: idOf(0xffff), sentAt: 1, body: new Uint8Array([65]) });
+  for (const [i, frame] of input.slice(1).entries()) {
+    const decoded = decodeMessage(frame);
+    if (!decoded.ok) continue;
+    const from = others[i % others.length] as PeerId;
+    peer.take({ kind: 'message', from, message: peer.aimed(from, aim, decoded.value) });
+    peer.pass(Number(pause));
+  }
+  peer.pass(10_000);
+}
+
+/** One honest peer with the disk that it had, whose writes are done at once. */
+class Victim {
+  readonly #replica: Replica;
+  #now = 0;
+
+  constructor(original: Original, id: PeerId) {
+    const { self, disk } = original.host(id);
+    this.#replica = new Replica({
+      self,
+      nonce: 99,
+      seed: 1,
+      config: defaultConfig,
+      chainHash,
+      durable: disk.load(0),
+    });
+    this.#tick();
+  }
+
+  take(input: Happening): void {
+    this.#replica.step(this.#now, input);
+    const { write } = this.#replica.takeReady();
+    if (write !== null) this.take({ kind: 'persisted', upTo: write.number });
+  }
+
+  /** Lets time pass, with a look at the clock when the peer wants one, but not more often than is of use. */
+  pass(ms: number): void {
+    const end = this.#now + ms;
+    for (let left = 20; this.#now < end && left > 0; left--) {
+      this.#now += Math.max(1, (end - this.#now) / left);
+      this.#tick();
+    }
+  }
+
+  #tick(): void {
+    this.take({ kind: 'tick', wall: 1_800_000_000_000 + this.#now });
+  }
+
+  /** The message with the epoch that this peer believes in, or the next one, and with right hashes. */
+  aimed(from: PeerId, aim: string, message: ProtocolMessage): ProtocolMessage {
+    if (aim === 'as-is') return message;
+    const { promised, entryAt } = this.#replica.inspect();
+    const epoch: Epoch = aim === 'now' ? promised : { number: promised.number + 1, leader: from };
+    if (message.kind === 'accept' || message.kind === 'entries') {
+      const { epoch: before, seq } = entryAt(message.prev.seq) ?? message.prev;
+      const prev = { epoch: before, seq };
+      let hash = entryAt(seq)?.hash ?? new Uint8Array(32);
+      const entries = message.entries.map((entry): Entry => {
+        const changed = { ...entry, epoch };
+        hash = chainHash(hash, changed);
+        return { ...changed, hash };
+      });
+      return message.kind === 'accept'
+        ? { ...message, epoch, prev, entries }
+        : { ...message, prev, entries };
+    }
+    if (message.kind === 'coordinator') return { ...message, lead: { kind: 'established', epoch } };
+    return 'epoch' in message && message.epoch !== null ? { ...message, epoch } : message;
+  }
+}

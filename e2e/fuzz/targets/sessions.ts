@@ -1,0 +1,226 @@
+/**
+ * The bytes of one link, from KNOCK on: whole, damaged, repeated or out of order frames, cut into reads at random
+ * places, as a connection gets them from whoever has opened a channel to it.
+ */
+import { Duplex } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Connection, type Ending } from '../../../main/peer/network/connection/connection.ts';
+import { HEADER_BYTES, sealFrame } from '../../../main/peer/network/connection/frame-codec.ts';
+import {
+  credentialsFrame,
+  featureFrame,
+  FRAME,
+  helloFrame,
+  type Hello,
+  knockFrame,
+  PING_FRAME,
+  PONG_FRAME,
+  proofFrame,
+  refuseFrame,
+  VERSIONS,
+  WELCOME_FRAME,
+} from '../../../main/peer/network/connection/handshake.ts';
+import { createIdentity, identityWith } from '../../../main/peer/keys/identity.ts';
+import { useTicket } from '../../../main/peer/keys/invite.ts';
+import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
+import type { Credentials } from '../../../main/peer/network/connection/credentials.ts';
+import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
+import type { Part } from '../../../main/peer/network/relayed-stream.ts';
+import { passFrame, Passing } from '../../../main/peer/network/relay.ts';
+import { encodePresence } from '../../../shared/protocol/presence.ts';
+import type { Random } from '../../../shared/random.ts';
+import { demand, type Input, type Kind } from '../kind.ts';
+import { validFrames } from './messages.ts';
+import { damaged } from '../mutate.ts';
+
+/** Cuts through one stream at most, and protocol frames behind one handshake. */
+const CUTS_MAX = 6;
+const MESSAGES = 3;
+
+const key = new Uint8Array(32).fill(8);
+const binding = new Uint8Array(32).fill(9);
+const identity = identityWith(new Uint8Array(32).fill(1));
+const hello = helloOf(identity.publicKey);
+const helloBytes = helloFrame(hello);
+const knock = knockFrame([key], 'dialler', binding);
+const proof = proofFrame(identity, {
+  side: 'dialler',
+  binding,
+  hello: helloBytes.subarray(HEADER_BYTES),
+});
+
+const admission = useTicket(ticketBy(founder), identity.publicKey);
+const credentials: Credentials = {
+  kind: 'member',
+  roots: testGroup.roots,
+  seq: 4,
+  way: [admission],
+};
+const shown = credentialsFrame(credentials);
+const others: readonly Credentials[] = [
+  { kind: 'invited', admission },
+  { kind: 'caller', signature: admission.signature },
+];
+
+function helloOf(publicKey: string): Hello {
+  return {
+    versions: VERSIONS,
+    features: 0,
+    group: new Uint8Array(16).fill(2),
+    id: 2,
+    name: 'Zoë',
+    address: '127.0.0.1:6002',
+    key: publicKey,
+    promised: { number: 4, leader: 3 },
+    nonce: 5,
+    upMs: 6,
+  };
+}
+
+/** What a user does now, one of each kind. */
+const presences = (
+  [
+    { kind: 'writing', isWriting: true },
+    { kind: 'has-read', seq: 7 },
+    { kind: 'clock', at: 1.7e12 },
+    { kind: 'looks', isLooking: true },
+    { kind: 'shows', at: 8, facts: '[{"kind":"nothing"}]' },
+  ] as const
+).map((presence) => encodePresence(presence));
+
+/** A call that a member passes on, and one that it is asked to pass on. */
+const passed = [FRAME.passed, FRAME.pass].flatMap((kind) => {
+  const parts: readonly Part[] = [
+    { kind: 'call' },
+    { kind: 'data', bytes: Buffer.from('\x16\x03\x01\0\x05 TLS') },
+    { kind: 'more', count: 100_000 },
+    { kind: 'end' },
+    { kind: 'cut' },
+  ];
+  return parts.map((part) => passFrame(kind, { peer: 3, number: 1, isCaller: true }, part));
+});
+
+/** Streams of damaged frames in damaged order. */
+export function sessions(): Kind {
+  const draw = damagedFrames();
+  return {
+    draw: (random) => cut(random, draw(random)),
+    check: async (reads) => {
+      await playSession(reads);
+    },
+    shortRuns: 1_200,
+    limitMs: 100,
+  };
+}
+
+/** Draws the frames of one session, one a piece. */
+export function damagedFrames(): (random: Random) => Input {
+  const refusal = refuseFrame({ code: 'ID_TAKEN', message: 'id 2 belongs to someone else' });
+  const handshake = [knock, helloBytes, proof, shown, WELCOME_FRAME];
+  const messages = [...presences, ...validFrames().flat()].map(framed);
+  // A right PROOF costs two signatures each time: it comes seldom.
+  const valid: Input[] = [
+    [knock, refusal],
+    handshake,
+    [...handshake, ...passed, featureFrame(3, Buffer.from('a piece'))],
+    ...others.map((other) => [knock, helloBytes, proof, credentialsFrame(other)]),
+  ];
+  for (let at = 0; at < messages.length; at += MESSAGES) {
+    const some = messages.slice(at, at + MESSAGES);
+    valid.push(at % 8 === 0 ? [...handshake, PING_FRAME, PONG_FRAME, ...some] : [knock, ...some]);
+  }
+  const draw = damaged({ valid });
+  return (random) => draw(random).map((frame) => perhapsSealed(random, frame));
+}
+
+function framed(payload: Uint8Array): Uint8Array {
+  return sealFrame(Buffer.concat([Buffer.alloc(HEADER_BYTES), payload]));
+}
+
+/** Most damaged frames get their right length: the decoder would refuse everything behind a wrong one. */
+function perhapsSealed(random: Random, frame: Uint8Array): Uint8Array {
+  const fits = frame.length > HEADER_BYTES && frame.length <= HEADER_BYTES + FRAME_BYTES_MAX;
+  return fits && random.below(8) > 0 ? sealFrame(frame.slice()) : frame;
+}
+
+/** The pieces as the reads of a channel, which know nothing of frames. */
+function cut(random: Random, frames: Input): Input {
+  const stream = Buffer.concat(frames);
+  const places = Array.from({ length: random.below(CUTS_MAX) }, () =>
+    random.below(stream.length + 1),
+  );
+  places.sort((a, b) => a - b);
+  return [0, ...places].map((from, i) => stream.subarray(from, places[i] ?? stream.length));
+}
+
+const acceptor = createIdentity();
+
+/**
+ * One connection that was called, and gets these bytes; only the right HELLO may ever count as proven. Returns what the host
+ * was told, in order.
+ */
+export async function playSession(chunks: Input): Promise<readonly unknown[]> {
+  const stream = new Duplex({
+    read: () => 0,
+    write: (_bytes, _encoding, done) => done(),
+  });
+  let isProven = false;
+  const told: unknown[] = [];
+  const endings: Ending[] = [];
+  const passing = new Passing({
+    enter: () => ({ leave: () => undefined }),
+    accepted: () => demand(false, 'a stream counts before its keys are agreed on'),
+    send: () => undefined,
+    hasRoom: (to) => to % 2 === 0,
+  });
+  const connection = new Connection({
+    channel: { stream, binding, address: '127.0.0.1:1', way: () => ({ kind: 'direct' }) },
+    side: 'acceptor',
+    owner: {
+      identity: acceptor,
+      hello: () => helloOf(acceptor.publicKey),
+      keys: () => Promise.resolve([key]),
+      secret: () => null,
+      credentials: () => credentials,
+      greeted: () => null,
+      proven: ({ hello: theirs }) => {
+        isProven = true;
+        const said = theirs === null ? helloBytes : helloFrame(theirs);
+        demand(Buffer.compare(said, helloBytes) === 0, 'a HELLO counts that nobody has signed');
+        connection.introduce();
+        connection.welcome();
+      },
+      welcomed: () => connection.open(),
+      bytes: () => demand(isProven, 'bytes count before the proof'),
+      message: (_connection, message) => {
+        told.push(message);
+        demand(isProven, 'a message counts before the proof');
+      },
+      feature: (_connection, _feature, content) => {
+        demand(isProven, 'a frame of a feature counts before the proof');
+        return content.length > 0;
+      },
+      presence: (_connection, presence) => {
+        told.push(presence);
+        demand(isProven, 'a presence counts before the proof');
+      },
+      pass: (_connection, payload) => {
+        told.push(Buffer.from(payload));
+        demand(isProven, 'a part of a stream counts before the proof');
+        return passing.receive(2, payload);
+      },
+      read: () => 0,
+      ended: (_connection, ending) => endings.push(ending),
+    },
+  });
+  await nextTurn();
+  for (const chunk of chunks) if (chunk.length > 0) stream.push(chunk);
+  // A connection that has read much lets others have their turn.
+  do await nextTurn();
+  while (stream.readableLength > 0 && !stream.destroyed);
+  passing.lost(2);
+  connection.destroy('the session is over');
+  await nextTurn();
+  demand(endings.length === 1, `the connection has ended ${endings.length} times`);
+  return [...told, ...endings];
+}

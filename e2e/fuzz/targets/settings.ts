@@ -1,0 +1,155 @@
+/**
+ * The file in which the app remembers its groups, settings and drafts, damaged. The app starts whatever the
+ * file says, keeps every part of it that is still whole, and can go on writing it.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  type GroupRecord,
+  type Groups,
+  NewerFile,
+  openGroups,
+  type Remembered,
+} from '../../../main/peer/groups/settings-store.ts';
+import { usablePlace } from '../../../main/app/window/placement.ts';
+import { createLogger } from '../../../main/platform/logger.ts';
+import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
+import { damaged } from '../mutate.ts';
+import { scratchFolder } from '../scratch.ts';
+
+const root = scratchFolder();
+const file = join(root, 'lockstep.json');
+const copy = join(root, 'lockstep.copy.json');
+const log = createLogger({ level: 'silent' });
+/** Writing costs most: files of so many lengths are left alone, and one is written again. */
+const GO_ON_ONE_IN = 16;
+const screen = { x: 0, y: 0, width: 1920, height: 1080 };
+
+function record(id: number, ref: string): GroupRecord {
+  const self = { id, name: 'Ada', host: '0.0.0.0', port: 6000 + id };
+  const seen = {
+    openedAt: id,
+    activeAt: id,
+    readTo: id,
+    announced: null,
+    joinedAt: 1,
+    people: {},
+    compared: [],
+    diverged: false,
+  };
+  return { ...self, ref, group: 'aa', title: 'Ben', ...seen };
+}
+
+const chosen = {
+  theme: 'system',
+  language: 'de',
+  statusPanel: false,
+  protocol: true,
+  notifications: 'off',
+  previews: false,
+  showWriting: true,
+  showReading: false,
+  shareProtocol: true,
+  nearby: true,
+  spelling: true,
+  linkPreviews: true,
+  keepRunning: false,
+  startAtLogin: false,
+  alwaysOn: true,
+  textSize: 100,
+  fileRoom: 50,
+} as const;
+
+const whole: Remembered = {
+  version: 1,
+  groups: [record(1, 'one'), record(2, 'two')],
+  joins: [],
+  settings: { ...chosen, theme: 'dark' },
+  drafts: { one: 'not yet', two: 'sent' },
+  aims: {},
+  early: { three: ['Hello'] },
+  place: { x: 10, y: 20, width: 800, height: 600, maximized: false },
+  closingExplained: true,
+};
+
+const words = [
+  ...'null true 0 -1 1e999 1e300 0.5 99999999999 "" [] {} { } , : "\\ud800" \0'.split(' '),
+  ...'"__proto__": "groups": "drafts": "version":2 "theme":"pink"'.split(' '),
+  '['.repeat(9_000),
+];
+
+/** The file, and in some its second copy; either may be damaged. */
+export function settings(): Kind {
+  const text = JSON.stringify(whole, null, 2);
+  const valid = [inputOf(text), inputOf(JSON.stringify(whole)), inputOf(text, text)];
+  return { draw: damaged({ valid, words }), check: checkFile, shortRuns: 1_500, limitMs: 200 };
+}
+
+function checkFile(input: Input): void {
+  writeFileSync(file, input[0] ?? '');
+  writeFileSync(copy, input[1] ?? '');
+  let groups: Groups;
+  try {
+    groups = openGroups(root, log);
+  } catch (error) {
+    if (!(error instanceof NewerFile)) throw error;
+    demand(
+      readFileSync(file).equals(input[0] ?? Buffer.of()),
+      'the file of a newer version changed',
+    );
+    return;
+  }
+  const left = parts(textOf(input));
+  // The copy is for a file that cannot be read; one that is whole is newer.
+  checkGroups(left === null ? parts(textOf(input, 1)) : left, groups);
+  if (left !== null) checkRest(left, groups);
+
+  const place = usablePlace(groups.place(), [screen]);
+  if (place !== null) {
+    const { width, height } = place;
+    demand(width <= screen.width && height <= screen.height, `a window of ${width} × ${height}`);
+  }
+  if ((input[0]?.length ?? 0) % GO_ON_ONE_IN === 0) checkGoesOn(groups);
+}
+
+/** What is added to it is there after the next start, with all the rest. */
+function checkGoesOn(groups: Groups): void {
+  groups.rememberGroup(record(3, 'three'));
+  groups.saveDraft('three', 'more');
+  groups.flush();
+  const again = openGroups(root, log);
+  demand(isDeepStrictEqual(again.groups(), groups.groups()), 'the groups change by a restart');
+  demand(again.draft('three') === 'more', 'a new draft is lost');
+}
+
+/** Every group that the file still has as it was. */
+function checkGroups(left: Partial<Remembered> | null, groups: Groups): void {
+  const listed = Array.isArray(left?.groups) ? left.groups : [];
+  for (const one of whole.groups) {
+    const isLeft = listed.some((group) => isDeepStrictEqual(group, one));
+    const isKnown = groups.group(one.ref) !== null;
+    demand(!isLeft || isKnown, `the group ${one.ref} is forgotten`);
+  }
+}
+
+/** Every draft and setting that the file still has as it was. */
+function checkRest(left: Partial<Remembered>, groups: Groups): void {
+  for (const [ref, text] of Object.entries(whole.drafts)) {
+    const isThere = typeof left.drafts === 'object' && left.drafts?.[ref] === text;
+    demand(!isThere || groups.draft(ref) === text, `the draft of ${ref} is forgotten`);
+  }
+  const hasSettings = isDeepStrictEqual(left.settings, whole.settings);
+  const keepsSettings = isDeepStrictEqual(groups.settings(), whole.settings);
+  demand(!hasSettings || keepsSettings, 'the settings are forgotten');
+}
+
+/** What a file holds; null if it is no JSON of this version. */
+function parts(text: string): Partial<Remembered> | null {
+  try {
+    const value = JSON.parse(text) as Partial<Remembered> | null;
+    return value?.version === 1 ? value : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,65 @@
+/** A member who goes on alone takes nothing from the others. fork.long.test.ts runs with the default wait. */
+import { expect } from 'vitest';
+import { branchBytes, encodeRoots, groupOf } from '../../main/peer/keys/group-id.ts';
+import { createIdentity } from '../../main/peer/keys/identity.ts';
+import { approach, intrude, rootsShownTo } from './attacker.ts';
+import type { PeerProcess } from './peer-process.ts';
+import { startGroup, goneOn, concurrently, says } from './fixtures/fork.ts';
+import { injectWait } from './injected-wait.ts';
+
+injectWait('MISSING_MS', 1_000);
+
+concurrently(
+  'whoever goes on while the others can decide goes alone, and decides nothing for them',
+  async (context) => {
+    const group = await startGroup(3, context);
+    const [ada, ben, cleo] = [group.peer(1), group.peer(2), group.peer(3)];
+    await says(ada, 'before', [ada, ben, cleo]);
+    const { commit } = await ada.status();
+    const { key } = await ada.event('ready');
+    cleo.send({ cmd: 'go-on' });
+    await cleo.statusWhere('it is alone', ({ voters }) => voters.length === 1);
+    await says(ben, 'we are still here', [ada, ben]);
+    // By now Cleo has told both of them.
+    await expect.poll(() => toldOf(ada) + toldOf(ben)).toBeGreaterThan(1);
+    cleo.send({ cmd: 'remove', member: key, ref: 'removal' });
+    expect(await cleo.event('error', ({ ref }) => ref === 'removal')).toBeDefined();
+    for (const peer of [ada, ben]) {
+      const { commit: now, established, members } = await peer.status();
+      expect([established, now > commit]).toEqual([true, true]);
+      expect(members.filter(({ admin }) => admin === true).map(({ id }) => id)).toEqual([1]);
+      // They are told, and nobody goes along by themselves.
+      expect(await goneOn(peer)).toMatchObject({ isHere: false });
+      expect((await peer.status()).voters).toEqual(expect.arrayContaining([1, 2]));
+    }
+  },
+);
+
+concurrently(
+  'somebody who has just come, and says that the group went on from an early entry, cuts nothing',
+  async (context) => {
+    const group = await startGroup(2, context);
+    const [ada, ben] = [group.peer(1), group.peer(2)];
+    await says(ada, 'one', [ada, ben]);
+    await says(ada, 'two', [ada, ben]);
+    const before = (await ada.status()).commit;
+    const identity = createIdentity();
+    const link = await intrude(ada, { id: 9, identity });
+    const roots = await rootsShownTo(await approach(ada, { id: 8 }));
+    const { id } = groupOf(roots);
+    const former = [{ id, from: 1, by: roots.founder }];
+    const branch = { from: 2, hash: new Uint8Array(32), former, by: identity.publicKey };
+    const signature = identity.sign(branchBytes(branch));
+    const evidence = encodeRoots({ ...roots, branch: { ...branch, signature } });
+    link.refuse({ code: 'GONE_ON', message: '', evidence });
+    await link.closed();
+    await says(ben, 'three', [ada, ben]);
+    expect((await ada.status()).commit).toBeGreaterThan(before);
+    expect(ada.events.filter(({ event }) => event === 'gone-on')).toEqual([]);
+  },
+);
+
+/** How often this peer was told that the group has gone on without it. */
+function toldOf({ stderr }: PeerProcess): number {
+  return stderr.split('"code":"GONE_ON"').length - 1;
+}

@@ -1,0 +1,89 @@
+/** Who comes into a group of real peers, who is removed from it, and what those can still do who should not be there. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { pretendToBeIn } from './attacker.ts';
+import { plain, trial } from './trial.ts';
+import { comes, fateOf, keyOf, remove } from './fixtures/membership.ts';
+
+describe('an invite', () => {
+  test('for one person lets in one of two who use it at the same moment', async () => {
+    await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+      const link = await group.peer(1).invite({ uses: 1 });
+      // One of them asks Ada, the other one Ben.
+      const doors = link.match(/&seed=[^&]*/g) ?? [];
+      const newcomers = doors.map((door, i) =>
+        comes(8 + i, '--invite', link.replace(doors.join(''), door)),
+      );
+      expect(newcomers).toHaveLength(2);
+      const fates = await Promise.all(newcomers.map(fateOf));
+      expect(fates.toSorted()).toEqual(['INVITE_USED', 'in']);
+      await group.final([1, 2], group.send(2, 1));
+    });
+  });
+
+  test('lets nobody in when its time is over, or when it was taken back', async () => {
+    await trial({ ids: [1], wiring: plain }, async (group) => {
+      const ada = group.peer(1);
+      const over = await ada.invite({ hours: 1e-6 });
+      expect(await fateOf(comes(8, '--invite', over))).toBe('INVITE_EXPIRED');
+      const taken = await ada.invite();
+      const invites = ada.events.filter((event) => event.event === 'invite');
+      ada.send({ cmd: 'revoke', invite: invites.at(-1)?.key, ref: 'revoked' });
+      await ada.event('accepted', ({ ref }) => ref === 'revoked');
+      expect(await fateOf(comes(9, '--invite', taken))).toBe('INVITE_REVOKED');
+    });
+  });
+
+  test('stands in no list of processes and in no log', async () => {
+    await trial({ ids: [1], wiring: plain }, async (group) => {
+      const link = await group.peer(1).invite();
+      const newcomer = comes(8, '--log-level', 'debug', '--invite', link);
+      expect(await fateOf(newcomer)).toBe('in');
+      const secret = /invite=([\w-]+)/.exec(link)?.[1] ?? '';
+      const seen = [newcomer.stderr, group.peer(1).stderr];
+      if (process.platform === 'linux') {
+        seen.push(readFileSync(`/proc/${newcomer.pid}/cmdline`, 'utf8'));
+      }
+      expect(seen.filter((text) => text.includes(secret.slice(-40)))).toEqual([]);
+    });
+  });
+});
+
+describe('somebody who is removed', () => {
+  test('hears it, can’t come back, and counts for nothing, also as the leader', async () => {
+    await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
+      const leader = group.peer(3);
+      await remove(group, 3);
+      expect(await leader.event('error')).toMatchObject({ code: 'REMOVED' });
+      await leader.ended();
+      await group.final([1, 2], group.send(2, 3));
+      const voters = await group
+        .peer(1)
+        .statusWhere('three is off the list', ({ voters: ids }) => !ids.includes(3));
+      expect(voters.voters).toEqual([1, 2]);
+      // It may hear that before it is ready.
+      const again = group.cluster.spawnPeer(3);
+      expect(await again.event('error')).toMatchObject({ code: 'REMOVED' });
+      await again.ended();
+    });
+  });
+
+  test('can’t come back under another key with a link of that time, also where nobody can decide', async () => {
+    await trial({ ids: [1, 2], wiring: plain }, async (group) => {
+      const ada = group.peer(1);
+      const link = await ada.invite({ uses: 5 });
+      const another = await ada.invite();
+      const eve = comes(8, '--invite', link);
+      expect(await fateOf(eve)).toBe('in');
+      const removal = { cmd: 'remove', member: await keyOf(eve), ref: 'removal' };
+      ada.send({ ...removal, endsInvites: true });
+      await ada.event('accepted', ({ ref }) => ref === 'removal');
+      expect(await eve.event('error')).toMatchObject({ code: 'REMOVED' });
+      expect(await fateOf(comes(9, '--invite', link))).toBe('INVITE_REVOKED');
+      expect(await fateOf(comes(10, '--invite', another))).toBe('INVITE_REVOKED');
+      await group.peer(2).kill();
+      await ada.statusWhere('Ada is alone', ({ established }) => !established);
+      expect(await pretendToBeIn(ada, link, 9)).toMatchObject({ outcome: 'INVITE_REVOKED' });
+    });
+  });
+});

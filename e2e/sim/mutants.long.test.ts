@@ -1,0 +1,39 @@
+/** The scripts of the protocol can fail: on a core that was broken on purpose its script does. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { variants } from '../../shared/sim/mutants/index.ts';
+import { applyEdits, scriptFailure } from './mutants.ts';
+
+const protocol = new URL('../../shared/protocol/', import.meta.url);
+
+test('without an edit a script does not fail', async () => {
+  expect(await scriptFailure([], 'election/no-damage-without-a-quorum.txt')).toBeNull();
+});
+
+describe('every variant', () => {
+  test.each(variants)('$name still has the place that it breaks', ({ edits }) => {
+    for (const file of new Set(edits.map((edit) => edit.file))) {
+      const source = readFileSync(new URL(file, protocol), 'utf8');
+      expect(applyEdits(file, source, edits)).not.toBe(source);
+    }
+  });
+
+  test('has a name of its own', () => {
+    expect(new Set(variants.map(({ name }) => name)).size).toBe(variants.length);
+  });
+
+  const scripted = variants.flatMap(({ name, edits, script }) =>
+    script === null ? [] : [{ name, edits, script }],
+  );
+  test.each(scripted)('$name makes its script fail', async ({ edits, script }) => {
+    expect(await scriptFailure(edits, script)).not.toBeNull();
+  });
+});
+
+test('every rule of the specification is taken out by some variant', () => {
+  const specification = readFileSync(new URL('README.md', protocol), 'utf8');
+  const rules = [...specification.matchAll(/^\| ([SVE]\d{1,2}) \|/gm)].map(([, tag]) => tag);
+  const broken = variants.flatMap(({ breaks }) => breaks.match(/\b[SVE]\d{1,2}\b/g) ?? []);
+  expect(rules.length).toBeGreaterThan(20);
+  expect(rules.filter((tag) => !broken.includes(tag ?? ''))).toEqual([]);
+});

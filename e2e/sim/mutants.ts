@@ -1,0 +1,124 @@
+/**
+ * Makes a core from the source of shared/protocol with a few edits, and runs schedules on it until one
+ * fails, or its protocol script. The edits are made while the core is bundled; nothing on disk is touched.
+ */
+import { readFileSync } from 'node:fs';
+import { join, normalize } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Rolldown, build } from 'vite';
+import { rerender } from '../../shared/protocol/testing/script.ts';
+import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
+import { type SimOptions, drawOptions, withLiar } from '../../shared/sim/options.ts';
+import type { Outcome } from '../../shared/sim/simulator.ts';
+import type { Edit, Variant } from '../../shared/sim/mutants/index.ts';
+
+const protocol = fileURLToPath(new URL('../../shared/protocol', import.meta.url));
+
+/** The source of a file under shared/protocol with the edits for it made. */
+export function applyEdits(file: string, source: string, edits: readonly Edit[]): string {
+  let text = source;
+  for (const { find, replace } of edits.filter((edit) => edit.file === file)) {
+    const parts = text.split(find);
+    if (parts.length !== 2) {
+      throw new Error(`${file}: ${parts.length - 1} places to edit instead of one: ${find}`);
+    }
+    text = parts.join(replace);
+  }
+  return text;
+}
+
+/**
+ * Bundles a module that has this source, as if it lay in shared/protocol, with the edits made in what it
+ * imports, and loads the bundle.
+ */
+async function loadEdited<T>(source: string, edits: readonly Edit[]): Promise<T> {
+  const entry = join(protocol, 'edited.ts');
+  const edited = new Map(edits.map(({ file }) => [join(protocol, file), file]));
+  const result = await build({
+    configFile: false,
+    logLevel: 'error',
+    build: { ssr: true, write: false, minify: false, rolldownOptions: { input: entry } },
+    plugins: [
+      {
+        name: 'edited',
+        resolveId: (id) => (id === entry ? id : null),
+        load(id) {
+          if (id === entry) return source;
+          const file = edited.get(normalize(id));
+          return file === undefined ? null : applyEdits(file, readFileSync(id, 'utf8'), edits);
+        },
+      },
+    ],
+  });
+  const [chunk, ...others] = (result as Rolldown.RolldownOutput).output;
+  if (others.length > 0) throw new Error('a variant is more than one file');
+  const url = `data:text/javascript;base64,${Buffer.from(chunk.code).toString('base64')}`;
+  return (await import(url)) as T;
+}
+
+type Run = (options: SimOptions) => Outcome;
+
+/** The simulator with the core that the edits make: what its machines keep of the protocol can be edited, too. */
+async function editedRun(edits: readonly Edit[]): Promise<Run> {
+  type Edited = Pick<typeof import('../../shared/protocol/replica.ts'), 'Replica'> &
+    Pick<typeof import('../../shared/protocol/membership/membership.ts'), 'foundGroup'> &
+    Pick<typeof import('../../shared/sim/simulator.ts'), 'runSchedule'>;
+  const { Replica, foundGroup, runSchedule } = await loadEdited<Edited>(
+    `export { Replica } from './replica.ts';
+     export { foundGroup } from './membership/membership.ts';
+     export { runSchedule } from '../sim/simulator.ts';`,
+    edits,
+  );
+  const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
+  return (options) => runSchedule(core, options);
+}
+
+/** What a variant's protocol script says of it: what was thrown, or what it shows now; null if all is as written. */
+export async function scriptFailure(
+  edits: readonly Edit[],
+  script: string,
+): Promise<string | null> {
+  const text = readFileSync(join(protocol, 'testdata', script), 'utf8');
+  type Edited = Pick<typeof import('../../shared/protocol/testing/interaction.ts'), 'Interaction'>;
+  const { Interaction } = await loadEdited<Edited>(
+    `export { Interaction } from './testing/interaction.ts';`,
+    edits,
+  );
+  const interaction = new Interaction();
+  try {
+    rerender(text, (commands, written) => {
+      const shown = interaction.execute(commands);
+      const lines = shown.length === 0 ? ['ok'] : shown;
+      if (lines.join('\n') !== written.join('\n')) throw new Error(lines.join('\n'));
+      return lines;
+    });
+    return null;
+  } catch (error) {
+    return String(error);
+  }
+}
+
+/** How a broken core was caught. */
+export interface Caught {
+  /** Schedules run, the failing one included. */
+  readonly schedules: number;
+  readonly seed: number;
+  readonly failure: NonNullable<Outcome['failure']>;
+}
+
+function optionsOf({ weights, amnesia = false, liars }: Variant, seed: number): SimOptions {
+  const drawn = drawOptions(seed, 1_000);
+  const options = { ...drawn, amnesia, weights: { ...drawn.weights, ...weights } };
+  return liars === true ? withLiar(options) : options;
+}
+
+/** Runs schedules of a variant until one fails; null if none of `max` does. */
+export async function hunt(variant: Variant, max: number, firstSeed = 1): Promise<Caught | null> {
+  const run = await editedRun(variant.edits);
+  for (let i = 0; i < max; i++) {
+    const seed = firstSeed + i;
+    const { failure } = run(optionsOf(variant, seed));
+    if (failure !== null) return { schedules: i + 1, seed, failure };
+  }
+  return null;
+}

@@ -1,0 +1,22 @@
+/**
+ * The simulator can fail: it catches a core that was broken on purpose within a number of schedules. `npm run sim --
+ * --variants` prints how many it took.
+ */
+import { expect, test } from 'vitest';
+import { variants } from '../../shared/sim/mutants/index.ts';
+import { hunt } from './mutants.ts';
+
+const hunted = variants.flatMap((each) =>
+  each.within === null ? [] : [[each.name, each.within, each] as const],
+);
+
+/** Milliseconds; a thousand schedules take seconds, and more on a machine that is busy with other tests. */
+const HUNT_MS = 120_000;
+
+test.each(hunted)(
+  'the simulator catches %s within %i schedules',
+  async (_, within, variant) => {
+    expect(await hunt(variant, within, variant.seed)).not.toBeNull();
+  },
+  HUNT_MS,
+);

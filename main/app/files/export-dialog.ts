@@ -1,0 +1,50 @@
+/** Exporting a conversation: where to, in which form, and what people are told when it fails. */
+import type { BrowserWindow } from 'electron';
+import { dialog } from 'electron';
+import type { ExportForm } from '../../../shared/ipc/contract.ts';
+import type { NodeError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { fitLength } from '../../../shared/markup/truncate.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { FORMS } from '../../export/formats.ts';
+import { saveAs } from '../../export/atomic-write.ts';
+import { Interrupted, type Source } from '../../export/source.ts';
+
+/** Asks where a conversation of this name shall be saved; null if nowhere. */
+export async function askWhere(
+  window: BrowserWindow,
+  title: string,
+  form: ExportForm,
+): Promise<string | null> {
+  const { ending } = FORMS[form];
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    title: t.export.dialog,
+    defaultPath: `${fileName(title)}.${ending}`,
+    filters: [{ name: t.export.forms[form].name, extensions: [ending] }],
+  });
+  return canceled || filePath === '' ? null : filePath;
+}
+
+/** Writes it. The file is there once all of it is. */
+export async function exportTo(
+  path: string,
+  source: Source,
+  form: ExportForm,
+): Promise<Result<null, NodeError>> {
+  try {
+    await saveAs(path, FORMS[form].write(source));
+    return ok(null);
+  } catch (error) {
+    if (error instanceof Interrupted) {
+      return err({ code: 'NOT_READY', message: t.export.interrupted, fatal: false });
+    }
+    const message = t.export.failed(path, (error as Error).message);
+    return err({ code: 'DISK', message, fatal: false });
+  }
+}
+
+/** The name of a group as a file name that every system accepts. */
+function fileName(title: string): string {
+  const name = title.replaceAll(/[\\/:*?"<>|\p{Cc}\p{Cf}]+/gu, ' ').replace(/^[\s.]+/, '');
+  return fitLength(name, 80).trimEnd() || t.export.fileName;
+}

@@ -1,0 +1,31 @@
+/** Saves files that came with messages, where somebody wants them. */
+import type { BrowserWindow } from 'electron';
+import { app, dialog } from 'electron';
+import { join } from 'node:path';
+import { savedNameOf } from '../../../shared/files/names.ts';
+import type { NodeError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { saveAs } from '../../export/atomic-write.ts';
+import { markAsForeign } from '../../platform/fs/quarantine.ts';
+import { piecesOf, type WholeFile } from '../../peer/files/complete-file.ts';
+
+/** Asks where a file of this name shall be saved; null if nowhere. The system's dialog asks before it replaces one. */
+export async function askWhereFile(window: BrowserWindow, name: string): Promise<string | null> {
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    title: t.files.saveAs,
+    defaultPath: join(app.getPath('downloads'), savedNameOf(name)),
+  });
+  return canceled || filePath === '' ? null : filePath;
+}
+
+export async function saveFile(path: string, file: WholeFile): Promise<Result<null, NodeError>> {
+  try {
+    await saveAs(path, piecesOf(file));
+    await markAsForeign(path);
+    return ok(null);
+  } catch (error) {
+    const message = t.export.failed(path, (error as Error).message);
+    return err({ code: 'DISK', message, fatal: false });
+  }
+}

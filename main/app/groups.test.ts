@@ -1,0 +1,1007 @@
+/** The groups of an app, on nodes whose every word the test speaks. */
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { GroupRef, Identity, PageEvent } from '../../shared/ipc/contract.ts';
+import type { DeadEnd, SendOutcome } from '../../shared/model.ts';
+import { keyOf } from '../../shared/protocol/testing/entries.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { encodeText, type Text } from '../../shared/record/contents.ts';
+import {
+  FILING,
+  DELETION,
+  deletionOf,
+  GROUP_NAME,
+  REFERRING_TEXT,
+} from '../../shared/record/record.ts';
+import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
+import { ok } from '../../shared/result.ts';
+import { formatInvite } from '../peer/keys/invite.ts';
+import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
+import { createLogger } from '../platform/logger.ts';
+import type { Correction } from '../../shared/view/changes.ts';
+import type { News } from '../peer/groups/notifier.ts';
+import { readCommandLine } from './command-line.ts';
+import { takeFirstStep } from './startup-action.ts';
+import { setAside } from '../peer/groups/group-folders.ts';
+import { openGroups, type GroupRecord, type Groups } from '../peer/groups/settings-store.ts';
+import type { Home } from '../peer/groups/group-manager.ts';
+import { atHome, lookAt } from '../peer/groups/testing/group-fixture.ts';
+import type { Viewer } from '../peer/groups/window/window-session.ts';
+import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
+import { encodeFiling } from '../../shared/record/topic.ts';
+
+const log = createLogger({ level: 'silent' });
+const ada: Identity = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
+const beginning = { ...ada, groupName: 'Lab' };
+const form = { ...ada, seed: '127.0.0.1:6009', invite: '', code: '' };
+const record: GroupRecord = {
+  ...ada,
+  ref: 'known',
+  group: 'aa',
+  title: '',
+  openedAt: 1,
+  activeAt: 1,
+  readTo: null,
+  announced: null,
+  joinedAt: 1,
+  people: {},
+  compared: [],
+  diverged: false,
+};
+
+let root: string;
+let groups: Groups;
+let sent: PageEvent[];
+/** Groups whose keys were removed. */
+let forgotten: string[];
+let node: FakeNode;
+/** What might be announced. */
+let news: News[];
+/** What became of it. */
+let corrections: Correction[];
+/** What the groups are called that have let this user in. */
+let entered: string[];
+let home: Home;
+let viewer: Viewer;
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
+  groups = openGroups(root, log);
+  sent = [];
+  forgotten = [];
+  news = [];
+  corrections = [];
+  entered = [];
+  node = new FakeNode();
+  begin();
+});
+
+afterEach(async () => {
+  vi.useRealTimers();
+  await home.leave();
+  groups.flush();
+  rmSync(root, { recursive: true });
+});
+
+/** An app on what this machine remembers. */
+function begin(): void {
+  ({ home, viewer } = atHome(node.open, groups, {
+    forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
+    send: (event) => void sent.push(event),
+    announcer: {
+      hear: (one) => void news.push(one),
+      correct: (_, one) => void corrections.push(one),
+      letIn: (_, title) => void entered.push(title),
+      seen: () => undefined,
+      turned: () => undefined,
+    },
+  }));
+}
+
+/** The app shows what it shows first, with these words on its command line. */
+function showFirst(...words: readonly string[]): Promise<void> {
+  const readClipboard = (): Promise<string> => Promise.resolve('');
+  return takeFirstStep({ home, viewer, groups, readClipboard }, readCommandLine(words));
+}
+
+/** An app that knows these groups already. */
+function know(...records: readonly Partial<GroupRecord>[]): void {
+  for (const one of records) groups.rememberGroup({ ...record, ...one });
+  begin();
+}
+
+/** A promise, and what resolves it. */
+function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
+  let open: () => void = () => undefined;
+  const passed = new Promise<void>((resolve) => {
+    open = resolve;
+  });
+  return { open, passed };
+}
+
+/** What is on screen: the selected group's phase, or the first card. */
+function shown(): object {
+  const { selected, start } = viewer.view();
+  return selected === null ? { kind: 'start', ...start } : (home.get(selected)?.phase ?? {});
+}
+
+function selected(): GroupRef {
+  return viewer.view().selected ?? 'none';
+}
+
+function phases(): string[] {
+  return sent.flatMap((event) => (event.kind === 'phase-changed' ? [event.payload.kind] : []));
+}
+
+async function untilShown(part: object): Promise<void> {
+  await vi.waitFor(() => expect(shown()).toMatchObject(part));
+}
+
+async function openGroup(): Promise<GroupRef> {
+  const before = node.opened.length;
+  const started = viewer.startGroup(beginning);
+  await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
+  node.tell(ready);
+  expect(await started).toEqual(ok(null));
+  await untilShown({ kind: 'open' });
+  return selected();
+}
+
+describe('starting', () => {
+  test('a new group opens in a folder of its own and is remembered', async () => {
+    const ref = await openGroup();
+    const { group, key } = ready;
+    expect(shown()).toEqual({ kind: 'open', self: ada, key, group });
+    expect(groups.groups()).toMatchObject([{ ...ada, group, ref }]);
+    expect(node.options).toMatchObject({ data: groups.folderOf(ref), groupName: 'Lab' });
+    node.tell({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
+    expect(viewer.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
+  });
+
+  test('a group that does not start leaves no folder, and names the field to mend', async () => {
+    node.refusal = 'PORT_IN_USE';
+    const refused = await viewer.startGroup(beginning);
+    expect(refused).toMatchObject({ error: { field: 'port' } });
+    expect(existsSync(node.options?.data ?? '')).toBe(false);
+    expect(viewer.view().groups).toEqual([]);
+    node.refusal = null;
+    await openGroup();
+  });
+
+  test('a port that the app chose itself is changed without a word when somebody else has taken it', async () => {
+    const { port } = viewer.view().start.proposed;
+    node.early = [ready];
+    node.taken = port;
+    expect(await viewer.startGroup({ ...beginning, port })).toEqual(ok(null));
+    expect(node.opened.map((options) => options.port)).toEqual([port, 0]);
+    expect(shown()).toMatchObject({ kind: 'open' });
+  });
+
+  test.each([null, 'DISK'] as const)(
+    'what is left while its node starts leaves nothing behind, whatever becomes of it: %s',
+    async (refusal) => {
+      const starting = gate();
+      node.started = starting.passed;
+      node.refusal = refusal;
+      const joining = viewer.joinGroup(form);
+      await vi.waitFor(() => expect(node.opened).toHaveLength(1));
+      const leaving = home.leave();
+      starting.open();
+      await Promise.all([joining, leaving]);
+      expect(phases()).toEqual([]);
+      expect(node.closed).toBe(refusal === null ? 1 : 0);
+      expect(existsSync(node.options?.data ?? '')).toBe(false);
+      expect(await viewer.startGroup(beginning)).toMatchObject({ error: { code: 'NOT_READY' } });
+      expect(node.opened).toHaveLength(1);
+    },
+  );
+});
+
+describe('groups of this machine', () => {
+  test('are opened as they were, but for what the command line says of the first', async () => {
+    know({ openedAt: 2 }, { ref: 'other', id: 9, name: 'A.' });
+    node.status = (commit) => statusAt(commit, 'Ada L.');
+    node.early = [{ ...ready, port: 6011 }];
+    await showFirst('--name', 'Ada L.', '--port', '6011');
+    expect(shown()).toMatchObject({ kind: 'open', self: { name: 'Ada L.', port: 6011 } });
+    await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+    const { host } = ada;
+    expect(node.opened).toMatchObject([
+      { data: groups.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
+      // The folder's name and port, or a free one.
+      { data: groups.folderOf('other'), id: 9, name: null, host, port: 0 },
+    ]);
+    expect(groups.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
+  });
+
+  test('open together', async () => {
+    know({}, { ref: 'second' }, { ref: 'third' });
+    const starting = gate();
+    node.started = starting.passed;
+    node.early = [ready];
+    const opening = home.openAll();
+    expect(home.list().map(({ phase }) => phase.kind)).toEqual(['opening', 'opening', 'opening']);
+    expect(node.opened).toHaveLength(3);
+    starting.open();
+    await opening;
+  });
+
+  test('do not mind a damaged one, which says so and can be tried again or left', async () => {
+    know({ openedAt: 2 }, { ref: 'damaged', group: 'bb' });
+    node.refusals.set('damaged', 'CORRUPT');
+    node.early = [ready];
+    await showFirst();
+    await vi.waitFor(() => expect(home.get('damaged')?.phase.kind).toBe('ended'));
+    expect(viewer.view()).toMatchObject({
+      selected: 'known',
+      groups: [
+        { ref: 'known', state: 'open', trouble: null },
+        { ref: 'damaged', state: 'ended', trouble: 'Its data is damaged' },
+      ],
+    });
+    viewer.select('damaged');
+    expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
+    node.refusals.clear();
+    node.early = [{ ...ready, group: 'bb' }];
+    await home.get('damaged')?.reopen();
+    expect(shown()).toMatchObject({ kind: 'open' });
+    await viewer.leaveGroup({ group: 'damaged' });
+    expect(viewer.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
+    expect(existsSync(groups.folderOf('damaged'))).toBe(false);
+    expect(groups.group('damaged')).toBeNull();
+    expect(forgotten).toEqual(['bb']);
+  });
+
+  test('data that was left for good is gone after the next start, whatever came in between', async () => {
+    know({});
+    mkdirSync(groups.folderOf('left'), { recursive: true });
+    await setAside(groups.folderOf('left'));
+    node.early = [ready];
+    await home.openAll();
+    expect(readdirSync(groups.folder)).toEqual(['known']);
+  });
+
+  test('one whose folder was emptied is not taken for the new group that a node makes there', async () => {
+    know({});
+    node.early = [{ ...ready, group: 'bb' }];
+    await showFirst();
+    expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
+    expect(groups.group('known')).toMatchObject({ group: 'aa' });
+    expect(node.closed).toBe(1);
+  });
+
+  test('all stay open while another one is on screen, which is told in full', async () => {
+    know({ openedAt: 2 }, { ref: 'other' });
+    node.early = [ready];
+    await showFirst();
+    await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+    await viewer.getSnapshot({ group: 'known' });
+    sent.length = 0;
+    node.finalise([entryAt(1, { author: keyOf(2), sentAt: Date.now() + 1 })], 'other');
+    await vi.waitFor(() => expect(viewer.view().groups[0]).toMatchObject({ unread: 1 }));
+    await vi.waitFor(() =>
+      expect(sent.at(-1)).toMatchObject({
+        payload: {
+          groups: [{ ref: 'other', unread: 1, newest: { text: 'text 1' } }, { unread: 0 }],
+        },
+      }),
+    );
+    expect(new Set(sent.map(({ kind }) => kind))).toEqual(new Set(['app-changed']));
+    viewer.select('other');
+    expect(await viewer.getSnapshot({ group: 'other' })).toMatchObject({
+      conversation: { rows: [{ text: 'text 1' }] },
+      unread: null,
+    });
+    expect(node.closed).toBe(0);
+    home.get('other')?.markRead({ seq: 1 });
+    expect(await viewer.getSnapshot({ group: 'other' })).toMatchObject({
+      unread: { count: 0, first: null },
+    });
+    expect(viewer.view().groups[0]).toMatchObject({ unread: 0 });
+  });
+});
+
+test('two windows look at different groups of one user', async () => {
+  know({ openedAt: 2 }, { ref: 'other' });
+  node.early = [ready];
+  await showFirst();
+  await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+  const heard: PageEvent[] = [];
+  const second = lookAt(home, groups, { send: (event) => void heard.push(event) });
+  second.select('other');
+  expect([viewer.selected, second.selected]).toEqual(['known', 'other']);
+  node.finalise([entryAt(1)], 'other');
+  const isAboutRows = ({ kind }: PageEvent): boolean => kind === 'rows-changed';
+  await vi.waitFor(() => expect(heard.filter(isAboutRows)).toMatchObject([{ group: 'other' }]));
+  expect(sent.filter(isAboutRows)).toEqual([]);
+});
+
+test('what others have said since this user came is announced once', async () => {
+  const members = [{ id: 7, key: keyOf(7), name: 'Ada', address: '', voter: true, joined: 1 }];
+  node.status = (commit) => ({ ...statusAt(commit), members });
+  await openGroup();
+  const say = (seq: number, text: string, part: Partial<Entry> = {}): void => {
+    const body = unsignedText(Buffer.from(text));
+    node.finalise([entryAt(seq, { author: keyOf(2), sentAt: Date.now() + 1, body, ...part })]);
+  };
+  say(1, 'before');
+  say(2, 'hi');
+  say(3, 'mine', { author: keyOf(7) });
+  say(4, '', { body: unsigned(GROUP_NAME, Buffer.from('Lab')) });
+  const said = { kind: 'text', text: 'waits' } as const;
+  const waiting = { id: entryAt(5).id, author: keyOf(2), said, sentAt: Date.now() + 1, n: 1 };
+  node.tell({ kind: 'provisional', message: waiting });
+  say(5, 'waits');
+  const told = news.map(({ isMissed, text }) => [text, isMissed]);
+  expect(told).toEqual([
+    ['hi', false],
+    ['waits', false],
+  ]);
+});
+
+test('a message with an old time was missed only if this peer had to catch up: the clock may be slow', async () => {
+  const ben = { id: 2, key: keyOf(2), connected: true, suspected: false, phi: 0, rttMs: 1 };
+  node.status = (commit) => ({ ...statusAt(commit), peers: [{ ...ben, commit: 2 }] });
+  await openGroup();
+  for (const seq of [1, 2, 3]) {
+    node.finalise([entryAt(seq, { author: ben.key, sentAt: Date.now() - 90_000 })]);
+  }
+  expect(news.map(({ isMissed }) => isMissed)).toEqual([true, true, false]);
+  await vi.waitFor(() => {
+    const told = sent.flatMap(({ kind, payload }) =>
+      kind === 'rows-changed' ? [[payload.seq, payload.missedTo]] : [],
+    );
+    expect(told).toContainEqual([3, 2]);
+  });
+});
+
+describe('a wrong clock', () => {
+  const error = { code: 'CLOCK', message: 'for the log', fatal: false } as const;
+  const words = { code: 'CLOCK', message: expect.stringMatching(/^The clock of this computer/) };
+
+  test('is told by whichever group is on screen', async () => {
+    know({ openedAt: 2 }, { ref: 'other' });
+    node.early = [ready];
+    await showFirst();
+    await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+    node.tell({ kind: 'error', error }, 'other');
+    const told = () => sent.filter(({ kind }) => kind === 'error-reported');
+    await vi.waitFor(() => expect(told()).toMatchObject([{ group: 'known' }]));
+    expect(told()).toMatchObject([{ payload: words }]);
+  });
+
+  test('is told when the group has let somebody in, though it was noticed before', async () => {
+    await viewer.joinGroup(form);
+    node.tell({ kind: 'error', error });
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    expect(await viewer.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
+  });
+});
+
+test('an answer that is deleted at once is not announced, though its question has to be looked up', async () => {
+  await openGroup();
+  const ben = { author: keyOf(2), sentAt: Date.now() + 1 };
+  const { id } = entryAt(2);
+  const answer = encodeText({ re: entryAt(1).id, text: 'no' });
+  node.finalise([
+    entryAt(1),
+    entryAt(2, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
+    entryAt(3, { ...ben, body: unsigned(DELETION, deletionOf(id)) }),
+    entryAt(4, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
+  ]);
+  await vi.waitFor(() => expect(news).toMatchObject([{ message: entryAt(4).id }]));
+  expect(corrections).toEqual([{ kind: 'deletion', message: id, author: keyOf(2) }]);
+});
+
+describe('joining', () => {
+  const noAnswer = { code: 'UNREACHABLE', message: 'for the log', fatal: false } as const;
+
+  test('says what does not answer, goes on trying, and opens when it does', async () => {
+    expect(await viewer.joinGroup(form)).toEqual(ok(null));
+    expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
+    const error = { ...noAnswer, about: 'home:6001' };
+    node.tell({ kind: 'error', error });
+    expect(shown()).toMatchObject({
+      kind: 'joining',
+      notice: 'home:6001 does not answer; still trying.',
+    });
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    // From now on the list of people says who is away.
+    node.tell({ kind: 'error', error });
+    expect(await viewer.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
+    expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
+  });
+
+  test.each([form.seed, `7:${'a'.repeat(64)}.dht.alt:1`])(
+    'needs no other click after a member nearby has let somebody in: %s',
+    async (seed) => {
+      const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
+      await viewer.enterNearby(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      expect(node.options).toMatchObject({ name: 'Cleo' });
+      expect(shown()).toMatchObject({ kind: 'joining' });
+    },
+  );
+
+  test('has the name in the list that the invitation gives it', async () => {
+    const group = new Uint8Array(16).fill(1);
+    const to = { group, name: 'Old friends', seeds: [form.seed] };
+    const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
+    await viewer.joinGroup({ ...form, seed: '', invite });
+    const card = { name: 'Old friends', group: '01'.repeat(16), trouble: null };
+    expect(viewer.view().groups).toMatchObject([card]);
+  });
+
+  test('tells who has invited, and that the group has let this user in', async () => {
+    const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
+    const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
+    await viewer.joinGroup({ ...form, seed: '', invite });
+    const invited = { by: 'Ben', to: 'Old friends' };
+    expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
+    const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
+    node.tell({ kind: 'error', error: blocked });
+    expect(shown()).toMatchObject({ notice: expect.stringMatching(/offline/), isHere: true });
+    node.tell({ kind: 'error', error: { ...noAnswer, about: form.seed } });
+    expect(shown()).toMatchObject({ kind: 'joining', notice: expect.any(String), invited });
+    expect(shown()).not.toHaveProperty('isHere');
+    expect(entered).toEqual([]);
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    expect(entered).toEqual(['Old friends']);
+    node.tell({ kind: 'closed' });
+    viewer.select(selected());
+    await home.get(selected())?.reopen();
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    expect(entered).toEqual(['Old friends']);
+  });
+
+  test('says what did not answer while the node was starting, too', async () => {
+    const error = { ...noAnswer, about: 'home:6001' };
+    node.early = [{ kind: 'error', error }];
+    expect(await viewer.joinGroup(form)).toEqual(ok(null));
+    expect(shown()).toMatchObject({
+      kind: 'joining',
+      notice: 'home:6001 does not answer; still trying.',
+    });
+  });
+
+  test('says of several addresses what the likeliest one leads to', async () => {
+    await viewer.joinGroup(form);
+    const lead = (about: string, deadEnd: DeadEnd): void =>
+      node.tell({ kind: 'error', error: { ...noAnswer, about, deadEnd } });
+    lead('10.0.0.2:6001', 'itself');
+    expect(shown()).toMatchObject({
+      notice: '10.0.0.2:6001 is this computer; still trying.',
+      deadEnd: 'itself',
+    });
+    lead('10.0.0.3:6001', 'silent');
+    lead('172.17.0.1:6001', 'others');
+    const notice = '10.0.0.3:6001 does not answer; still trying.';
+    expect(shown()).toMatchObject({ notice, deadEnd: 'silent' });
+  });
+
+  test('an invitation that leads through the internet is not given up for a stranger nearby', async () => {
+    const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
+    const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
+    await viewer.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
+    const error = { ...noAnswer, about: '10.0.0.2:6001', deadEnd: 'itself' } as const;
+    node.tell({ kind: 'error', error });
+    expect(shown()).toMatchObject({ kind: 'joining', notice: null });
+  });
+
+  test('the first reason why a node fails while it starts goes back to the form', async () => {
+    node.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
+      return { kind: 'error', error: { code, message: 'words', fatal: true } };
+    });
+    expect(await viewer.joinGroup(form)).toMatchObject({ error: { code: 'NOT_INVITED' } });
+    expect(viewer.view()).toMatchObject({ selected: null, groups: [] });
+    expect(node.closed).toBe(1);
+    expect(existsSync(node.options?.data ?? '')).toBe(false);
+  });
+
+  test('a cancelled join leaves nothing behind and is not heard again', async () => {
+    await viewer.joinGroup(form);
+    await viewer.cancelJoin({ group: selected() });
+    await untilShown({ kind: 'start', error: null, proposed: ada });
+    expect(node.closed).toBe(1);
+    expect(existsSync(node.options?.data ?? '')).toBe(false);
+    node.tell(ready);
+    node.fail('NOT_INVITED');
+    expect(viewer.view()).toMatchObject({ selected: null, groups: [], start: { error: null } });
+  });
+
+  /** The app ends, and starts again. */
+  async function restart(): Promise<void> {
+    await home.leave();
+    groups = openGroups(root, log);
+    begin();
+    await showFirst();
+  }
+
+  test('goes on at the next start, and is forgotten once the group has answered', async () => {
+    await viewer.joinGroup({ ...form, id: null, code: 'K7QF' });
+    await restart();
+    await untilShown({ kind: 'joining', target: form.seed });
+    const { host, name } = ada;
+    expect(node.opened).toHaveLength(2);
+    // The folder's port, or a free one.
+    expect(node.options).toMatchObject({ host, name, port: 0, seeds: [form.seed], code: 'K7QF' });
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    expect(openGroups(root, log).joins()).toEqual([]);
+    await restart();
+    expect(viewer.view().groups).toHaveLength(1);
+  });
+
+  test('goes on waiting where another program has taken its port meanwhile', async () => {
+    await viewer.joinGroup(form);
+    node.taken = form.port;
+    await restart();
+    await untilShown({ kind: 'joining', target: form.seed });
+  });
+
+  test.each(['cancelled', 'refused'])('does not go on after it was %s', async (how) => {
+    await viewer.joinGroup(form);
+    if (how === 'cancelled') await viewer.cancelJoin({ group: selected() });
+    else node.fail('INVITE_USED');
+    await restart();
+    expect(viewer.view()).toMatchObject({ selected: null, groups: [] });
+    for (const file of readdirSync(root, { withFileTypes: true })) {
+      if (file.isFile())
+        expect(readFileSync(join(root, file.name), 'utf8')).not.toContain(form.seed);
+    }
+  });
+
+  describe('with messages that were written meanwhile', () => {
+    const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: [form.seed] };
+    const invited = {
+      ...form,
+      seed: '',
+      invite: formatInvite({ ...to, ticket: ticketBy(founder) }),
+    };
+
+    function filesWith(text: string): readonly string[] {
+      groups.flush();
+      const files = readdirSync(root).filter((name) => name.endsWith('.json'));
+      return files.filter((name) => readFileSync(join(root, name), 'utf8').includes(text));
+    }
+
+    test('keeps them over a restart, and sends each once when the group answers', async () => {
+      await viewer.joinGroup(invited);
+      for (const text of ['Hello', 'Oops', 'I am Tess'])
+        viewer.sendEarly({ group: selected(), text });
+      viewer.deleteEarly({ group: selected(), index: 1 });
+      await restart();
+      await untilShown({ kind: 'joining' });
+      expect(viewer.view().groups).toMatchObject([{ early: ['Hello', 'I am Tess'] }]);
+      node.tell(ready);
+      await untilShown({ kind: 'open' });
+      viewer.sendEarly({ group: selected(), text: 'Just now' });
+      await vi.waitFor(() => expect(node.said).toEqual(['Hello', 'I am Tess', 'Just now']));
+      await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
+    });
+
+    test('sends them with the next invitation if the first one is refused', async () => {
+      await viewer.joinGroup(invited);
+      viewer.sendEarly({ group: selected(), text: 'Hello' });
+      node.fail('INVITE_EXPIRED');
+      await untilShown({ kind: 'start' });
+      node.early = [ready];
+      await viewer.joinGroup(invited);
+      await vi.waitFor(() => expect(node.said).toEqual(['Hello']));
+    });
+
+    test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
+      await viewer.joinGroup(asked);
+      viewer.sendEarly({ group: selected(), text: 'Hello' });
+      viewer.saveDraft({ group: selected(), text: 'Hello again' });
+      await viewer.cancelJoin({ group: selected() });
+      expect(filesWith('Hello')).toEqual([]);
+    });
+  });
+
+  test('goes on with the newest invite to a group, and with that alone', async () => {
+    const to = { group: Buffer.alloc(16, 0xaa), name: '' };
+    const [old, newer] = ['old:1', 'new:1'].map((seed) =>
+      formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
+    );
+    for (const invite of [old, newer])
+      await viewer.joinGroup({ ...form, seed: '', invite: invite ?? '' });
+    expect(viewer.view().groups).toHaveLength(1);
+    expect(groups.joins()).toMatchObject([{ invite: newer }]);
+  });
+
+  test('who starts a group leads it; who joins is lower, and goes on under another id if it has to', async () => {
+    await viewer.startGroup({ ...beginning, id: null });
+    const founder = node.options?.id ?? 0;
+    await viewer.joinGroup({ ...form, id: null });
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    const { id, data } = node.options ?? { id: 0, data: '' };
+    expect(id).toBeLessThan(founder);
+    node.early = [{ ...ready, id: 8 }];
+    node.fail('ID_TAKEN');
+    await untilShown({ kind: 'open', self: { id: 8 } });
+    expect(node.options).toMatchObject({ data });
+    expect(node.options?.id).not.toBe(id);
+    expect(phases()).not.toContain('ended');
+  });
+
+  test('an old copy of the data is opened again, under the id that it has then', async () => {
+    await viewer.startGroup(beginning);
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    node.early = [{ ...ready, id: 8 }];
+    node.tell({ kind: 'error', error: { code: 'ROLLED_BACK', message: 'words', fatal: false } });
+    await untilShown({ kind: 'open', self: { id: 8 } });
+    expect(phases()).not.toContain('ended');
+  });
+
+  test('an invite to a group of this app shows that group, unless it has stopped', async () => {
+    const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: ['h:1'] };
+    const link = formatInvite({ ...to, ticket: ticketBy(founder) });
+    const group = 'aa'.repeat(16);
+    know({ group });
+    node.early = [{ ...ready, group }];
+    viewer.select(null);
+    await viewer.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    expect([selected(), home.knownBy(link)?.ref]).toEqual(['known', 'known']);
+    // Nobody was reached there: the addresses in the link may be newer.
+    expect(node.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
+    const { id, key } = statusAt(1);
+    const self = { id, key, name: 'Ada', address: '', voter: false, removed: true } as const;
+    node.tell({ kind: 'status', status: { ...statusAt(1), members: [self] } });
+    expect(home.knownBy(link)).toBeNull();
+    node.tell({ kind: 'status', status: statusAt(1) });
+    expect(home.knownBy(link)?.ref).toBe('known');
+    node.fail('CORRUPT');
+    expect(home.knownBy(link)).toBeNull();
+    await viewer.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    expect(node.options).toMatchObject({ id: 9, invite: link });
+    expect(viewer.view().groups).toHaveLength(2);
+  });
+
+  test.each([
+    ['NOT_INVITED', 'code'],
+    ['ID_TAKEN', 'id'],
+    ['VERSION', 'seed'],
+  ] as const)('%s goes back to the form, at %s', async (code, field) => {
+    await viewer.joinGroup(form);
+    node.fail(code);
+    await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
+    expect(existsSync(node.options?.data ?? '')).toBe(false);
+    expect(phases()).not.toContain('ended');
+  });
+
+  test('what fails while another group is on screen is told on its card, and then by the form', async () => {
+    const ref = await openGroup();
+    await viewer.joinGroup(form);
+    const failing = selected();
+    viewer.select(ref);
+    node.fail('NOT_INVITED');
+    const trouble = expect.stringContaining('has not been in that group');
+    await vi.waitFor(() =>
+      expect(viewer.view().groups).toContainEqual(
+        expect.objectContaining({ ref: failing, trouble }),
+      ),
+    );
+    expect(selected()).toBe(ref);
+    viewer.select(failing);
+    expect(shown()).toMatchObject({ kind: 'start', error: { code: 'NOT_INVITED' } });
+    expect(viewer.view().groups).toHaveLength(1);
+  });
+});
+
+describe('an open group', () => {
+  test('is the only door for people who are invited, until somebody else is here', async () => {
+    const started = viewer.startGroup(beginning);
+    await vi.waitFor(() => expect(node.opened).toHaveLength(1));
+    node.tell({ ...ready, host: '0.0.0.0' });
+    await started;
+    expect(home.onlyDoors.map(({ ref }) => ref)).toEqual([selected()]);
+    const seen = { connected: true, suspected: false, phi: 0, rttMs: 1, commit: 0 };
+    node.status = (commit) => ({ ...statusAt(commit), peers: [{ id: 8, key: keyOf(8), ...seen }] });
+    expect(home.onlyDoors).toEqual([]);
+  });
+
+  test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
+    node.stored = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
+    const started = viewer.startGroup(beginning);
+    await vi.waitFor(() => expect(node.options).not.toBeNull());
+    node.tell({ ...ready, commit: 300 });
+    node.finalise([entryAt(301)]);
+    await started;
+    node.finalise([entryAt(302)]);
+    const last = async () => (await viewer.getSnapshot({ group: selected() }))?.conversation;
+    await vi.waitFor(async () => expect(await last()).toMatchObject({ places: 302 }));
+    const rows = (await last())?.rows ?? [];
+    expect(rows.map((each) => each.seq)).toEqual(
+      Array.from({ length: 200 }, (_, index) => index + 103),
+    );
+    expect(await home.get(selected())?.participant?.loadRows({ from: 1, limit: 2 })).toMatchObject([
+      { seq: 1 },
+      { seq: 2 },
+    ]);
+  });
+
+  test('a message waits until its row is there, and is told to be accepted before that', async () => {
+    const ref = await openGroup();
+    await viewer.getSnapshot({ group: ref });
+    sent.length = 0;
+    const { id, author, sentAt } = entryAt(2);
+    const said = { kind: 'text', text: 'text 2' } as const;
+    const waiting = { id, author, said, sentAt, n: null };
+    node.finalise([entryAt(1)]);
+    node.tell({ kind: 'accepted', message: waiting, ref: null });
+    expect((await viewer.getSnapshot({ group: ref }))?.waiting).toEqual([waiting]);
+    node.finalise([entryAt(2)]);
+    expect(home.get(ref)?.view().waiting).toEqual([waiting]);
+    node.finalise([entryAt(3)]);
+    await vi.waitFor(async () => {
+      expect(await viewer.getSnapshot({ group: ref })).toMatchObject({
+        waiting: [],
+        conversation: { places: 3 },
+      });
+    });
+    const told = sent.flatMap((event) => {
+      if (event.kind === 'message-accepted') return ['accepted'];
+      return event.kind === 'rows-changed' ? event.payload.settled : [];
+    });
+    expect(told).toEqual(['accepted', id]);
+  });
+
+  test('what was read while it waited is no news when it is final', async () => {
+    know({ readTo: 1 });
+    node.stored = [entryAt(1)];
+    node.early = [{ ...ready, commit: 1 }];
+    await showFirst();
+    const group = home.get('known');
+    const unread = () => viewer.view().groups[0]?.unread;
+    const ben = { author: keyOf(2), said: { kind: 'text', text: 'hi' }, n: 1 } as const;
+    const tell = (seq: number): void => {
+      const { id, sentAt } = entryAt(seq);
+      node.tell({ kind: 'provisional', message: { ...ben, id, sentAt } });
+    };
+    tell(2);
+    expect(unread()).toBe(1);
+    group?.markRead({ seq: 1 });
+    tell(3);
+    node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
+    await vi.waitFor(() => expect(group?.view().conversation.places).toBe(4));
+    await group?.count();
+    expect(group?.view().unread).toEqual({ count: 2, first: 3, calls: 0 });
+    expect(unread()).toBe(2);
+  });
+
+  test('a muted topic is neither announced nor counted, and a topic is read by itself', async () => {
+    const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
+    const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
+    node.status = (commit) => ({ ...statusAt(commit), topics });
+    const group = home.get(await openGroup());
+    await group?.muteTopic({ topic: food, isMuted: true });
+    const filed = [trip, food].flatMap((topic, i) => {
+      const filing = entryAt(2 * i + 1, {
+        author: keyOf(2),
+        body: unsigned(FILING, encodeFiling({ topic })),
+      });
+      return [filing, entryAt(2 * i + 2, { author: keyOf(2), after: filing.id })];
+    });
+    node.finalise(filed);
+    await vi.waitFor(() =>
+      expect(group?.card()).toMatchObject({
+        unread: 1,
+        topics: { unread: { [trip]: 1, [food]: 1 } },
+      }),
+    );
+    expect(news.map(({ message }) => message)).toEqual([filed[1]?.id]);
+    await group?.showTopic({ topic: trip });
+    expect(group?.view().conversation).toMatchObject({
+      topic: trip,
+      places: 1,
+      rows: [{ place: 1, seq: 2 }],
+    });
+    group?.markRead({ seq: 4, topic: trip });
+    await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
+    expect(group?.card().unread).toBe(0);
+  });
+
+  test('whoever has written something is alive, whoever brings it and whenever it was written', async () => {
+    const before = Date.now();
+    const member = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
+    const cleo = { ...member, id: 3, key: keyOf(3), name: 'Cleo', heard: true } as const;
+    node.status = (commit) => {
+      const status = statusAt(commit);
+      return { ...status, members: [...status.members, member, cleo] };
+    };
+    const ref = await openGroup();
+    node.finalise([entryAt(1, { author: keyOf(2), sentAt: 1 })]);
+    const { lastSeen } = home.get(ref)?.view().presence ?? {};
+    for (const id of [2, 3]) {
+      expect(lastSeen?.[keyOf(id)]?.aliveAt).toBeGreaterThanOrEqual(before);
+    }
+  });
+
+  test('says which messages mention the reader, or answer what they have said', async () => {
+    const ref = await openGroup();
+    const own = entryAt(1, { sentAt: Date.now() });
+    node.finalise([own]);
+    await vi.waitFor(() => {
+      expect(home.get(ref)?.view().conversation.places).toBe(1);
+    });
+    const tell = (seq: number, text: string, part: Omit<Text, 'text'>): void => {
+      const { id } = entryAt(seq);
+      const said = { kind: 'text', text, ...part } as const;
+      const message = { id, author: keyOf(2), said, sentAt: Date.now(), n: 1 };
+      node.tell({ kind: 'provisional', message });
+    };
+    tell(2, 'named', { mentions: [{ name: 'Ada', who: own.author }] });
+    tell(3, 'everybody', { mentions: [{ name: 'all', who: null }] });
+    tell(4, 'answered', { re: own.id });
+    tell(5, 'another one answered', { re: entryAt(2).id });
+    tell(6, 'another one named', { mentions: [{ name: 'Cleo', who: keyOf(3) }] });
+    await vi.waitFor(() => expect(news).toHaveLength(5));
+    const calls = news.filter(({ isCall }) => isCall).map(({ text }) => text);
+    expect(calls.toSorted()).toEqual(['answered', 'everybody', 'named']);
+    expect(home.get(ref)?.card()).toMatchObject({ unread: 5, calls: 3 });
+  });
+
+  test('keeps a text that the node has not accepted as the draft, until it has', async () => {
+    let settle: (outcome: SendOutcome) => void = () => undefined;
+    node.outcome = new Promise((resolve) => {
+      settle = resolve;
+    });
+    const ref = await openGroup();
+    const sending = viewer.sendMessage({ group: ref, text: 'hello', re: null });
+    viewer.saveDraft({ group: ref, text: '' });
+    groups.flush();
+    expect(openGroups(root, log).draft(ref)).toBe('hello');
+    expect((await viewer.getSnapshot({ group: ref }))?.draft).toBe('');
+    settle(ok('01900000-0000-7000-8000-000000000009'));
+    await sending;
+    groups.flush();
+    expect(openGroups(root, log).draft(ref)).toBe('');
+  });
+
+  test('a fatal error ends it in the words of the node, once', async () => {
+    await openGroup();
+    node.fail('DISK');
+    node.tell({ kind: 'closed' });
+    expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'DISK' } });
+    expect(phases().filter((kind) => kind === 'ended')).toHaveLength(1);
+  });
+
+  test('can be opened to other computers, and stays so', async () => {
+    const ref = await openGroup();
+    const opening = home.get(ref)?.reopen({ host: '0.0.0.0' });
+    await vi.waitFor(() => expect(node.opened).toHaveLength(2));
+    node.tell({ ...ready, host: '0.0.0.0' });
+    expect(await opening).toEqual(ok(null));
+    expect(node.options).toMatchObject({ host: '0.0.0.0', id: 7 });
+    await untilShown({ self: { host: '0.0.0.0' } });
+    expect(groups.groups()).toMatchObject([{ host: '0.0.0.0' }]);
+    expect(phases()).not.toContain('opening');
+  });
+
+  test('is opened to where the friends are, and remembers that', async () => {
+    const ref = await openGroup();
+    const place = (friends: 'here' | 'elsewhere') => home.get(ref)?.placeFriends({ friends });
+    for (const [friends, options] of [
+      ['here', { host: '0.0.0.0', anywhere: null }],
+      ['elsewhere', { host: '0.0.0.0', anywhere: true }],
+    ] as const) {
+      const before = node.opened.length;
+      const placed = place(friends);
+      await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
+      node.tell({ ...ready, host: '0.0.0.0' });
+      expect(await placed).toEqual(ok(null));
+      await untilShown({ self: { host: '0.0.0.0' } });
+      expect(node.options).toMatchObject(options);
+      expect(home.get(ref)?.card().friends).toBe(friends);
+    }
+    // They get in already.
+    await place('here');
+    expect(node.opened).toHaveLength(3);
+    expect(groups.groups()).toMatchObject([{ friends: 'here' }]);
+  });
+
+  test('is read no further by what the window shows while it is opened again', async () => {
+    know({ readTo: 1 });
+    node.stored = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
+    node.early = [{ ...ready, commit: 3 }];
+    await showFirst();
+    const group = home.get('known');
+    await vi.waitFor(() => expect(group?.view().unread?.count).toBe(2));
+    const starting = gate();
+    node.started = starting.passed;
+    const opening = group?.reopen();
+    await vi.waitFor(() => expect(node.opened).toHaveLength(2));
+    group?.markRead({ seq: 3 });
+    starting.open();
+    await opening;
+    await vi.waitFor(() => expect(group?.view().conversation.places).toBe(3));
+    expect(group?.view().unread?.count).toBe(2);
+  });
+
+  test('says so when it does not open again', async () => {
+    const ref = await openGroup();
+    node.refusal = 'PORT_IN_USE';
+    expect((await home.get(ref)?.reopen())?.ok).toBe(false);
+    expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'PORT_IN_USE' } });
+    expect(existsSync(groups.folderOf(ref))).toBe(true);
+  });
+
+  test('asks for its status again and again while it is on screen, for nobody tells of latencies', async () => {
+    const ref = await openGroup();
+    const polls = new Set<() => void>();
+    const add = (poll: () => void) => {
+      polls.add(poll);
+      return () => void polls.delete(poll);
+    };
+    viewer.select(null);
+    viewer = lookAt(home, groups, { statusPolls: { add }, send: (event) => void sent.push(event) });
+    viewer.select(ref);
+    const told = () => sent.filter(({ kind }) => kind === 'status-changed');
+    await viewer.getSnapshot({ group: ref });
+    sent.length = 0;
+    for (const poll of polls) poll();
+    await viewer.getSnapshot({ group: ref });
+    expect(told()).toEqual([]);
+    node.stored = [entryAt(1)];
+    for (const poll of polls) poll();
+    expect((await viewer.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
+    expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);
+    viewer.setVisible(false);
+    expect(polls.size).toBe(0);
+    viewer.setVisible(true);
+    expect(polls.size).toBe(1);
+    viewer.select(null);
+    expect(polls.size).toBe(0);
+  });
+
+  test('one that cannot be left in time is given up, and holds up no other', async () => {
+    const leaving = gate();
+    await openGroup();
+    await openGroup();
+    node.left = leaving.passed;
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    let left = false;
+    const leave = home.leave().then(() => {
+      left = true;
+    });
+    await vi.advanceTimersByTimeAsync(3_499);
+    expect(left).toBe(false);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(left).toBe(true);
+    leaving.open();
+    await leave;
+  });
+
+  test('a leave under way is waited for before the app may end', async () => {
+    const ref = await openGroup();
+    const gone = gate();
+    node.left = gone.passed;
+    const order: string[] = [];
+    const parting = viewer.leaveGroup({ group: ref });
+    const leaving = home.leave().then(() => order.push('may end'));
+    // Whatever does not wait for the node is through by then.
+    await new Promise((resolve) => setImmediate(resolve));
+    order.push('node has left');
+    gone.open();
+    await Promise.all([parting, leaving]);
+    expect(order).toEqual(['node has left', 'may end']);
+  });
+
+  test('one whose history differs says so for good, and offers its invite', async () => {
+    const ref = await openGroup();
+    node.tell({ kind: 'status', status: { ...statusAt(1), diverged: true } });
+    expect(groups.group(ref)).toMatchObject({ diverged: true });
+    viewer.joinAgain({ group: ref });
+    expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
+    node.tell({ kind: 'status', status: statusAt(1) });
+    expect(viewer.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
+  });
+});

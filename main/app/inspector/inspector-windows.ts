@@ -1,0 +1,192 @@
+/**
+ * Windows that show the protocol of real peers at work: an inspector for each group that somebody wants to look into,
+ * and one lab. Closing such a window ends what it shows, and nothing is recorded any more.
+ */
+import { readFile } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { BrowserWindow, dialog, nativeTheme } from 'electron';
+import { SIGHT_CHANNELS, type SightView } from '../../../shared/ipc/inspector.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import type { Fact } from '../../../shared/trace/events.ts';
+import { isRecording, recordingOf } from '../../../shared/trace/recording.ts';
+import { language, t } from '../../../shared/i18n/texts.ts';
+import { saveAs } from '../../export/atomic-write.ts';
+import { decodeAct } from '../../lab/action.ts';
+import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { record, type Scene } from './trace-recording.ts';
+import { confine, pagePreferences, SIGHT_URL } from '../security/hardening.ts';
+import type { Home } from '../../peer/groups/group-manager.ts';
+import { background, focusWindow } from '../window/window.ts';
+
+/** Processes report the same moment up to this much apart, milliseconds. */
+const PROCESSES_APART_MS = 150;
+/** The same for members, who tell it over the network a few times a second. */
+const MEMBERS_APART_MS = 600;
+/** What a window shows, and what can be done there. */
+interface Sight extends Scene {
+  readonly view: Pick<SightView, 'kind' | 'recording' | 'title'>;
+  readonly act: (asked: unknown) => void;
+}
+
+export interface SightsOptions {
+  readonly home: Pick<Home, 'get'>;
+  readonly startProcess: StartProcess;
+  /** Where the peers of a lab store what they do. */
+  readonly labFolder: string;
+  /** Path of the bundled preload script. */
+  readonly preload: string;
+  readonly icon: string | null;
+  readonly log: Logger;
+}
+
+export class Sights {
+  readonly #options: SightsOptions;
+  readonly #windows = new Map<GroupRef | null, BrowserWindow>();
+
+  constructor(options: SightsOptions) {
+    this.#options = options;
+  }
+
+  /** Shows the protocol of a group, as this app's peer sees it, and the way of a message if somebody asks for one. */
+  inspect(group: GroupRef, message: MessageId | null = null): void {
+    const open = this.#options.home.get(group);
+    if (open?.phase.kind !== 'open') return;
+    const { id } = open.phase.self;
+    this.#show(
+      group,
+      () => ({
+        view: { kind: 'inspector', title: open.card().name, recording: null },
+        watched: [id],
+        lateMs: () => (open.sharing.isShared ? MEMBERS_APART_MS : 0),
+        begin: (witness) => open.sharing.watch(witness),
+        rest: () => open.sharing.watch(null),
+        act: () => undefined,
+        end: async () => open.sharing.watch(null),
+      }),
+      message,
+    );
+  }
+
+  /** Starts a lab, or shows the one that there is. */
+  openLab(): void {
+    const { labFolder, log, startProcess } = this.#options;
+    this.#show(null, () => {
+      let lab: Lab | null = null;
+      return {
+        view: { kind: 'lab', title: t.sight.lab, recording: null },
+        watched: LAB_IDS,
+        lateMs: () => PROCESSES_APART_MS,
+        begin: (witness) => {
+          lab = new Lab(labFolder, startProcess, witness);
+          lab.begin().catch((error: Error) => log.error('lab-failed', { why: error.message }));
+        },
+        act: (asked) => {
+          const act = decodeAct(asked);
+          if (act !== null) lab?.act(act);
+        },
+        end: async () => lab?.end(),
+      };
+    });
+  }
+
+  /** Asks for a recording, and shows it. */
+  async openRecording(): Promise<void> {
+    const { canceled, filePaths } = await dialog.showOpenDialog({
+      title: t.sight.open,
+      filters: [{ name: t.sight.recording, extensions: ['jsonl'] }],
+      properties: ['openFile'],
+    });
+    const [file] = filePaths;
+    if (canceled || file === undefined) return;
+    const recording = await readFile(file, 'utf8').catch(() => '');
+    if (!isRecording(recording)) {
+      await dialog.showMessageBox({
+        type: 'error',
+        message: t.sight.notARecording(basename(file)),
+      });
+      return;
+    }
+    const nothing = (): void => undefined;
+    const view = { kind: 'recording', title: basename(file), recording } as const;
+    const sight = { view, watched: [], lateMs: () => 0, begin: nothing, act: nothing };
+    this.#open({ ...sight, end: () => Promise.resolve() }, null);
+  }
+
+  #show(key: GroupRef | null, sight: () => Sight, message: MessageId | null = null): void {
+    const open = this.#windows.get(key);
+    if (open !== undefined) {
+      focusWindow(open);
+      if (message !== null) open.webContents.send(SIGHT_CHANNELS.message, message);
+      return;
+    }
+    const window = this.#open(sight(), message);
+    this.#windows.set(key, window);
+    window.once('closed', () => this.#windows.delete(key));
+  }
+
+  #open(sight: Sight, message: MessageId | null): BrowserWindow {
+    const window = openSight(sight, message, this.#options);
+    window.webContents.ipc.handle(SIGHT_CHANNELS.open, () => this.openRecording());
+    return window;
+  }
+}
+
+function openSight(
+  sight: Sight,
+  message: MessageId | null,
+  { icon, log, preload }: SightsOptions,
+): BrowserWindow {
+  const window = new BrowserWindow({
+    width: 1280,
+    height: 860,
+    minWidth: 900,
+    minHeight: 560,
+    title: sight.view.title,
+    backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
+    ...(icon === null ? {} : { icon }),
+    webPreferences: pagePreferences(preload),
+  });
+  confine(window.webContents, SIGHT_URL, log);
+  const facts = record(sight, (fresh) => {
+    if (!window.isDestroyed()) window.webContents.send(SIGHT_CHANNELS.facts, fresh);
+  });
+  const { ipc } = window.webContents;
+  ipc.handle(SIGHT_CHANNELS.look, (): SightView => {
+    // Windows has no way to pause a process.
+    const canPause = process.platform !== 'win32';
+    return { ...sight.view, canPause, language, facts: facts.all, message };
+  });
+  ipc.handle(SIGHT_CHANNELS.act, (_event, asked: unknown) => sight.act(asked));
+  ipc.handle(SIGHT_CHANNELS.save, () => save(window, facts.all));
+  let isClosing = false;
+  window.on('close', (event) => {
+    event.preventDefault();
+    if (isClosing) return;
+    isClosing = true;
+    void facts.end().finally(() => window.destroy());
+  });
+  // A window can also end without being asked to close.
+  window.once('closed', () => void facts.end());
+  window.loadURL(SIGHT_URL).catch((error: Error) => {
+    log.error('page-not-loaded', { reason: error.message });
+  });
+  return window;
+}
+
+/** Saves a recording where somebody wants it. */
+async function save(window: BrowserWindow, facts: readonly Fact[]): Promise<void> {
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    title: t.sight.save,
+    defaultPath: t.sight.fileName,
+    filters: [{ name: t.sight.recording, extensions: ['jsonl'] }],
+  });
+  if (canceled || filePath === '') return;
+  try {
+    await saveAs(filePath, [recordingOf(facts)]);
+  } catch (error) {
+    const message = t.export.failed(filePath, (error as Error).message);
+    await dialog.showMessageBox(window, { type: 'error', message });
+  }
+}

@@ -1,0 +1,40 @@
+/** What a window hears of a group that its user looks into. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Fact, Telling } from '../../../shared/trace/events.ts';
+import { record } from './trace-recording.ts';
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test('it looks away while more happens than anybody can follow, and looks again', async () => {
+  const story: string[] = [];
+  let witness = (_told: readonly (Telling | Fact)[]): void => undefined;
+  const recording = record(
+    {
+      watched: [1],
+      lateMs: () => 0,
+      begin: (next) => {
+        witness = next;
+        story.push('looks');
+      },
+      rest: () => story.push('rests'),
+      end: () => Promise.resolve(),
+    },
+    (fresh) => story.push(...fresh.map(({ kind }) => kind)),
+  );
+  const stores = { at: 0, peer: 1, kind: 'stores', upTo: 1 } as const;
+  witness([stores]);
+  vi.advanceTimersByTime(100);
+  expect(story.splice(0)).toEqual(['looks', 'stores']);
+  witness(Array.from({ length: 3_000 }, () => stores));
+  expect(story.splice(0)).toEqual(['rests']);
+  vi.advanceTimersByTime(100);
+  expect(story.splice(0).at(-1)).toBe('notes');
+  vi.advanceTimersByTime(2_000);
+  expect(story).toEqual(['looks']);
+  await recording.end();
+});

@@ -1,0 +1,242 @@
+/** What the page may not do, by what Electron is told to answer for it. */
+import { beforeEach, expect, test, vi } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { takePress } from './user-activation.ts';
+import {
+  confine,
+  denyDownloads,
+  denyNavigation,
+  denyNetwork,
+  denyWebviews,
+  isPreviewWanted,
+  limitPermissions,
+  openExternalLink,
+  PAGE_URL,
+  SIGHT_URL,
+} from './hardening.ts';
+
+/** What Electron was told, by the name of the method or event. */
+const told = vi.hoisted(() => new Map<string, (...args: unknown[]) => unknown>());
+const opened = vi.hoisted((): string[] => []);
+/** What somebody answers who is asked about a link: 1 opens it. */
+const asked = vi.hoisted(() => ({ answers: [] as number[], links: [] as string[] }));
+
+vi.mock('electron', () => {
+  const keeps = (name: string) => (handler: (...args: unknown[]) => unknown) =>
+    told.set(name, handler);
+  return {
+    app: {},
+    dialog: {
+      showMessageBox: ({ detail }: { detail: string }) => {
+        asked.links.push(detail);
+        return Promise.resolve({ response: asked.answers.shift() ?? 0 });
+      },
+    },
+    protocol: {},
+    session: {
+      defaultSession: {
+        setPermissionRequestHandler: keeps('permission-request'),
+        setPermissionCheckHandler: keeps('permission-check'),
+        setDevicePermissionHandler: keeps('device-permission'),
+        on: (name: string, handler: (...args: unknown[]) => unknown) => told.set(name, handler),
+        webRequest: { onBeforeRequest: keeps('before-request') },
+      },
+    },
+    systemPreferences: { askForMediaAccess: () => Promise.resolve(true) },
+    shell: {
+      openExternal: (url: string) => {
+        opened.push(url);
+        return Promise.resolve();
+      },
+    },
+  };
+});
+
+const log = createLogger({ level: 'silent' });
+const contents = {
+  on: (name: string, handler: (...args: unknown[]) => unknown) => told.set(name, handler),
+  setWebRTCIPHandlingPolicy: () => undefined,
+  setWindowOpenHandler: (handler: (...args: unknown[]) => unknown) =>
+    told.set('window-open', handler),
+} as unknown as Parameters<typeof denyNavigation>[0];
+
+beforeEach(() => {
+  told.clear();
+  opened.length = 0;
+  asked.links.length = 0;
+  asked.answers.length = 0;
+  // Nothing is left of the clicks of other tests.
+  takePress(contents);
+});
+
+/** What the page is answered when it asks for something. */
+function askFor(permission: string, details: object): Promise<unknown> {
+  limitPermissions();
+  const asked = { isMainFrame: true, requestingUrl: PAGE_URL, ...details };
+  return new Promise((answer) =>
+    told.get('permission-request')?.(contents, permission, answer, asked),
+  );
+}
+
+test.each(['notifications', 'clipboard-read', 'anything to come'])(
+  'the page is not granted %s, neither when it asks nor when it looks',
+  async (permission) => {
+    const answers = [await askFor(permission, {})];
+    answers.push(told.get('permission-check')?.({}, permission));
+    answers.push(told.get('device-permission')?.({ deviceType: 'usb' }));
+    expect(answers).toEqual([false, false, false]);
+  },
+);
+
+test.each<[string, object, boolean]>([
+  ['the microphone', { mediaTypes: ['audio'] }, true],
+  ['the camera', { mediaTypes: ['video'] }, false],
+  ['both', { mediaTypes: ['audio', 'video'] }, false],
+  ['the screen', { mediaTypes: [] }, false],
+  ['the microphone for a frame', { mediaTypes: ['audio'], isMainFrame: false }, false],
+  ['the microphone for another page', { mediaTypes: ['audio'], requestingUrl: SIGHT_URL }, false],
+])('a click gives %s: %o, %s', async (_what, details, isGranted) => {
+  confine(contents, PAGE_URL, log);
+  click();
+  expect(await askFor('media', details)).toBe(isGranted);
+  expect(asked.links).toEqual([]);
+});
+
+test('the space bar presses the microphone, and opens no link', async () => {
+  confine(contents, PAGE_URL, log);
+  press(' ');
+  await openExternalLink('https://one.example/', contents, log);
+  expect([await askFor('media', { mediaTypes: ['audio'] }), opened]).toEqual([true, []]);
+});
+
+test('the mouse that is held down on the microphone records, and opens no link when it is let go', async () => {
+  confine(contents, PAGE_URL, log);
+  told.get('input-event')?.({}, { type: 'mouseDown' });
+  const isGranted = await askFor('media', { mediaTypes: ['audio'] });
+  click();
+  await openExternalLink('https://one.example/', contents, log);
+  expect([isGranted, opened]).toEqual([true, []]);
+});
+
+test('a click is for one recording, and somebody is asked about others', async () => {
+  confine(contents, PAGE_URL, log);
+  click();
+  const answers = [await askFor('media', { mediaTypes: ['audio'] })];
+  answers.push(await askFor('media', { mediaTypes: ['audio'] }));
+  asked.answers.push(1);
+  answers.push(await askFor('media', { mediaTypes: ['audio'] }));
+  expect(answers).toEqual([true, false, true]);
+});
+
+test.each([
+  [PAGE_URL, true],
+  ['lockstep-app://app/assets/index.js', true],
+  ['data:image/png;base64,AAAA', true],
+  ['devtools://devtools/bundled/inspector.html', true],
+  ['https://example.org/', false],
+  ['http://127.0.0.1:6001/', false],
+  ['ws://127.0.0.1:6001/', false],
+  ['file:///etc/passwd', false],
+  ['lockstep-app://application/index.html', false],
+  ['lockstep-app://app.example/index.html', false],
+])('whether the page may ask for %s: %s', (url, may) => {
+  denyNetwork(log);
+  const answers: unknown[] = [];
+  told.get('before-request')?.({ url }, (answer: unknown) => answers.push(answer));
+  expect(answers).toEqual([may ? {} : { cancel: true }]);
+});
+
+test.each([
+  ['image', true],
+  ['media', true],
+  ['subFrame', false],
+  ['mainFrame', false],
+  ['script', false],
+  ['xhr', false],
+])('whether the page gets a file that came with a message as %s: %s', (resourceType, may) => {
+  denyNetwork(log);
+  const answers: unknown[] = [];
+  const asked = { url: 'lockstep-app://files/lake/m1', resourceType };
+  told.get('before-request')?.(asked, (answer: unknown) => answers.push(answer));
+  expect(answers).toEqual([may ? {} : { cancel: true }]);
+});
+
+test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])(
+  'the page stays where it is at %s, but may load itself again',
+  (name) => {
+    denyNavigation(contents, log);
+    const prevented: string[] = [];
+    for (const url of [PAGE_URL, `${PAGE_URL}?x`, 'https://example.org/', 'about:blank']) {
+      told.get(name)?.({ url, preventDefault: () => prevented.push(url) });
+    }
+    expect(prevented).toEqual([`${PAGE_URL}?x`, 'https://example.org/', 'about:blank']);
+  },
+);
+
+/** What the system tells of a person's hands. */
+const click = () => told.get('input-event')?.({}, { type: 'mouseUp' });
+const press = (key: string, isAutoRepeat = false) =>
+  told.get('before-input-event')?.({}, { type: 'keyDown', key, isAutoRepeat });
+
+test('no window opens, and only a link that may be opened goes to the system', () => {
+  confine(contents, PAGE_URL, log);
+  const answers = ['file:///etc/passwd', 'https://example.org/'].map((url) => {
+    click();
+    return told.get('window-open')?.({ url });
+  });
+  expect(answers).toEqual([{ action: 'deny' }, { action: 'deny' }]);
+  expect(opened).toEqual(['https://example.org/']);
+});
+
+test.each<[string, () => unknown, boolean]>([
+  ['a click', click, true],
+  ['Enter', () => press('Enter'), true],
+  ['a tap', () => told.get('input-event')?.({}, { type: 'gestureTap' }), true],
+  ['Enter that is held', () => press('Enter', true), false],
+  ['a letter', () => press('a'), false],
+  ['a space', () => press(' '), false],
+  ['the mouse that moves', () => told.get('input-event')?.({}, { type: 'mouseMove' }), false],
+  ['nothing', () => undefined, false],
+])('%s opens one link at most, and somebody is asked about others', async (_what, act, opens) => {
+  confine(contents, PAGE_URL, log);
+  act();
+  await openExternalLink('https://one.example/', contents, log);
+  await openExternalLink('https://two.example/?words', contents, log);
+  expect(opened).toEqual(opens ? ['https://one.example/'] : []);
+  expect(asked.links.at(-1)).toBe('https://two.example/?words');
+});
+
+test('who agrees needs no click, and is asked about one link at a time', async () => {
+  asked.answers.push(1);
+  const links = ['https://one.example/', 'https://two.example/', 'https://three.example/'];
+  await Promise.all(links.map((link) => openExternalLink(link, contents, log)));
+  expect([asked.links, opened]).toEqual([links.slice(0, 1), links.slice(0, 1)]);
+});
+
+test('each preview takes a click of its own, or an answer', async () => {
+  confine(contents, PAGE_URL, log);
+  click();
+  expect(await isPreviewWanted('https://one.example/', contents)).toBe(true);
+  expect(await isPreviewWanted('https://two.example/', contents)).toBe(false);
+  asked.answers.push(1);
+  expect(await isPreviewWanted('https://three.example/', contents)).toBe(true);
+  expect(asked.links).toEqual(['https://two.example/', 'https://three.example/']);
+});
+
+test('the page saves no file', () => {
+  denyDownloads(log);
+  let prevented = 0;
+  const event = { preventDefault: () => (prevented += 1) };
+  told.get('will-download')?.(event, { getURL: () => 'data:text/plain,words' });
+  expect(prevented).toBe(1);
+});
+
+test('no webview is attached', () => {
+  denyWebviews(contents);
+  let prevented = 0;
+  const preventDefault = (): void => {
+    prevented += 1;
+  };
+  told.get('will-attach-webview')?.({ preventDefault });
+  expect(prevented).toBe(1);
+});

@@ -1,0 +1,202 @@
+/** What a command line leads to, on a machine that knows a group and on one that knows none. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { formatInvite } from '../peer/keys/invite.ts';
+import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
+import { createLogger } from '../platform/logger.ts';
+import { readCommandLine } from './command-line.ts';
+import { prefillFrom, takeFirstStep } from './startup-action.ts';
+import { openGroups, type Groups } from '../peer/groups/settings-store.ts';
+import type { Home } from '../peer/groups/group-manager.ts';
+import { FIRST_PORT, nextFreePort } from '../platform/network/free-port.ts';
+import { atHome } from '../peer/groups/testing/group-fixture.ts';
+import { FakeNode, ready } from '../peer/groups/testing/fake-node.ts';
+import type { Viewer } from '../peer/groups/window/window-session.ts';
+
+const log = createLogger({ level: 'silent' });
+const link = 'lockstep://join/x';
+const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
+
+let root: string;
+let groups: Groups;
+let node: FakeNode;
+let home: Home;
+let viewer: Viewer;
+/** What is on the clipboard, and how often the app has looked. */
+let copied: string;
+let timesRead: number;
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
+  groups = openGroups(root, log);
+  node = new FakeNode();
+  copied = '';
+  timesRead = 0;
+});
+
+afterEach(async () => {
+  await home.leave();
+  groups.flush();
+  rmSync(root, { recursive: true });
+});
+
+/** Makes this machine know groups, each in a folder of this name. */
+function know(...known: { readonly id: number; readonly ref: string; readonly at: number }[]) {
+  for (const { id, ref, at } of known) {
+    const seen = {
+      openedAt: at,
+      activeAt: at,
+      readTo: null,
+      announced: null,
+      joinedAt: 1,
+      people: {},
+      compared: [],
+      diverged: false,
+    };
+    groups.rememberGroup({ ...ada, port: 6001, id, ref, group: ready.group, title: '', ...seen });
+  }
+}
+
+async function start(...words: string[]): Promise<void> {
+  const line = readCommandLine(words);
+  const readClipboard = (): Promise<string> => {
+    timesRead += 1;
+    return Promise.resolve(copied);
+  };
+  ({ home, viewer } = atHome(node.open, groups, { prefill: prefillFrom(line) }));
+  await takeFirstStep({ home, viewer, groups, readClipboard }, line);
+}
+
+test('a port that the command line does not name is replaced when another app is quicker', async () => {
+  node.taken = await nextFreePort('0.0.0.0', FIRST_PORT + 1);
+  // This group has the first port.
+  know({ id: 5, ref: 'other', at: 1 });
+  await start('--id', '2', '--seed', '1:127.0.0.1:7001');
+  expect(viewer.view().start.error).toBeNull();
+  expect(node.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(node.taken);
+});
+
+const asItWas = { ...ada, name: null, port: expect.any(Number), seeds: [], invite: null };
+
+test.each<[string, object]>([
+  ['', asItWas],
+  ['--name Zoe', { ...asItWas, name: 'Zoe' }],
+  ['--host localhost', { ...asItWas, host: 'localhost' }],
+  ['--port 6011', { ...asItWas, port: 6011 }],
+  ['--id 7', asItWas],
+  ['--seed h:1 --seed 2:i:2', { ...asItWas, seeds: ['h:1', '2:i:2'] }],
+  ['--start-group', asItWas],
+  [`--invite ${link}`, asItWas],
+  ['--id 7 --start-group --name Zoe', { ...asItWas, name: 'Zoe' }],
+])('the group that was on screen last is shown, and opens with “%s”', async (words, options) => {
+  know({ id: 5, ref: 'bb', at: 1 }, { id: 7, ref: 'aa', at: 2 });
+  node.early = [ready];
+  await start(...words.split(' '));
+  expect(viewer.view().selected).toBe('aa');
+  expect(node.opened[0]).toMatchObject({ ...options, data: groups.folderOf('aa') });
+  await vi.waitFor(() => expect(node.opened).toHaveLength(2));
+  expect(node.opened[1]).toMatchObject({ ...asItWas, id: 5, data: groups.folderOf('bb') });
+});
+
+test.each<[string, object]>([
+  ['--start-group', { invite: null, seeds: [] }],
+  ['--start-group --seed h:1', { invite: null, seeds: [] }],
+  [`--invite ${link}`, { invite: link, seeds: [] }],
+  ['--seed h:1', { invite: null, seeds: ['h:1'] }],
+])('another id makes another member in a folder of its own with “%s”', async (words, options) => {
+  know({ id: 7, ref: 'aa', at: 1 });
+  await start('--id', '8', ...words.split(' '));
+  expect(node.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
+  expect(node.opened[0]?.data).not.toBe(groups.folderOf('aa'));
+  expect(viewer.view().groups).toHaveLength(2);
+});
+
+test.each<[string, readonly string[], readonly number[], object]>([
+  ['nothing, where no group is known', [], [], { error: null }],
+  ['another id', ['--id', '8'], [7], { error: null, proposed: { id: 8 } }],
+  ['a link', [link], [7], { error: null, invite: link }],
+  [
+    'a bad option',
+    ['--port', 'many', '--start-group'],
+    [7],
+    { error: { field: null, code: 'BAD_OPTION', message: expect.stringMatching(/^--port takes/) } },
+  ],
+])('%s leads to the first card', async (_what, words, known, card) => {
+  know(...known.map((id) => ({ id, ref: 'aa', at: 1 })));
+  await start(...words);
+  await vi.waitFor(() => expect(viewer.view()).toMatchObject({ selected: null, start: card }));
+  // The groups of this machine open all the same.
+  expect(node.opened).toHaveLength(known.length);
+});
+
+test('a group that does not start leads to the first card with the reason', async () => {
+  node.refusal = 'PORT_IN_USE';
+  await start('--start-group');
+  const { selected, start: card } = viewer.view();
+  expect([selected, card.error?.code]).toEqual([null, 'PORT_IN_USE']);
+});
+
+test('a person who has turned to another group meanwhile stays there', async () => {
+  know({ id: 7, ref: 'aa', at: 1 });
+  let begin = (): void => undefined;
+  node.started = new Promise((resolve) => {
+    begin = resolve;
+  });
+  const first = start('--id', '8', '--start-group');
+  await vi.waitFor(() => expect(node.opened).toHaveLength(1));
+  viewer.select(null);
+  begin();
+  await first;
+  expect(viewer.view()).toMatchObject({ selected: null, groups: [{}, {}] });
+});
+
+describe('an invitation on the clipboard', () => {
+  const invitation = formatInvite({
+    ...{ group: new Uint8Array(16).fill(1), ticket: ticketBy(founder) },
+    ...{ name: 'Lake weekend', seeds: ['1:10.0.0.1:6001'] },
+  });
+
+  /** The app ends, and starts again. */
+  async function startAgain(): Promise<void> {
+    await home.leave();
+    groups = openGroups(root, log);
+    await start();
+  }
+
+  test.each([
+    ['alone', invitation],
+    ['in a message', `My PIN is 1234. Come along: ${invitation}\nSee you!`],
+    ['behind the address of a site', `https://chat.example/join/#${invitation}`],
+  ])('is on the first card at the first start, %s, and never again', async (_, text) => {
+    copied = text;
+    await start();
+    expect(viewer.view()).toMatchObject({
+      selected: null,
+      start: { invite: invitation, isCopied: true },
+    });
+    expect(JSON.stringify(viewer.view())).not.toContain('PIN');
+    await startAgain();
+    expect(viewer.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(timesRead).toBe(1);
+    const kept = readFileSync(join(root, 'lockstep.json'), 'utf8');
+    expect(kept).not.toMatch(/lockstep:|PIN/);
+  });
+
+  test('is not looked for by an app that knows a group or was told what to do', async () => {
+    copied = invitation;
+    await start('--port', 'many');
+    await startAgain();
+    expect(timesRead).toBe(0);
+    know({ id: 7, ref: 'aa', at: 1 });
+    await startAgain();
+    expect(timesRead).toBe(0);
+  });
+
+  test('is none where the clipboard has other words', async () => {
+    copied = 'The chat is called lockstep://';
+    await start();
+    expect(viewer.view().start).toMatchObject({ invite: '', isCopied: false });
+  });
+});

@@ -1,0 +1,85 @@
+/**
+ * What the window shows before anybody has touched it: what the command line asks for, else the group that
+ * somebody turned to last, else a group that has not answered yet, else the first card. A command line that names a peer
+ * the folder already is resumes it, so that the same command can be given every time.
+ *
+ * People copy an invitation, install Lockstep, and open it. So its first start in a new data root looks for one on the
+ * clipboard. It does that once, and keeps nothing else that is there.
+ */
+import type { FormError } from '../../shared/ipc/contract.ts';
+import type { Result } from '../../shared/result.ts';
+import { actsByItself, type CommandLine } from './command-line.ts';
+import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
+import type { Groups } from '../peer/groups/settings-store.ts';
+import type { Home } from '../peer/groups/group-manager.ts';
+import type { Viewer } from '../peer/groups/window/window-session.ts';
+import { accountName, type Prefill } from '../peer/groups/window/onboarding-defaults.ts';
+
+/** The values that the command line gives to the form. */
+export function prefillFrom(line: CommandLine): Prefill {
+  return {
+    ...(line.id === null ? {} : { id: line.id }),
+    ...(line.name === null ? {} : { name: line.name }),
+    ...(line.host === null ? {} : { host: line.host }),
+    ...(line.port === null ? {} : { port: line.port }),
+    ...(line.link === null ? {} : { invite: line.link }),
+  };
+}
+
+/** What the first step needs. */
+export interface FirstStepOptions {
+  readonly home: Home;
+  readonly viewer: Viewer;
+  readonly groups: Groups;
+  /** The text on the clipboard. */
+  readonly readClipboard: () => Promise<string>;
+}
+
+/**
+ * Shows the first group, or the first card, and resolves when it is known how that went. All other groups of
+ * this machine open after it; nobody waits for them.
+ */
+export async function takeFirstStep(options: FirstStepOptions, line: CommandLine): Promise<void> {
+  await showFirst(options, line);
+  void options.home.openAll();
+}
+
+async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<void> {
+  const { groups, home, viewer } = options;
+  const isFirstStart = groups.takeFirstStart();
+  const [problem] = line.problems;
+  if (problem !== undefined) {
+    viewer.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
+    return;
+  }
+  if (line.link !== null) return viewer.showInvite(line.link);
+  const known = groups.groups();
+  const meant = known.find(({ id }) => line.id === null || line.id === id);
+  const { id: _own, invite: _offered, ...asked } = prefillFrom(line);
+  if (meant !== undefined) {
+    viewer.select(meant.ref);
+    await home.get(meant.ref)?.reopen({ ...asked, seeds: line.seeds });
+    return;
+  }
+  const entered = actsByItself(line) ? await enter(viewer, line) : null;
+  const [joining] = groups.joins();
+  if (entered?.ok === true) return;
+  if (entered !== null) viewer.showForm({}, entered.error);
+  else if (joining !== undefined) viewer.select(joining.ref);
+  else viewer.showForm(isFirstStart ? await copiedInvite(options) : {});
+}
+
+/** The invitation that somebody has copied, without the words around it. */
+async function copiedInvite({ readClipboard }: FirstStepOptions): Promise<Prefill> {
+  const found = parseInvite(await readClipboard().catch(() => ''));
+  return found.ok ? { invite: formatInvite(found.value), isCopied: true } : {};
+}
+
+/** Starts or joins a group as the command line says, without the form. */
+async function enter(viewer: Viewer, line: CommandLine): Promise<Result<null, FormError>> {
+  const proposal = await viewer.propose();
+  // Nobody can be asked here.
+  const proposed = { ...proposal, name: proposal.name || accountName() };
+  if (line.startGroup) return viewer.startGroup({ ...proposed, groupName: line.groupName ?? '' });
+  return viewer.join(proposed, { seeds: line.seeds, invite: line.invite, code: null });
+}

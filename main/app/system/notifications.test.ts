@@ -1,0 +1,51 @@
+import { EventEmitter } from 'node:events';
+import { expect, test, vi } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { Notifications } from './notifications.ts';
+
+/** The texts that stand on the desktop or in the list that the system keeps of them. */
+const { standing, made } = vi.hoisted(() => ({
+  standing: new Set<string>(),
+  made: [] as { emit: (event: string, ...words: unknown[]) => boolean }[],
+}));
+
+vi.mock('electron', () => ({
+  Notification: class extends EventEmitter {
+    static isSupported = () => true;
+    readonly #body: string;
+    constructor({ body }: { readonly body: string }) {
+      super();
+      this.#body = body;
+      made.push(this);
+    }
+    show() {
+      standing.add(this.#body);
+    }
+    close() {
+      standing.delete(this.#body);
+    }
+  },
+}));
+
+const written: string[] = [];
+const log = createLogger({ level: 'info', write: (line) => written.push(line) });
+const words = { title: 'Lake weekend', message: null, isSummary: false };
+
+test('a text can be taken back after its time on the screen is over, and nothing stays when the app ends', () => {
+  const notifications = new Notifications(() => undefined, log);
+  notifications.show({ ...words, group: 'a', body: 'Ben: a secret' });
+  // So Windows says that the text has moved to the Action Center.
+  made.at(-1)?.emit('close', {});
+  notifications.hide('a');
+  expect([...standing]).toEqual([]);
+  notifications.show({ ...words, group: 'a', body: 'Ben: hello' });
+  notifications.show({ ...words, group: 'b', body: 'Cleo: hello' });
+  notifications.hideAll();
+  expect([...standing]).toEqual([]);
+});
+
+test('the log says why the system shows none', () => {
+  new Notifications(() => undefined, log).show({ ...words, group: 'a', body: 'Ben: hello' });
+  made.at(-1)?.emit('failed', {}, 'not allowed');
+  expect(written.at(-1)).toContain('not allowed');
+});

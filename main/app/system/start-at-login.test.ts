@@ -1,0 +1,44 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { desktopEntry, loginItem, renewStartAtLogin } from './start-at-login.ts';
+
+vi.mock('electron', () => ({ app: { isPackaged: true } }));
+
+test.each([
+  ['/usr/bin/lockstep', '"/usr/bin/lockstep"'],
+  ['/home/ada/My Apps/lockstep', '"/home/ada/My Apps/lockstep"'],
+  ['100% $HOME', String.raw`"100%% \\$HOME"`],
+  ['a"b\\c', String.raw`"a\\"b\\\\c"`],
+])('a desktop reads %s as one word', (word, expected) => {
+  expect(desktopEntry([word, '--hidden'])).toContain(`\nExec=${expected} "--hidden"\n`);
+});
+
+test('Windows starts the app on the same data', () => {
+  const command = ['C:\\Lockstep.exe', '--data', 'D:\\', '--hidden'];
+  expect(loginItem(command)).toEqual({
+    path: 'C:\\Lockstep.exe',
+    args: ['--data', 'D:\\', '--hidden'],
+  });
+});
+
+test('the entry follows a renamed AppImage, and keeps what the user has done to it', () => {
+  const settings = mkdtempSync(join(tmpdir(), 'lockstep-autostart-'));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(settings, { recursive: true });
+  });
+  vi.stubEnv('XDG_CONFIG_HOME', settings);
+  vi.stubEnv('APPIMAGE', '/apps/Lockstep-2.AppImage');
+  const file = join(settings, 'autostart', 'lockstep.desktop');
+  const renew = () => renewStartAtLogin([], createLogger({ level: 'silent' }), 'linux');
+  mkdirSync(join(settings, 'autostart'));
+  renew();
+  expect(existsSync(file)).toBe(false);
+  const switchedOff = (program) => `${desktopEntry([program, '--hidden'])}Hidden=true\n`;
+  writeFileSync(file, switchedOff('/apps/Lockstep-1.AppImage'));
+  renew();
+  expect(readFileSync(file, 'utf8')).toBe(switchedOff('/apps/Lockstep-2.AppImage'));
+});

@@ -1,0 +1,108 @@
+/**
+ * Starting with the computer, without a window. macOS and Windows keep a list that Electron knows; desktops of
+ * Linux start what has a file in one folder.
+ */
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { app } from 'electron';
+import { t } from '../../../shared/i18n/texts.ts';
+import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { CommandLine } from '../command-line.ts';
+
+/** With this option the app opens no window at first. */
+const withoutWindow = '--hidden';
+
+/** Makes the app start with the computer, or stops that. `words` are the options of this run. */
+export function startAtLogin(isOn: boolean, words: readonly string[], log: Logger): void {
+  const command = commandWith(words);
+  if (process.platform !== 'linux') {
+    app.setLoginItemSettings({ openAtLogin: isOn, ...loginItem(command) });
+    return;
+  }
+  changeEntry(log, (file) => {
+    if (isOn) {
+      makePrivateFolder(dirname(file));
+      writeFileSync(file, desktopEntry(command));
+    } else {
+      rmSync(file, { force: true });
+    }
+  });
+}
+
+/**
+ * Points an existing entry at this program: an update renames an AppImage. An entry that the user has removed or switched
+ * off in the system's settings stays so.
+ */
+export function renewStartAtLogin(
+  words: readonly string[],
+  log: Logger,
+  platform: NodeJS.Platform = process.platform,
+): void {
+  const command = commandWith(words);
+  if (platform === 'win32' && app.getLoginItemSettings().executableWillLaunchAtLogin) {
+    app.setLoginItemSettings({ openAtLogin: true, ...loginItem(command) });
+  }
+  if (platform !== 'linux') return;
+  changeEntry(log, (file) => {
+    if (!existsSync(file)) return;
+    const before = readFileSync(file, 'utf8');
+    const now = before.replace(/^Exec=.*$/mu, () => execLine(command));
+    if (now !== before) writeFileSync(file, now);
+  });
+}
+
+function commandWith(words: readonly string[]): readonly string[] {
+  // An AppImage runs from a place that is another one each time.
+  const program = app.isPackaged
+    ? [process.env['APPIMAGE'] ?? process.execPath]
+    : [process.execPath, app.getAppPath()];
+  return [...program, ...words, withoutWindow];
+}
+
+function changeEntry(log: Logger, change: (file: string) => void): void {
+  const settings = process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config');
+  try {
+    change(join(settings, 'autostart', 'lockstep.desktop'));
+  } catch (error) {
+    log.warn('start-at-login-not-changed', { reason: (error as Error).message });
+  }
+}
+
+/** Whether this start is one with the computer. macOS hands over no words, but remembers why it started an app. */
+export function isStartedAtLogin({ hidden }: Pick<CommandLine, 'hidden'>): boolean {
+  if (process.platform !== 'darwin') return hidden;
+  return hidden || app.getLoginItemSettings().wasOpenedAtLogin;
+}
+
+/** A command for the list that Windows keeps; Electron quotes each argument. macOS starts the app without options. */
+export function loginItem([path = '', ...args]: readonly string[]): {
+  readonly path: string;
+  readonly args: string[];
+} {
+  return { path, args };
+}
+
+/** The file that makes a desktop run this command. */
+export function desktopEntry(command: readonly string[]): string {
+  const lines = [
+    '[Desktop Entry]',
+    'Type=Application',
+    'Name=Lockstep',
+    `Comment=${t.menu.atLogin}`,
+    execLine(command),
+    'X-GNOME-Autostart-enabled=true',
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function execLine(command: readonly string[]): string {
+  return `Exec=${command.map(quoted).join(' ')}`;
+}
+
+/** By the rules of the Desktop Entry Specification: a value's own escapes come on top of those in quotes. */
+function quoted(word: string): string {
+  const inQuotes = word.replaceAll(/["`$\\]/g, '\\$&').replaceAll('%', '%%');
+  return `"${inQuotes.replaceAll('\\', '\\\\')}"`;
+}

@@ -1,0 +1,95 @@
+import type { UpdateCheckResult } from 'electron-updater';
+import { expect, test, vi } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { newsIn, Updates, type UpdatesOptions } from './updates.ts';
+
+const NOTES = `### Files
+
+- Send **photos**, videos
+  and voice messages.
+
+- Search finds parts of words.
+- Groups have a gallery.
+- Many small things.
+`;
+
+/** An app to which releases answer that version 2 is there, and what the app was told to do. */
+function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promise<string[]> }) {
+  const told: string[] = [];
+  const note = (what: string) => (): void => void told.push(what);
+  const answer = {
+    isUpdateAvailable: true,
+    updateInfo: { version: '2.0.0', releaseNotes: NOTES },
+    downloadPromise: null,
+  } as unknown as UpdateCheckResult;
+  const updater = {
+    checkForUpdates: async () => ({ ...answer, downloadPromise: part.comes?.() ?? null }),
+    once: vi.fn<() => never>(),
+    quitAndInstall: note('replaced'),
+  };
+  const log = createLogger({ level: 'silent' });
+  const made = new Updates({
+    ...{ load: async () => updater, canInstall: true, log, changed: note('changed') },
+    ...{ quit: note('quit'), restart: note('restarted') },
+    ...part,
+  });
+  return { told, updater, updates: made, take: () => made.take(note('page opened')) };
+}
+
+test('a new version that is here starts when the app has ended for it, and only then', async () => {
+  const { take, told, updates: made } = updates({});
+  await made.look();
+  expect(made.found).toMatchObject({ version: '2.0.0', isReady: true });
+  made.replace();
+  expect(told).toEqual(['changed']);
+  take();
+  expect(told).toEqual(['changed', 'quit']);
+  // Somebody would rather wait until a message is sent.
+  made.keep();
+  made.replace();
+  expect(told).toEqual(['changed', 'quit']);
+  take();
+  made.replace();
+  expect(told).toEqual(['changed', 'quit', 'quit', 'replaced']);
+});
+
+test.each([
+  ['the system lets no program replace itself', { canInstall: false }],
+  ['it can’t be fetched', { comes: () => Promise.reject(new Error('404')) }],
+])('a click opens the page where %s', async (_, part) => {
+  const { take, told, updates: made } = updates(part);
+  await made.look();
+  expect(made.found?.isReady).toBe(false);
+  take();
+  made.replace();
+  expect(told).toEqual(['changed', 'page opened']);
+});
+
+test('the old version comes back if the new one can’t take its place', async () => {
+  const { take, told, updater, updates: made } = updates({});
+  await made.look();
+  take();
+  made.replace();
+  const [event, listener] = updater.once.mock.calls[0] as unknown as [string, () => void];
+  expect(event).toBe('error');
+  listener();
+  expect(told.at(-1)).toBe('restarted');
+});
+
+test('without an answer nothing is said', async () => {
+  const isOffline = { checkForUpdates: () => Promise.reject(new Error('offline')) };
+  for (const load of [async () => ({ ...updates({}).updater, ...isOffline }), null]) {
+    const { told, updates: made } = updates({ load });
+    await made.look();
+    expect([made.found, told]).toEqual([null, []]);
+  }
+});
+
+test('the first three points of the notes are told, each in one line', () => {
+  expect(newsIn(NOTES)).toEqual([
+    'Send photos, videos and voice messages.',
+    'Search finds parts of words.',
+    'Groups have a gallery.',
+  ]);
+  expect(newsIn('No list.')).toEqual([]);
+});

@@ -1,0 +1,131 @@
+/**
+ * The native menu: every command with its shortcut, in the places that each system expects. What the page does is named
+ * and carried out there (shared/ui-commands.ts); it also hears the shortcut first, so that nothing happens twice.
+ */
+import { app, Menu, shell, type MenuItemConstructorOptions } from 'electron';
+import { type Command, keysOf } from '../../../shared/ui-commands.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { itemOf } from './context-menu.ts';
+import { reportFault } from '../diagnostics/crash-dumps.ts';
+import type { Sights } from '../inspector/inspector-windows.ts';
+
+/** What the menu's own commands need. */
+export interface MenuOptions {
+  /** Folder of everything this app keeps. */
+  readonly data: string;
+  /** Its folder with the log. */
+  readonly logs: string;
+  /** The file that lists everything by others in this app. */
+  readonly licences: string;
+  /** Whether the developer tools are offered: not in a packaged app. */
+  readonly developer: boolean;
+  /** Has the page carry out a command. */
+  readonly run: (command: Command) => void;
+  readonly sights: Pick<Sights, 'openRecording'>;
+}
+
+type Item = MenuItemConstructorOptions;
+
+const line: Item = { type: 'separator' };
+
+/** Sets the application menu. */
+export function setMenu(options: MenuOptions): void {
+  Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options, process.platform)));
+}
+
+/** The menu as data. */
+function menuTemplate(
+  { data, developer, licences, logs, run, sights }: MenuOptions,
+  platform: NodeJS.Platform,
+): Item[] {
+  const mac = platform === 'darwin';
+  const items = (...commands: readonly Command[]): Item[] =>
+    commands.map((command) => itemFor(command, () => run(command)));
+  const openData: Item = { label: t.menu.showData, click: () => void shell.openPath(data) };
+  const report: Item = { label: t.menu.reportFault, click: () => void reportFault(logs) };
+  const openLicences: Item = {
+    label: t.menu.licences,
+    click: () => void shell.openPath(licences),
+  };
+  const about: Item = { label: t.menu.about, click: () => app.showAboutPanel() };
+  const recording: Item = { label: t.menu.openRecording, click: () => void sights.openRecording() };
+  const ending: Item[] = mac ? [itemOf('close')] : [...items('settings'), line, itemOf('quit')];
+  return [
+    ...(mac ? [macMenu(items('settings'))] : []),
+    {
+      label: t.menu.file,
+      submenu: [
+        ...items('new-group', 'invite'),
+        line,
+        ...items('export'),
+        openData,
+        line,
+        ...ending,
+      ],
+    },
+    {
+      role: 'editMenu',
+      label: t.menu.edit,
+      submenu: [...editItems(mac), ...items('select-messages')],
+    },
+    {
+      label: t.menu.view,
+      submenu: [
+        ...items('normal-text', 'larger-text', 'smaller-text'),
+        line,
+        itemOf('togglefullscreen'),
+        ...(developer ? developerItems : []),
+      ],
+    },
+    {
+      label: t.menu.go,
+      submenu: [
+        ...items('palette', 'search', 'gallery'),
+        line,
+        ...items('next-unread', 'next-group', 'previous-group'),
+      ],
+    },
+    { role: 'windowMenu', label: t.menu.window, submenu: windowItems(mac) },
+    {
+      role: 'help',
+      label: t.menu.help,
+      submenu: [...items('ways', 'shortcuts'), recording, report, openLicences, about],
+    },
+  ];
+}
+
+function editItems(mac: boolean): Item[] {
+  return [
+    ...[itemOf('undo'), itemOf('redo'), line],
+    ...[itemOf('cut'), itemOf('copy'), itemOf('paste')],
+    ...(mac ? [itemOf('pasteAndMatchStyle')] : []),
+    ...[itemOf('delete'), ...(mac ? [] : [line]), itemOf('selectAll')],
+  ];
+}
+
+function windowItems(mac: boolean): Item[] {
+  return [
+    ...[itemOf('minimize'), itemOf('zoom')],
+    ...(mac ? [line, itemOf('front')] : [itemOf('close')]),
+  ];
+}
+
+/** What macOS expects under the app's own name. */
+function macMenu(settings: readonly Item[]): Item {
+  const roles = ['services', 'hide', 'hideOthers', 'unhide', 'quit'] as const;
+  const about: Item = { role: 'about', label: t.menu.about };
+  return { label: 'Lockstep', submenu: [about, line, ...settings, line, ...roles.map(itemOf)] };
+}
+
+function itemFor(command: Command, click: () => void): Item {
+  const [accelerator] = keysOf(command);
+  return {
+    label: t.menu.command(t.commands[command]),
+    click,
+    ...(accelerator === undefined
+      ? {}
+      : { accelerator: accelerator.replace('Mod', 'CommandOrControl') }),
+  };
+}
+
+const developerItems: readonly Item[] = [line, { role: 'reload' }, { role: 'toggleDevTools' }];

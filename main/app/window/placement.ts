@@ -1,0 +1,35 @@
+/**
+ * Where the window may stand: where it stood, unless the screen it stood on has gone. Pure.
+ */
+import type { WindowPlace } from '../../peer/groups/settings-store.ts';
+
+/** A part of the screens, in their common coordinates. */
+export interface Area {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Smallest size at which every part of the page has room. */
+export const leastSize = { width: 400, height: 480 } as const;
+/** This much of the title bar must be on a screen, so that a person can move the window, pixels. */
+const gripSize = { width: 160, height: 40 } as const;
+
+/**
+ * The remembered place, if enough of it is on a screen that still exists. Otherwise null.
+ */
+export function usablePlace(place: WindowPlace | null, areas: readonly Area[]): Area | null {
+  if (place === null) return null;
+  const { x, y } = place;
+  // A window may stand on several screens, but the system never paints one that is larger than all of them.
+  const room = (side: 'width' | 'height'): number =>
+    areas.reduce((sum, area) => sum + area[side], 0);
+  const width = Math.max(Math.min(place.width, room('width')), leastSize.width);
+  const height = Math.max(Math.min(place.height, room('height')), leastSize.height);
+  const visible = areas.some((area) => {
+    const shown = Math.min(x + width, area.x + area.width) - Math.max(x, area.x);
+    return shown >= gripSize.width && y >= area.y && y + gripSize.height <= area.y + area.height;
+  });
+  return visible ? { x, y, width, height } : null;
+}

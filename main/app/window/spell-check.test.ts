@@ -1,0 +1,30 @@
+import { expect, test, vi } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { checkSpelling } from './spell-check.ts';
+
+const steps = vi.hoisted(() => []);
+
+vi.mock('node:fs', async (original) => ({
+  ...(await original()),
+  existsSync: () => false,
+  mkdirSync: () => undefined,
+  readFileSync: () => '',
+  writeFileSync: () => steps.push('dictionary'),
+}));
+vi.mock('electron', () => ({
+  app: { getPath: () => '/data', getPreferredSystemLanguages: () => ['en-US'] },
+  session: {
+    get defaultSession() {
+      steps.push('session');
+      return { setSpellCheckerLanguages: () => undefined };
+    },
+  },
+}));
+
+test.skipIf(process.platform === 'darwin')(
+  'dictionaries are written before the session looks for them',
+  () => {
+    checkSpelling(true, createLogger({ level: 'silent' }));
+    expect(steps).toEqual(['dictionary', 'dictionary', 'session']);
+  },
+);

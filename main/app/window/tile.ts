@@ -1,0 +1,25 @@
+/** Where a window stands when several share the screen, as those of `npm run cluster` do. Pure. */
+import { type Area, leastSize } from './placement.ts';
+
+/** One of `count` windows; the first has number 1. */
+export interface Tile {
+  readonly number: number;
+  readonly count: number;
+}
+
+/** Reads `2/3`; null for anything else. */
+export function parseTile(text: string): Tile | null {
+  const [number = 0, count = 0] = /^(\d{1,2})\/(\d{1,2})$/.exec(text)?.slice(1).map(Number) ?? [];
+  return number >= 1 && number <= count ? { number, count } : null;
+}
+
+/** As many columns as fit, and then rows. Windows overlap only where the screen is too small for them all. */
+export function placeOfTile({ count, number }: Tile, screen: Area): Area {
+  const rows = Math.ceil(count / Math.max(1, Math.floor(screen.width / leastSize.width)));
+  const columns = Math.ceil(count / rows);
+  const width = Math.max(leastSize.width, Math.floor(screen.width / columns));
+  const height = Math.max(leastSize.height, Math.floor(screen.height / rows));
+  const rowStep = rows === 1 ? 0 : Math.floor(Math.max(0, screen.height - height) / (rows - 1));
+  const [column, row] = [(number - 1) % columns, Math.floor((number - 1) / columns)];
+  return { x: screen.x + column * width, y: screen.y + row * rowStep, width, height };
+}

@@ -1,0 +1,136 @@
+/**
+ * The window: where it stands, what its page may reach, what its title says. The page is untrusted: it
+ * runs in a sandbox, in its own world, without Node. It decides nothing about the conversation.
+ */
+import { app, BrowserWindow, clipboard, Menu, nativeImage, nativeTheme, screen } from 'electron';
+import type { Settings } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { contextMenu } from './context-menu.ts';
+import type { Groups } from '../../peer/groups/settings-store.ts';
+import { sendEvent } from '../ipc-server.ts';
+import { leastSize, usablePlace } from './placement.ts';
+import { reloadAfterCrash } from './reload.ts';
+import { whenReadyToShow } from './ready-to-show.ts';
+import { confine, PAGE_URL, pagePreferences } from '../security/hardening.ts';
+import { placeOfTile, type Tile } from './tile.ts';
+
+/** Room for the first card with its errors, and for groups, conversation and details side by side. */
+const firstSize = { width: 1280, height: 820 } as const;
+/** What stands behind the page until it has painted: the page's own background colours. */
+export const background = { light: '#f6f6f4', dark: '#141514' } as const;
+
+/** Blue, green, red and opacity of the dot on the task bar. */
+const unreadColour = [0x3b, 0x3b, 0xd9, 0xff];
+
+/** What a window needs. */
+export interface WindowOptions {
+  readonly groups: Groups;
+  /** Path of the bundled preload script. */
+  readonly preload: string;
+  readonly icon: string | null;
+  /** The window stays hidden until somebody asks for it. */
+  readonly hidden: boolean;
+  /** Its part of the screen; null: it stands where it stood last. */
+  readonly tile: Tile | null;
+  readonly log: Logger;
+}
+
+/** Opens the app's window; it shows itself once there is something to see. */
+export function openWindow(options: WindowOptions): BrowserWindow {
+  const { groups, hidden, icon, log, preload, tile } = options;
+  const areas = screen.getAllDisplays().map((display) => display.workArea);
+  const place =
+    tile === null
+      ? usablePlace(groups.place(), areas)
+      : placeOfTile(tile, screen.getPrimaryDisplay().workArea);
+  const window = new BrowserWindow({
+    ...(place ?? firstSize),
+    minWidth: leastSize.width,
+    minHeight: leastSize.height,
+    show: false,
+    title: 'Lockstep',
+    backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
+    ...(icon === null ? {} : { icon }),
+    webPreferences: pagePreferences(preload),
+  });
+  confine(window.webContents, PAGE_URL, log);
+  offerContextMenu(window);
+  if (tile === null) rememberPlace(window, groups);
+  reloadAfterCrash(window, log);
+  window.webContents.on('dom-ready', () => applyTextSize(window, groups.settings()));
+  // With the wheel, where that is usual.
+  window.webContents.on('zoom-changed', (_event, direction) => {
+    const payload = direction === 'in' ? 'larger-text' : 'smaller-text';
+    sendEvent(window, { kind: 'command-chosen', payload });
+  });
+  window.on('page-title-updated', (_event, title) => showUnread(window, unreadIn(title)));
+  whenReadyToShow(window, () => {
+    if (hidden) return;
+    if (tile === null && groups.place()?.maximized === true) window.maximize();
+    window.show();
+  });
+  window.loadURL(PAGE_URL).catch((error: Error) => {
+    log.error('page-not-loaded', { reason: error.message });
+  });
+  return window;
+}
+
+/** Makes everything in the window as large as the settings say. */
+export function applyTextSize(window: BrowserWindow, { textSize }: Settings): void {
+  if (!window.isDestroyed()) window.webContents.setZoomFactor(textSize / 100);
+}
+
+/** Brings the window to the person. */
+export function focusWindow(window: BrowserWindow): void {
+  if (window.isDestroyed()) return;
+  if (window.isMinimized()) window.restore();
+  window.show();
+  window.focus();
+}
+
+function offerContextMenu(window: BrowserWindow): void {
+  const page = window.webContents;
+  page.on('context-menu', (_event, click) => {
+    const items = contextMenu(click, {
+      copy: (text) => void clipboard.writeText(text),
+      replaceWord: (word) => page.replaceMisspelling(word),
+      learnWord: (word) => page.session.addWordToSpellCheckerDictionary(word),
+    });
+    Menu.buildFromTemplate(items).popup({ window });
+  });
+}
+
+/** Shows the number in the dock or on the task bar. Where a system has neither, nothing happens. */
+function showUnread(window: BrowserWindow, count: number): void {
+  app.setBadgeCount(count);
+  if (process.platform !== 'win32') return;
+  const side = 16;
+  const isInside = (at: number): boolean =>
+    Math.hypot((at % side) - 7.5, Math.floor(at / side) - 7.5) < 7;
+  const pixels = Array.from({ length: side * side }, (_, at) =>
+    isInside(at) ? unreadColour : [0, 0, 0, 0],
+  );
+  const dot = nativeImage.createFromBitmap(Buffer.from(pixels.flat()), {
+    width: side,
+    height: side,
+  });
+  window.setOverlayIcon(count === 0 ? null : dot, t.notifications.some(count));
+}
+
+/** The number of unread messages. The page counts them and begins its title with it: `(3) …`. */
+function unreadIn(title: string): number {
+  return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
+}
+
+function rememberPlace(window: BrowserWindow, groups: Groups): void {
+  const remember = (): void => {
+    if (window.isMinimized() || window.isFullScreen()) return;
+    groups.savePlace({ ...window.getNormalBounds(), maximized: window.isMaximized() });
+  };
+  window.on('resized', remember);
+  window.on('moved', remember);
+  window.on('maximize', remember);
+  window.on('unmaximize', remember);
+  window.on('close', remember);
+}

@@ -1,0 +1,217 @@
+/**
+ * `backup DIR`: copies the data folder of a headless peer, or that of the app with all its groups, whether it is in use or
+ * not. The copy is a data folder itself, marked as a backup.
+ */
+import { type Dirent, existsSync, realpathSync } from 'node:fs';
+import {
+  constants,
+  copyFile,
+  mkdir,
+  open,
+  readdir,
+  rename,
+  rm,
+  rmdir,
+  stat,
+} from 'node:fs/promises';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { parseCommandLine } from '../options.ts';
+import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
+import { describeStale } from '../../peer/node/stale-folder.ts';
+import { patiently } from '../../platform/fs/retry-busy.ts';
+import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
+import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
+import { splitPositional } from './positional.ts';
+import { GROUPS_FOLDER, pinRunning } from '../control-socket.ts';
+
+/** Inside DIR until the backup is whole. */
+const STAGING_FOLDER = 'incomplete';
+
+/** The app's list of groups with its settings and drafts, and the second copy of that list. */
+const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
+
+/** In a group's folder: the database, which is copied by itself, and what a peer makes anew. */
+const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex)/;
+
+/** What the command prints, and its exit code: 0 if the backup is on disk, 1 if not, 2 for a wrong option. */
+interface Told {
+  readonly code: 0 | 1 | 2;
+  readonly words: string;
+}
+
+/** Takes the arguments behind `backup`. */
+export async function backUp(argv: readonly string[]): Promise<Told> {
+  const { others, positional } = splitPositional(argv);
+  const usage = 'backup needs a new or empty folder for the copy: lockstep backup DIR --data DIR';
+  if (positional === '') return { code: 2, words: usage };
+  const options = parseCommandLine(others);
+  if (!options.ok) return { code: 2, words: options.error };
+  if (typeof options.value === 'string') return { code: 2, words: usage };
+  const [data, target] = [resolve(options.value.data), resolve(positional)];
+  try {
+    const warnings = await writeBackup(data, target);
+    const saved = `Saved in ${target}. It holds private keys: keep it to yourself.`;
+    return { code: 0, words: [saved, ...warnings].join('\n') };
+  } catch (error) {
+    return { code: 1, words: `No backup was made. ${(error as Error).message}` };
+  }
+}
+
+/** Resolves with a warning for each stale folder. Throws an error that says why not, and then leaves nothing behind. */
+async function writeBackup(data: string, target: string): Promise<readonly string[]> {
+  const names = existsSync(data) ? await readdir(data) : [];
+  const isApp = names.includes(APP_FILES[0]);
+  if (!isApp && !names.includes(DATABASE_FILE)) throw new Error(`${data} has no data of Lockstep.`);
+  if (isInside(target, data)) throw new Error(`${target} lies inside the data folder.`);
+  const isNew = !existsSync(target);
+  makePrivateFolder(target);
+  // The root of a fresh Linux drive has `lost+found`.
+  if ((await readdir(target)).some((name) => name !== 'lost+found')) {
+    throw new Error(`${target} is not empty. Name a new folder.`);
+  }
+  const staging = join(target, STAGING_FOLDER);
+  // Of two backups into one folder only one gets past this line.
+  await mkdir(staging, { mode: 0o700 });
+  try {
+    const warnings = await (isApp
+      ? copyApp(data, staging)
+      : copyGroup(data, staging, () => pinRunning(data)));
+    await moveUp(staging);
+    return warnings;
+  } catch (error) {
+    await rm(staging, { recursive: true, force: true });
+    if (isNew) await rm(target, { recursive: true, force: true });
+    throw error;
+  }
+}
+
+async function copyApp(root: string, to: string): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  // First the list: the app makes a group's folder before it lists the group.
+  for (const name of APP_FILES) await copyIfThere(join(root, name), join(to, name));
+  for (const entry of await entriesIn(join(root, GROUPS_FOLDER))) {
+    // A name with a dot is that of a group that was left.
+    if (!entry.isDirectory() || entry.name.includes('.')) continue;
+    const path = join(GROUPS_FOLDER, entry.name);
+    const pin = (): Promise<Pin | null> => pinRunning(root, entry.name);
+    warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
+    await sync(join(to, GROUPS_FOLDER));
+  }
+  return warnings;
+}
+
+/** The database comes first: a stored file is on disk before the record that names it. */
+async function copyGroup(
+  folder: string,
+  to: string,
+  pin: () => Promise<Pin | null>,
+): Promise<readonly string[]> {
+  makePrivateFolder(to);
+  const warnings: string[] = [];
+  if (existsSync(join(folder, DATABASE_FILE))) {
+    await copyDatabase(folder, to, await pin());
+    await sync(join(to, DATABASE_FILE));
+    const marked = markAsBackup(to);
+    if (!marked.ok) {
+      const { code, message } = marked.error;
+      throw new Error(message.replaceAll(to, code === 'DISK' ? to : folder));
+    }
+    if (marked.value !== null) warnings.push(describeStale(folder, marked.value));
+  }
+  await copyTree(folder, to, (name) => !NOT_COPIED.test(name));
+  return warnings;
+}
+
+async function copyDatabase(folder: string, to: string, pin: Pin | null): Promise<void> {
+  if (pin === null) {
+    const refusal = copyClosedDatabase(folder, to);
+    if (refusal === null) return;
+    throw new Error(refusal.code === 'DATA_IN_USE' ? inUse(folder) : refusal.message);
+  }
+  try {
+    await copyFile(join(folder, DATABASE_FILE), join(to, DATABASE_FILE));
+  } catch (error) {
+    await pin.release();
+    throw error;
+  }
+  if (!(await pin.release())) throw new Error(`The peer on ${folder} ended meanwhile. Try again.`);
+}
+
+function inUse(folder: string): string {
+  return (
+    `A program uses ${folder} and does not answer. If it is starting, try again; if it is an older Lockstep, stop it ` +
+    'first. For a group of the app, give --data the folder of the whole app.'
+  );
+}
+
+async function copyTree(
+  from: string,
+  to: string,
+  isWanted: (name: string) => boolean = () => true,
+): Promise<void> {
+  makePrivateFolder(to);
+  for (const { name } of await entriesIn(from)) {
+    if (!isWanted(name)) continue;
+    // Follows links: the stored files may lie on another drive.
+    const found = await stat(join(from, name)).catch(unlessGone);
+    if (found?.isDirectory() === true) await copyTree(join(from, name), join(to, name));
+    else if (found?.isFile() === true) await copyIfThere(join(from, name), join(to, name));
+  }
+  await sync(to);
+}
+
+/** A running peer may delete a file at any moment. */
+async function copyIfThere(from: string, to: string): Promise<void> {
+  const isCopied = await copyFile(from, to, constants.COPYFILE_FICLONE).then(
+    () => true,
+    unlessGone,
+  );
+  if (isCopied === true) await sync(to);
+}
+
+async function entriesIn(folder: string): Promise<readonly Dirent[]> {
+  return (await readdir(folder, { withFileTypes: true }).catch(unlessGone)) ?? [];
+}
+
+function unlessGone(error: unknown): null {
+  if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
+  throw error;
+}
+
+/** The file that makes a folder a data folder comes last. */
+async function moveUp(staging: string): Promise<void> {
+  const target = dirname(staging);
+  const isLast = (name: string): number => Number(name === DATABASE_FILE || name === APP_FILES[0]);
+  for (const name of (await readdir(staging)).sort((a, b) => isLast(a) - isLast(b))) {
+    await patiently(() => rename(join(staging, name), join(target, name)));
+  }
+  await rmdir(staging);
+  await sync(target);
+}
+
+/** Makes a file, or the names in a folder, durable. */
+async function sync(path: string): Promise<void> {
+  const isFolder = (await stat(path)).isDirectory();
+  if (isFolder && process.platform === 'win32') return;
+  const file = await open(path, process.platform === 'win32' ? 'r+' : 'r');
+  try {
+    await file.sync();
+  } catch (error) {
+    // Some file systems can't do it for a folder.
+    if (!isFolder || (error as NodeJS.ErrnoException).code !== 'EINVAL') throw error;
+  } finally {
+    await file.close();
+  }
+}
+
+function isInside(path: string, folder: string): boolean {
+  const way = relative(realpathSync(folder), realPathOf(path));
+  return !isAbsolute(way) && way.split(sep)[0] !== '..';
+}
+
+/** Resolves the links in a path whose end may not exist yet. */
+function realPathOf(path: string): string {
+  if (existsSync(path)) return realpathSync(path);
+  return dirname(path) === path ? path : join(realPathOf(dirname(path)), basename(path));
+}

@@ -1,0 +1,129 @@
+/** `export FILE`: saves the conversation of a data folder in the forms that the app has, whether a peer runs there or not. */
+import { existsSync } from 'node:fs';
+import { extname, join, resolve } from 'node:path';
+import { HIDING } from '../../../shared/record/record.ts';
+import { waitingOf } from '../../../shared/record/payload.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { speak } from '../../../shared/i18n/texts.ts';
+import { parseCommandLine } from '../options.ts';
+import { FORMS } from '../../export/formats.ts';
+import { type Log, sourceOfLog } from '../../export/log-source.ts';
+import { saveAs } from '../../export/atomic-write.ts';
+import { Interrupted } from '../../export/source.ts';
+import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
+import { Signatures } from '../../peer/record/verification.ts';
+import { describeStale } from '../../peer/node/stale-folder.ts';
+import type { Staleness } from '../../peer/storage/log-store.ts';
+import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
+import { splitPositional } from './positional.ts';
+import { askPeer } from '../control-socket.ts';
+
+/** Bytes of entries in one read. */
+const READ_BYTES = 256 * 1024;
+
+/** The log, and what lets a peer start there again. */
+interface OpenLog extends Log {
+  /** Why the folder may lack messages; missing if it lacks none, and where a peer runs, which has told so itself. */
+  readonly stale?: Staleness;
+  readonly close: () => Promise<void>;
+}
+
+/** What the command prints, and its exit code: 0 if the file is there, 1 if not, 2 for a wrong option. */
+interface Told {
+  readonly code: 0 | 1 | 2;
+  readonly words: string;
+}
+
+/** Takes the arguments behind `export`. */
+export async function exportAs(argv: readonly string[]): Promise<Told> {
+  const { others, positional: file } = splitPositional(argv);
+  const ending = extname(file).slice(1).toLowerCase();
+  const form = Object.values(FORMS).find((one) => one.ending === ending);
+  if (form === undefined) {
+    return { code: 2, words: 'export needs a FILE that ends with .html, .txt or .json.' };
+  }
+  const options = parseCommandLine(others);
+  if (!options.ok || typeof options.value === 'string') {
+    return { code: 2, words: options.ok ? 'export FILE --data DIR' : options.error };
+  }
+  const log = await openLog(options.value.data);
+  if (!log.ok) return { code: 1, words: log.error };
+  // Like the app: in the language of the system.
+  const { locale } = new Intl.DateTimeFormat().resolvedOptions();
+  speak('system', locale);
+  try {
+    const { close, source } = await sourceOfLog(log.value);
+    try {
+      await saveAs(file, form.write(source));
+    } finally {
+      close();
+    }
+    const { stale } = log.value;
+    const warning = stale === undefined ? '' : `\n${describeStale(options.value.data, stale)}`;
+    return { code: 0, words: `Saved as ${resolve(file)}${warning}` };
+  } catch (error) {
+    const why =
+      error instanceof Interrupted
+        ? 'the peer ended before everything was read'
+        : (error as Error).message;
+    return { code: 1, words: `${file} was not written: ${why}.` };
+  } finally {
+    await log.value.close();
+  }
+}
+
+/** The log of a data folder: from the peer that runs there, or from the disk. The error is a sentence. */
+async function openLog(folder: string): Promise<Result<OpenLog, string>> {
+  const running = await logOfRunning(folder);
+  // While a peer runs, its data are locked; then its answer counts.
+  return running.ok || !existsSync(join(folder, DATABASE_FILE)) ? running : logOnDisk(folder);
+}
+
+async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
+  const first = await askPeer(folder, 'log');
+  if (!first.ok) return first;
+  const roots = first.value && decodeRoots(Buffer.from(first.value.roots, 'base64'));
+  if (first.value === null || roots === null) return err('This peer has not found its group yet.');
+  return ok({
+    group: groupOf(roots),
+    commit: first.value.commit,
+    hidings: first.value.hidings ?? [],
+    readEntries: async (from) => {
+      const part = await askPeer(folder, 'log', from);
+      return Buffer.from((part.ok && part.value?.entries) || '', 'base64');
+    },
+    close: () => Promise.resolve(),
+  });
+}
+
+/** No peer can start on the folder until this is closed. */
+async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
+  const opened = await openSqliteLogStore({
+    folder,
+    tail: { entries: 1, bytes: 1 },
+    handlers: { persisted: () => undefined, failed: () => undefined },
+  });
+  if (!opened.ok) return err(opened.error.message);
+  const store = opened.value;
+  const { durable, facts, group } = store.stored;
+  const roots = group && decodeRoots(group.roots);
+  if (durable === null || roots === null) {
+    await store.close();
+    return err('This peer has not found its group yet.');
+  }
+  const { mark: commit, pending, tail } = durable;
+  const signatures = new Signatures(groupOf(roots).origin);
+  const open = tail.filter(({ kind, seq }) => kind === 'message' && seq > commit);
+  const hidings = [...open, ...pending]
+    .filter(({ body }) => body[0] === HIDING)
+    .map((message) => waitingOf(message, null, () => signatures.isProven(message)));
+  return ok({
+    group: groupOf(roots),
+    commit,
+    hidings,
+    ...(facts?.stale && { stale: facts.stale }),
+    readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
+    close: () => store.close(),
+  });
+}

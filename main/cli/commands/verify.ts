@@ -1,0 +1,50 @@
+/** `verify FILE`: whether an exported conversation is what was said, without a peer. */
+import { createReadStream } from 'node:fs';
+import { EntryCutter } from '../../export/entry-splitter.ts';
+import { Verifier, type VerifiedConversation } from '../../export/verifier.ts';
+
+/** Numbers that are named; more are counted. */
+const NAMED_MAX = 10;
+
+/** What the command prints, and its exit code: 0 if everything holds, 1 if not, 2 if there is nothing to check. */
+export async function verifyFile(
+  path: string | undefined,
+): Promise<{ readonly code: 0 | 1 | 2; readonly words: string }> {
+  if (path === undefined) return { code: 2, words: 'verify needs the FILE that was exported.' };
+  const verifier = new Verifier();
+  const cutter = new EntryCutter((line) => verifier.take(line));
+  // It leaves out a byte order mark.
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  try {
+    for await (const bytes of createReadStream(path)) {
+      cutter.take(decoder.decode(bytes as Buffer, { stream: true }));
+    }
+    cutter.take(decoder.decode());
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') {
+      return { code: 1, words: `${path} is not saved as UTF-8, or it is damaged.` };
+    }
+    return { code: 2, words: `${path} cannot be read: ${message}` };
+  }
+  cutter.end();
+  const verdict = verifier.end();
+  if (!verdict.ok) return { code: 1, words: verdict.error };
+  return { code: verdict.value.unsigned.length === 0 ? 0 : 1, words: describe(verdict.value) };
+}
+
+function describe({ hash, messages, seq, unsigned }: VerifiedConversation): string {
+  if (seq === 0) return 'The file has no entries.';
+  const named = unsigned.slice(0, NAMED_MAX).map((number) => `#${number}`);
+  const more = unsigned.length > NAMED_MAX ? ` and ${unsigned.length - NAMED_MAX} more` : '';
+  const signed =
+    unsigned.length === 0
+      ? `All ${messages} messages are signed by their authors.`
+      : `${unsigned.length} of ${messages} messages are not signed by their authors: ${named.join(', ')}${more}.`;
+  return [
+    `The chain holds from #1 to #${seq}: nothing was changed, left out or put in.`,
+    signed,
+    `Fingerprint at #${seq}: ${hash}`,
+    'Members who have the same one at that number have the same history.',
+  ].join('\n');
+}

@@ -1,0 +1,69 @@
+import { once } from 'node:events';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createLogger } from '../platform/logger.ts';
+import { joiningStatus } from '../peer/node/runtime/status.ts';
+import { answerCommands, describeRunning } from './control-socket.ts';
+
+/** Any user but root, who may open everything. */
+const NOBODY = 65_534;
+
+test.skipIf(process.platform === 'win32')(
+  'a user who may not ask is not told that no peer runs',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'lockstep-service-'));
+    chmodSync(folder, 0);
+    const isRoot = process.getuid?.() === 0;
+    if (isRoot) process.seteuid?.(NOBODY);
+    try {
+      const { code, words } = await describeRunning(folder, false);
+      expect(code).toBe(1);
+      expect(words).toBe(`Only root and the user to whom ${folder} belongs can ask its peer.`);
+    } finally {
+      if (isRoot) process.seteuid?.(0);
+      rmSync(folder, { recursive: true });
+    }
+  },
+);
+
+test.skipIf(process.platform === 'win32')(
+  'nobody else can ask, also in a folder that is open to everybody',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'lockstep-open-'));
+    chmodSync(folder, 0o777);
+    const nothing = {
+      status: () => joiningStatus({ id: 1, key: '' }),
+      invite: () => null,
+      log: () => null,
+    };
+    const server = answerCommands(folder, nothing, createLogger({ level: 'silent' }));
+    try {
+      await once(server, 'listening');
+      expect(statSync(join(folder, 'peer.sock')).mode & 0o777).toBe(0o600);
+    } finally {
+      server.close();
+      rmSync(folder, { recursive: true });
+    }
+  },
+);
+
+test('a peer is found whose data folder has a long path', async () => {
+  const top = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
+  const folder = join(top, 'x'.repeat(200), 'Chat des Vorstands');
+  mkdirSync(folder, { recursive: true });
+  const answers = {
+    status: () => joiningStatus({ id: 1, key: '' }),
+    invite: () => null,
+    log: () => null,
+  };
+  const server = answerCommands(folder, answers, createLogger({ level: 'silent' }));
+  try {
+    await once(server, 'listening');
+    expect((await describeRunning(folder, true)).code).toBe(0);
+  } finally {
+    server.close();
+    rmSync(top, { recursive: true });
+  }
+});

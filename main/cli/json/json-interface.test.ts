@@ -1,0 +1,125 @@
+/** Programs rely on these names and fields, whatever shape a message has inside. */
+import { expect, test } from 'vitest';
+import type { SendOutcome } from '../../../shared/model.ts';
+import { idOf, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { DEPARTURE, ERASED, TEXT } from '../../../shared/record/record.ts';
+import { waitingOf } from '../../../shared/record/payload.ts';
+import { unsigned } from '../../../shared/record/testing/unsigned.ts';
+import {
+  answers,
+  deletes,
+  edits,
+  hides,
+  namesGroup,
+  namesSelf,
+  reacts,
+  removes,
+  says,
+  story,
+} from '../../../shared/view/testing/log-builder.ts';
+import { ok } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { JsonBytes } from './json-writer.ts';
+import { MachineInterface, writeFields } from './json-interface.ts';
+import type { Output } from '../output.ts';
+
+const message = idOf(1);
+const other = (type: number, length: number): Message => {
+  return { ...messageOf(2, 1), body: unsigned(type, new Uint8Array(length)) };
+};
+
+test.each<[string, Message, object]>([
+  ['a text', says(2, 1, 'Hi'), { text: 'Hi' }],
+  ['an answer', answers(2, 1, 1, 'Yes'), { text: 'Yes', re: message }],
+  ['an edit', edits(2, 1, 1, 'Ho'), { edits: { message, text: 'Ho' } }],
+  ['a reaction', reacts(2, 1, 1, '👍'), { reacts: { message, emoji: '👍', on: true } }],
+  ['a deletion', deletes(2, 1, 1), { deletes: message }],
+  ['a hiding', hides(2, 1, 1), { hides: { message, on: true } }],
+  ['a name of the group', namesGroup(2, 1, 'Lake'), { groupName: 'Lake' }],
+  ['a name of somebody', namesSelf(2, 1, 'Ada'), { memberName: 'Ada' }],
+  ['a removal', removes(2, 1, 2), { belonging: 'removal' }],
+  ['a departure', other(DEPARTURE, 0), { departs: true }],
+  ['a deleted text', other(TEXT | ERASED, 40), {}],
+  ['a type of a newer version', other(127, 4), {}],
+])('%s has its documented fields, final or not', (_, said, fields) => {
+  const lines: string[] = [];
+  const output = { line: (line: string) => lines.push(line) } as unknown as Output;
+  const machine = new MachineInterface(output, {
+    peer: () => null,
+    quit: () => undefined,
+    goOn: () => false,
+  });
+  machine.show({ kind: 'provisional', message: waitingOf(said, 3, () => true) });
+  const waits = { event: 'provisional', message: idOf(2), author: keyOf(1), n: 3, text: null };
+  expect(JSON.parse(lines.join())).toEqual({ ...waits, ...fields });
+  const bytes = new JsonBytes();
+  writeFields(bytes, story([1], said)[1] as never);
+  const final = JSON.parse(`{${bytes.take().toString()}}`) as object;
+  expect(final).toEqual({
+    ...{ seq: 2, epoch: [4, 1], kind: 'message', message: idOf(2), author: keyOf(1), text: null },
+    ...{ sentAt: expect.any(Number) as number, hash: expect.any(String) as string },
+    ...fields,
+  });
+});
+
+/** An interface on a peer that has Ada's and Ben's messages 1 and 2, and what it has asked of that peer and told. */
+function driven(): { readonly machine: MachineInterface; readonly told: unknown[] } {
+  const told: unknown[] = [];
+  const say =
+    (what: string) =>
+    (...asked: readonly unknown[]): Promise<SendOutcome> => {
+      told.push([what, ...asked.map((one) => (typeof one === 'object' ? { ...one } : one))]);
+      return Promise.resolve(ok(''));
+    };
+  const speech = { send: say('send'), react: say('react'), deleteMessage: say('delete') };
+  const peer = {
+    speech,
+    status: () => ({ key: keyOf(1) }),
+    history: {
+      find: (id: string) =>
+        Promise.resolve([messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null),
+      mayCome: (id: string) => id === idOf(9),
+    },
+  } as unknown as Peer;
+  const output = { line: (line: string) => told.push(JSON.parse(line)) } as unknown as Output;
+  const session = { peer: () => peer, quit: () => told.push('quit'), goOn: () => false };
+  return { machine: new MachineInterface(output, session), told };
+}
+
+test('nobody says anything about a message that is not there, or changes those of others', async () => {
+  const { machine, told } = driven();
+  const commands = [
+    { cmd: 'delete', message: idOf(1) },
+    { cmd: 'delete', message: idOf(2), ref: 2 },
+    { cmd: 'edit', message: idOf(2), text: 'mine', ref: 3 },
+    { cmd: 'react', message: idOf(2), emoji: '👍' },
+    { cmd: 'react', message: idOf(3), emoji: '👍', ref: 5 },
+    { cmd: 'send', text: 'Yes', re: idOf(3), ref: 6 },
+    // It may be on its way.
+    { cmd: 'send', text: 'Yes', re: idOf(9), ref: 7 },
+    { cmd: 'send', text: 'and then', ref: 8 },
+    { cmd: 'quit' },
+  ];
+  for (const command of commands) machine.takeLine(JSON.stringify(command));
+  await machine.settled();
+  const refused = (ref: number, message: string): object => {
+    return { event: 'error', code: 'BAD_COMMAND', message, ref };
+  };
+  const [others, none] = [
+    'somebody else has written that message',
+    'this peer has no message with that id',
+  ];
+  expect(told).toEqual([
+    ['delete', { message: idOf(1) }, undefined],
+    refused(2, others),
+    refused(3, others),
+    ['react', { message: idOf(2), emoji: '👍', isOn: true }, undefined],
+    refused(5, none),
+    refused(6, none),
+    ['send', 'Yes', 7, { re: idOf(9) }],
+    ['send', 'and then', 8, {}],
+    'quit',
+  ]);
+  expect(machine.settled()).toBeNull();
+});

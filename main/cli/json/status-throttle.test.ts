@@ -1,0 +1,47 @@
+/** What a program is told while a group gets many topics. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { joiningStatus } from '../../peer/node/runtime/status.ts';
+import { MachineInterface } from './json-interface.ts';
+import type { Output } from '../output.ts';
+
+/** An interface whose peer has opened so many topics in one burst. */
+function afterTopics(count: number) {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let status = joiningStatus({ id: 1, key: keyOf(1) });
+  const printed: NodeStatus[] = [];
+  const output = { line: (line: string) => printed.push(JSON.parse(line)) } as unknown as Output;
+  const peer = { status: () => status } as Peer;
+  const machine = new MachineInterface(output, { peer: () => peer, quit() {}, goOn: () => false });
+  const change = (part: Partial<NodeStatus>): void => {
+    status = { ...status, ...part };
+    machine.show({ kind: 'status', status });
+  };
+  for (let n = 1; n <= count; n++) {
+    const topic = { id: String(n), name: `Topic ${n}`, by: keyOf(1), isClosed: false };
+    change({ commit: n, hash: String(n), topics: [...(status.topics ?? []), topic] });
+  }
+  const countsFrom = (at: number) => printed.slice(at).map(({ topics }) => topics?.length);
+  return { change, countsFrom, machine };
+}
+
+test('each of the first 50 topics is told at once', () => {
+  expect(afterTopics(50).countsFrom(0)).toEqual(Array.from({ length: 50 }, (_, i) => i + 1));
+});
+
+test.each<[string, (run: ReturnType<typeof afterTopics>) => unknown]>([
+  ['after a second', () => vi.advanceTimersByTime(1_000)],
+  ['with any other change', ({ change }) => change({ leader: 3 })],
+  ['when asked', ({ machine }) => machine.takeLine('{"cmd":"status"}')],
+  ['before the end', ({ machine }) => machine.flush()],
+])('further topics are told together %s', (_, cause) => {
+  const run = afterTopics(400);
+  expect(run.countsFrom(50)).toEqual([]);
+  cause(run);
+  expect(run.countsFrom(50)).toEqual([400]);
+  vi.runAllTimers();
+  expect(run.countsFrom(50)).toEqual([400]);
+});

@@ -1,0 +1,301 @@
+/**
+ * The command line of the headless peer: which options there are, what they mean, and what is wrong
+ * with the ones that were given. It reads no file and opens nothing.
+ */
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
+import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';
+import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
+import { parseAddress } from '../peer/network/addresses.ts';
+import { parseCode } from '../peer/keys/join-code.ts';
+import { parseInvite } from '../peer/keys/invite.ts';
+import { userFolder } from '../peer/keys/invite-store.ts';
+import { wrongName } from '../peer/node/peer-options.ts';
+
+/** What the command line asks for. */
+export interface CommandLine {
+  /** The machine interface instead of the terminal's. */
+  readonly json: boolean;
+  /** Finds members in the same network, and is found by them. */
+  readonly findsNearby: boolean;
+  /** Prints how the peer stands, and nothing of what people say. */
+  readonly quiet: boolean;
+  /** Final messages say whether their authors have signed them. */
+  readonly verify: boolean;
+  /** Tells what the protocol is given and what it decides. */
+  readonly facts: boolean;
+  readonly id: PeerId | null;
+  readonly host: string | null;
+  readonly port: number | null;
+  /** Null: as the folder has it. */
+  readonly anywhere: boolean | null;
+  readonly bootstrap?: readonly string[];
+  readonly seeds: readonly string[];
+  readonly invite: string | null;
+  readonly code: string | null;
+  readonly data: string;
+  readonly name: string | null;
+  readonly groupName: string | null;
+  readonly heartbeatMs: number;
+  readonly evictAfterMs: number;
+  readonly leadAfterMs?: number;
+  /** Null if nobody has said. */
+  readonly logLevel: LogLevel | null;
+  /** Fetches every file, up to so many bytes together; null: only small ones that are new. */
+  readonly keepFiles: number | null;
+  readonly dial: ReadonlyMap<PeerId, string>;
+}
+
+/** The help that `--help` prints. */
+export const USAGE = `Usage: lockstep --id N [options]      (from the sources: npm run peer -- --id N …)
+       lockstep status --data DIR     how the peer stands that runs on this folder
+       lockstep invite --data DIR     a link with which others can join: a secret
+       lockstep export FILE --data DIR  saves the conversation as a web page, text or JSON, as
+                                      FILE ends: .html, .txt or .json
+       lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use
+       lockstep check HOST:PORT       whether a peer answers there, and what stands in the way
+       lockstep verify FILE           checks a conversation that was exported as JSON
+
+  --id N               this peer's number, unique in the group; the highest leads.
+                       Needed at the first start of a data folder
+  --host H             interface to listen on (127.0.0.1); 0.0.0.0 or [::] for all
+  --port P             port to listen on (6001); 0 picks a free one, which is kept
+  --anywhere           people behind routers can join, through a public network whose
+                       nodes see this computer's address; --no-anywhere ends that
+  --nearby             members in the same network find each other also when their
+                       addresses have changed
+  --seed [ID:]HOST:PORT  a peer to join through; may be repeated
+  --invite LINK        join with a link that a member gave you. Links are secret, and others
+                       on this computer can see options for a moment: LOCKSTEP_INVITE
+                       in the environment does the same
+  --code CODE          join at that seed with a code that a member has read out
+  --data DIR           data folder (one per id in your user folder)
+  --name NAME          display name (peer_ID)
+  --group-name NAME    name of the group, for the peer that starts it
+  --keep-files SIZE    fetches every file for the group, up to this size together, such as
+                       50G. Without it only new ones of up to 100 MB come by themselves
+  --quiet              prints nothing of what people say, for services
+  --json               JSON lines on stdin and stdout, for programs
+  --verify             with --json: final messages say whether they are signed
+  --facts              with --json: tells every message of the protocol and every decision
+  --heartbeat-ms MS    interval of signs of life (250)
+  --evict-after-ms MS  silence after which a voter may lose its vote (30000);
+                       it stays a member
+  --lead-after-ms MS   how long a new voter waits before it takes the lead from others
+                       (3600000 if the founder's id is 1000000, otherwise not at all)
+  --log-level LEVEL    ${LOG_LEVELS.join(', ')}; logs go to stderr
+                       (warn; at a terminal, where errors are told in words, silent)
+  --help               this text
+  --version            which version this is
+`;
+
+/** What `parseArgs` takes. */
+export const OPTIONS = {
+  id: { type: 'string' },
+  host: { type: 'string' },
+  port: { type: 'string' },
+  anywhere: { type: 'boolean' },
+  // Nodes of another network than the public one, for tests.
+  bootstrap: { type: 'string', multiple: true },
+  seed: { type: 'string', multiple: true },
+  invite: { type: 'string' },
+  code: { type: 'string' },
+  data: { type: 'string' },
+  name: { type: 'string' },
+  'group-name': { type: 'string' },
+  nearby: { type: 'boolean' },
+  'keep-files': { type: 'string' },
+  quiet: { type: 'boolean' },
+  json: { type: 'boolean' },
+  verify: { type: 'boolean' },
+  facts: { type: 'boolean' },
+  'heartbeat-ms': { type: 'string' },
+  'evict-after-ms': { type: 'string' },
+  'lead-after-ms': { type: 'string' },
+  'log-level': { type: 'string' },
+  // Routes one link elsewhere, for tests that cut it.
+  dial: { type: 'string', multiple: true },
+  help: { type: 'boolean', short: 'h' },
+  version: { type: 'boolean' },
+} as const;
+
+const HEARTBEAT_MS_MAX = 60_000;
+const EVICT_MS_MAX = 7 * 24 * 3_600_000;
+const LEAD_MS_MAX = EVICT_MS_MAX;
+
+/** An option that cannot be used; thrown and caught in this file only. */
+class BadOption extends Error {}
+
+/** Reads the arguments after the program's name; the error names the option that is wrong. */
+export function parseCommandLine(
+  argv: readonly string[],
+  env: Readonly<Record<string, string | undefined>> = {},
+): Result<CommandLine | 'help' | 'version', string> {
+  try {
+    return ok(read(argv, env));
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (error instanceof BadOption) return err(message);
+    if (code?.startsWith('ERR_PARSE_ARGS') === true) return err(firstSentence(message));
+    throw error;
+  }
+}
+
+/** True if the arguments ask for the machine interface, even when others of them are wrong. */
+export function wantsJson(argv: readonly string[]): boolean {
+  return argv.includes('--json');
+}
+
+function read(
+  argv: readonly string[],
+  env: Readonly<Record<string, string | undefined>>,
+): CommandLine | 'help' | 'version' {
+  const { values } = parseArgs({
+    args: [...argv],
+    options: OPTIONS,
+    allowPositionals: false,
+    allowNegative: true,
+  });
+  if (values.help === true) return 'help';
+  if (values.version === true) return 'version';
+  const id = integer('--id', values.id, { min: 1, max: PEER_ID_MAX });
+  for (const seed of values.seed ?? []) address('--seed', seed);
+  for (const node of values.bootstrap ?? []) address('--bootstrap', node);
+  const { code, host, name } = values;
+  const invite = values.invite ?? env['LOCKSTEP_INVITE'];
+  if (invite !== undefined) checkInvite(invite);
+  if (code !== undefined && parseCode(code) === null) {
+    throw new BadOption('--code: that is not 13 letters and digits');
+  }
+  if (code !== undefined && values.seed === undefined) {
+    throw new BadOption('--code needs a --seed: the address of the member who made the code');
+  }
+  const hostText = host?.includes(':') === true ? bracketed(host) : host;
+  if (hostText !== undefined && !parseAddress(`${hostText}:1`).ok) {
+    throw new BadOption(`--host: "${host}" is no name or address to listen on`);
+  }
+  for (const option of ['name', 'group-name'] as const) {
+    const given = values[option];
+    const wrong = given === undefined ? null : wrongWords(given);
+    if (wrong !== null) throw new BadOption(`--${option}: ${wrong}`);
+  }
+  const heartbeat = { min: HEARTBEAT_MS_MIN, max: HEARTBEAT_MS_MAX };
+  const evict = { min: 1, max: EVICT_MS_MAX };
+  const heartbeatMs = integer('--heartbeat-ms', values['heartbeat-ms'], heartbeat) ?? 250;
+  const evictAfterMs = integer('--evict-after-ms', values['evict-after-ms'], evict) ?? 30_000;
+  const leadRange = { min: 1, max: LEAD_MS_MAX };
+  const leadAfterMs = integer('--lead-after-ms', values['lead-after-ms'], leadRange);
+  const silence = quietestSilenceMs(configFor(heartbeatMs, evictAfterMs));
+  if (evictAfterMs <= silence) {
+    throw new BadOption(
+      `--evict-after-ms must be above ${silence} with --heartbeat-ms ${heartbeatMs}`,
+    );
+  }
+  return {
+    json: values.json === true,
+    findsNearby: values.nearby === true,
+    quiet: values.quiet === true,
+    verify: values.verify === true,
+    facts: values.facts === true,
+    id,
+    host: host ?? null,
+    port: integer('--port', values.port, { min: 0, max: 65_535 }),
+    anywhere: values.anywhere ?? null,
+    ...(values.bootstrap !== undefined && { bootstrap: values.bootstrap }),
+    seeds: values.seed ?? [],
+    invite: invite ?? null,
+    code: code ?? null,
+    data: dataFolder(values.data, id),
+    name: name ?? null,
+    groupName: values['group-name'] ?? null,
+    heartbeatMs,
+    evictAfterMs,
+    ...(leadAfterMs !== null && { leadAfterMs }),
+    logLevel: logLevel(values['log-level']),
+    keepFiles: size('--keep-files', values['keep-files']),
+    dial: new Map((values.dial ?? []).map(dialRoute)),
+  };
+}
+
+/** After this much of it a member is suspected on the quietest of links, and not before. */
+function quietestSilenceMs(config: ProtocolConfig): number {
+  return config.heartbeatMs * config.floorIntervals * config.quietFactor;
+}
+
+/** What is wrong with a name from the command line; null if nothing is. */
+function wrongWords(name: string): string | null {
+  // Node puts it in the place of what it cannot read.
+  return name.includes('\u{fffd}')
+    ? 'it is not UTF-8. Set the terminal to UTF-8, then type it again'
+    : wrongName(name);
+}
+
+function integer(
+  option: string,
+  text: string | undefined,
+  range: { readonly min: number; readonly max: number },
+): number | null {
+  if (text === undefined) return null;
+  const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
+  if (value >= range.min && value <= range.max) return value;
+  throw new BadOption(
+    `${option}: "${text}" is not a whole number from ${range.min} to ${range.max}`,
+  );
+}
+
+/** Bytes; null if nothing is said. */
+function size(option: string, text: string | undefined): number | null {
+  if (text === undefined) return null;
+  const [, digits = '', unit = ''] = /^(\d{1,4})([MGT])B?$/i.exec(text) ?? [];
+  const power = 'MGT'.indexOf(unit.toUpperCase()) + 2;
+  if (digits !== '') return Number(digits) * 1000 ** power;
+  throw new BadOption(`${option}: "${text}" is no size such as 500M, 50G or 2T`);
+}
+
+function address(option: string, text: string): void {
+  const parsed = parseAddress(text);
+  if (!parsed.ok) throw new BadOption(`${option}: ${parsed.error}`);
+}
+
+function checkInvite(link: string): void {
+  const parsed = parseInvite(link);
+  if (parsed.ok) return;
+  const isCutOff = /^lockstep:\/\/join\?group=[^&]*$/.test(link);
+  const why = isCutOff
+    ? 'a shell has cut off the link at its first &. Put it in quotes'
+    : parsed.error;
+  throw new BadOption(`--invite: ${why}`);
+}
+
+function bracketed(host: string): string {
+  return host.startsWith('[') ? host : `[${host}]`;
+}
+
+function dataFolder(given: string | undefined, id: PeerId | null): string {
+  if (given !== undefined && given !== '') return given;
+  if (given === '') throw new BadOption('--data: the folder is empty');
+  if (id === null)
+    throw new BadOption('Which peer? Name its folder with --data, or its number with --id');
+  return join(userFolder(), 'peers', String(id));
+}
+
+function logLevel(text: string | undefined): LogLevel | null {
+  if (text === undefined) return null;
+  if (isLogLevel(text)) return text;
+  throw new BadOption(`--log-level: "${text}" is none of ${LOG_LEVELS.join(', ')}`);
+}
+
+function dialRoute(text: string): [PeerId, string] {
+  const at = text.indexOf('=');
+  if (at < 1) throw new BadOption(`--dial: "${text}" is not ID=HOST:PORT`);
+  const id = integer('--dial', text.slice(0, Math.max(0, at)), { min: 1, max: PEER_ID_MAX });
+  const to = text.slice(at + 1);
+  address('--dial', to);
+  return [id ?? 0, to];
+}
+
+function firstSentence(message: string): string {
+  return message.split(/\.\s/)[0] ?? message;
+}

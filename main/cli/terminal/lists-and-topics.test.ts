@@ -1,0 +1,73 @@
+/** Lists and topics at the terminal of a real peer, which is alone in its group. */
+import { expect, test, vi } from 'vitest';
+import { ok } from '../../../shared/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { openPeer, type Peer } from '../../peer/node/peer.ts';
+import { memoryFolder, openMemoryLogStore } from '../../peer/storage/memory-log-store.ts';
+import { TerminalInterface } from './terminal-interface.ts';
+
+test('somebody makes a list in a topic, picks, and finds its result in the history', async () => {
+  const printed: string[] = [];
+  let peer: Peer | null = null;
+  const terminal = new TerminalInterface((line) => printed.push(line), {
+    peer: () => peer,
+    quit: () => undefined,
+    goOn: () => false,
+  });
+  const opened = await openPeer(
+    {
+      ...{
+        data: '',
+        id: 1,
+        host: '127.0.0.1',
+        port: 0,
+        seeds: [],
+        invite: null,
+        code: null,
+        name: 'Ann',
+      },
+      inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
+      openStore: ({ handlers, tail }) =>
+        Promise.resolve(ok(openMemoryLogStore(memoryFolder(), tail, handlers))),
+      log: createLogger({ level: 'silent' }),
+      onFinal: (entries) => terminal.showFinal(entries),
+    },
+    (event) => {
+      if (event.kind === 'status' || event.kind === 'error') terminal.show(event);
+    },
+  );
+  if (!opened.ok) throw new Error(opened.error.message);
+  peer = opened.value;
+  /** Types a line, and gives the one that answers it. */
+  const type = (line: string, answer: RegExp): Promise<string> => {
+    printed.length = 0;
+    terminal.takeLine(line);
+    return vi.waitUntil(() => printed.find((one) => answer.test(one)) ?? '', {
+      timeout: 20_000,
+      interval: 5,
+    });
+  };
+  try {
+    await type('/topic Trip', /you write in Trip/);
+    const [seq] = (
+      await type('/list Who rides? | Car =2 | Train', /^#\d+ \[Trip\] Ann: Who rides\?$/)
+    ).split(' ');
+    expect(printed.slice(-2)).toEqual(['    1. Car (0 of 2 seats)', '    2. Train (free)']);
+    expect(await type(`/pick ${seq} 3`, /^!!/)).toBe('!! that list has no option 3 [BAD_COMMAND]');
+    await type(`/pick ${seq}`, /picked option 1/);
+    await type(`/option ${seq} Bike`, /added option 3/);
+    await type(`/close ${seq}`, /closed/);
+    await type('/history', /Closed/);
+    expect(printed.filter((line) => line.startsWith(' '))).toEqual([
+      '    1. Car (1 of 2 seats): Ann',
+      '    2. Train (free)',
+      '    3. Bike (free)',
+      '    Closed',
+    ]);
+    await type('/rename-topic Lake', /renamed/);
+    await type('/close-topic', /closed the topic Lake/);
+    expect(await type('Too late', /^!!|Too late/)).toBe('!! that topic is closed [BAD_COMMAND]');
+  } finally {
+    await peer.close();
+  }
+});

@@ -1,0 +1,184 @@
+/** The terminal's commands for lists and topics, and the lines that it prints for their records. */
+import type {
+  MessageId,
+  NodeError,
+  PersonKey,
+  SendOutcome,
+  TopicId,
+  TopicView,
+} from '../../../shared/model.ts';
+import { type List, type Look, type NewOption, PRESETS } from '../../../shared/record/list.ts';
+import type { Said } from '../../../shared/record/payload.ts';
+import { topicCalled } from '../../../shared/record/topics.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { resultLines } from '../../../shared/view/row-text.ts';
+import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
+import { badCommand, refused } from '../../peer/node/commands/outbox.ts';
+import { NO_TOPIC, type WantedTopic } from '../../peer/node/commands/topic-commands.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { printable } from './status-lines.ts';
+
+export const TOGETHER_HELP = `  /poll QUESTION | A | B   a poll; /list has one seat for each option, and "A =4" gives it four
+  /task QUESTION     something that one person takes; /queue is a line of raised hands
+  /pick #SEQ [N]     puts you on option N of that list (1); /unpick takes you off
+  /result #SEQ       who is on that list
+  /option #SEQ TEXT  adds an option to that list of yours; /close #SEQ closes the list
+  /topic [NAME]      what you write goes into that topic from now on, or into none; /topics lists them
+  /move #SEQ [NAME]  moves that message to a topic, or out of all
+  /rename-topic NAME, /close-topic, /reopen-topic   for the topic that you write in
+`;
+
+const ABOUT_MESSAGE = ['/pick', '/unpick', '/result', '/option', '/close', '/move'] as const;
+const ABOUT_TOPIC = [
+  '/topic',
+  '/topics',
+  '/rename-topic',
+  '/close-topic',
+  '/reopen-topic',
+] as const;
+
+/** Lines to print, or why a command was refused. */
+type Answer = Result<readonly string[], NodeError>;
+
+export class TerminalTogether {
+  /** Gives a person's name. */
+  readonly #called: (who: PersonKey) => string;
+  #topic: WantedTopic | undefined;
+
+  constructor(called: (who: PersonKey) => string) {
+    this.#called = called;
+  }
+
+  /** Where the user's messages go. */
+  get topic(): WantedTopic | undefined {
+    return this.#topic;
+  }
+
+  /** Carries out a command; null if it is none of these. */
+  take(peer: Peer, name: string, argument: string): Promise<Answer> | null {
+    const look = name.slice(1);
+    if (Object.hasOwn(PRESETS, look)) return quietly(this.#sendList(peer, look as Look, argument));
+    const aboutMessage = ABOUT_MESSAGE.find((one) => one === name);
+    if (aboutMessage !== undefined) return this.#aboutMessage(peer, aboutMessage, argument);
+    const aboutTopic = ABOUT_TOPIC.find((one) => one === name);
+    return aboutTopic === undefined ? null : this.#aboutTopic(peer, aboutTopic, argument);
+  }
+
+  /** The options of a list, with the people on them. They stand below its question. */
+  linesOf(list: List): readonly string[] {
+    return resultLines(list, this.#called).map((line) => `    ${printable(line)}`);
+  }
+
+  #sendList({ speech }: Peer, look: Look, argument: string): Promise<SendOutcome> {
+    const { hasLabels, isSingle, seats } = PRESETS[look];
+    const [text = '', ...labels] = hasLabels
+      ? argument.split('|').map((part) => part.trim())
+      : [argument, ''];
+    if (labels.length === 0)
+      return badCommand(`/${look} takes a question and options, with a | before each`);
+    const options = labels.map((typed) => optionIn(typed, seats));
+    return speech.sendList({ text, look, isSingle, options, topic: this.#topic });
+  }
+
+  async #aboutMessage(
+    peer: Peer,
+    name: (typeof ABOUT_MESSAGE)[number],
+    argument: string,
+  ): Promise<Answer> {
+    const { history, lists, topics } = peer;
+    const [, number = '', words = ''] = /^#?(\d{1,15})(?:\s+([^]+))?$/.exec(argument) ?? [];
+    const [entry] = Number(number) > 0 ? await history.entries(Number(number), 1) : [];
+    if (entry?.kind !== 'message') return refused(`${name} takes the number of a message`);
+    const message = entry.id;
+    if (name === '/close') return quietly(lists.closeList({ message }));
+    if (name === '/move')
+      return quietly(topics.moveMessage({ message, topic: words === '' ? null : { name: words } }));
+    if (name === '/pick' || name === '/unpick') {
+      if (!/^\d*$/.test(words)) return refused(`${name} takes the number of an option`);
+      const pick = { message, option: words === '' ? 1 : Number(words), isOn: name === '/pick' };
+      return quietly(lists.checkedPick(pick));
+    }
+    const result = await lists.resultOf(message);
+    if (result === null) return refused(NO_LIST);
+    if (name === '/result')
+      return ok([`-- ${printable(result.text)}`, ...this.linesOf(result.list)]);
+    if (words === '') return refused('/option takes the words of the option');
+    return quietly(
+      lists.addOption({ message, ...optionIn(words, result.list.options.at(-1)?.seats ?? 0) }),
+    );
+  }
+
+  async #aboutTopic(
+    peer: Peer,
+    name: (typeof ABOUT_TOPIC)[number],
+    argument: string,
+  ): Promise<Answer> {
+    const { topics = [] } = peer.status();
+    if (name === '/topics')
+      return ok(
+        topics.length === 0 ? ['-- no topics; /topic NAME begins one'] : topics.map(topicLine),
+      );
+    if (name === '/topic') {
+      this.#topic =
+        argument === '' ? undefined : (topicCalled(topics, argument)?.id ?? { name: argument });
+      return ok([`-- you write in ${argument === '' ? 'no topic' : printable(argument)}`]);
+    }
+    const wanted = this.#topic;
+    const topic = typeof wanted === 'object' ? topicCalled(topics, wanted.name)?.id : wanted;
+    if (topic === undefined)
+      return refused(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
+    // Its name may change now.
+    this.#topic = topic;
+    if (name === '/rename-topic')
+      return quietly(peer.topics.renameTopic({ topic, name: argument }));
+    return quietly(peer.topics.closeTopic({ topic, isClosed: name === '/close-topic' }));
+  }
+}
+
+/** The line of a record comes when it is final. */
+async function quietly(said: Promise<SendOutcome>): Promise<Answer> {
+  const outcome = await said;
+  return outcome.ok ? ok([]) : outcome;
+}
+
+/** Reads `Ann’s car =4`. */
+function optionIn(typed: string, usualSeats: number): NewOption {
+  const [, label = typed, seats = usualSeats] = /^(.*\S)\s+=(\d{1,9})$/.exec(typed) ?? [];
+  return { label, seats: Number(seats) };
+}
+
+function topicLine({ isClosed, name }: TopicView): string {
+  return `-- ${printable(name)}${isClosed ? ' (closed)' : ''}`;
+}
+
+/** Gives the number of a message and the name of a topic, as the terminal prints them. */
+interface Known {
+  readonly numberOf: (message: MessageId) => string;
+  readonly topicName: (topic: TopicId) => string;
+}
+
+/** Describes a record. The terminal prints this after the author's name. */
+export function wordsTogether(
+  said: Extract<
+    Said,
+    { readonly kind: 'pick' | 'option' | 'closing' | 'filing' | 'move' | 'topic' }
+  >,
+  { numberOf, topicName }: Known,
+): string {
+  switch (said.kind) {
+    case 'pick':
+      return ` ${said.isOn ? 'picked' : 'gave back'} option ${said.option} of ${numberOf(said.message)}`;
+    case 'option':
+      return ` added option ${said.option} to ${numberOf(said.message)}: ${printable(said.label)}`;
+    case 'closing':
+      return ` closed ${numberOf(said.message)}`;
+    case 'filing':
+      return ` writes in ${topicName(said.topic)}`;
+    case 'move':
+      return ` moved ${numberOf(said.message)} ${said.topic === null ? 'out of its topic' : `to ${topicName(said.topic)}`}`;
+    case 'topic':
+      if ('name' in said)
+        return ` ${said.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(said.name)}`;
+      return ` ${said.verb === 'close' ? 'closed' : 'reopened'} the topic ${topicName(said.topic)}`;
+  }
+}

@@ -1,0 +1,36 @@
+/** Whom a command at a terminal is about: nobody may remove the wrong person. */
+import { expect, test } from 'vitest';
+import type { MemberEntry } from '../../../shared/model.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { ok } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { belong } from './membership-commands.ts';
+
+test.each([
+  ['Ben (2)', 1, '-- Ben (2) does not belong to the group any more; open invites have ended, too'],
+  ['1', 1, '-- Ben (2) does not belong to the group any more; open invites have ended, too'],
+  ['2', 2, '-- Ben does not belong to the group any more; open invites have ended, too'],
+  [
+    'Ben',
+    null,
+    '!! 2 people are called Ben: say the number, 1 for Ben (2), 2 for Ben [BAD_COMMAND]',
+  ],
+  ['Cleo', null, '!! nobody here is called Cleo [BAD_COMMAND]'],
+])('/remove %s', async (asked, removed, said) => {
+  // The second peer had the name first.
+  const members = [1, 2].map((id): MemberEntry => {
+    return { id, key: keyOf(id), name: 'Ben', address: '', voter: true, since: 10 - id };
+  });
+  const gone: string[] = [];
+  const peer = {
+    status: () => ({ members }),
+    belonging: {
+      removeMember: async ({ who }: { readonly who: string }) => {
+        gone.push(who);
+        return ok('');
+      },
+    },
+  } as unknown as Peer;
+  expect(await belong(peer, '/remove', asked)).toBe(said);
+  expect(gone).toEqual(removed === null ? [] : [keyOf(removed)]);
+});

@@ -1,0 +1,146 @@
+/** What somebody at a terminal can do about who belongs to the group. */
+import type { InviteView, MemberEntry, NodeError, PeerKey } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import { isForItself, parseAddressList } from '../../peer/network/addresses.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { namesAtTerminal } from './status-lines.ts';
+
+const HOUR_MS = 3_600_000;
+
+/** Without a number, `/invite` is for one person and a day. */
+const USUAL = { uses: 1, hours: 24 };
+
+export const BELONGING_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
+  /code              a code to read out; one person can join with it within ten minutes
+  /invites           all invites, and how many have used them
+  /revoke N          takes back invite N of that list
+  /compare           a code of the whole group; compare it to be sure of everybody's keys
+  /remove NAME       removes a member, if you are an admin, and ends all open invites
+  /admin NAME        makes a member an admin; /unadmin takes that back
+`;
+
+/** Commands that {@link belong} carries out. */
+export const BELONGING_COMMANDS: ReadonlySet<string> = new Set([
+  '/invite',
+  '/code',
+  '/invites',
+  '/compare',
+  '/revoke',
+  '/remove',
+  '/admin',
+  '/unadmin',
+]);
+
+/** Carries out a command, and says what came of it. */
+export async function belong(peer: Peer, command: string, argument: string): Promise<string> {
+  switch (command) {
+    case '/invite':
+      return invite(peer, argument);
+    case '/code': {
+      const made = await peer.belonging.makeCode();
+      if (!made.ok) return refusal(made.error);
+      const { address, code } = made.value;
+      return `-- for one person, within ten minutes: --seed ${address} --code ${code}`;
+    }
+    case '/invites':
+      return list(peer);
+    case '/compare': {
+      const { digits, words } = peer.belonging.groupCode();
+      return `-- the same on every screen, if nobody is in between: ${digits.join(' ')}, or: ${words.join(' ')}`;
+    }
+    case '/revoke': {
+      const chosen = peer.belonging.invites()[Number(argument) - 1];
+      if (chosen === undefined) return '!! /revoke takes a number of /invites [BAD_COMMAND]';
+      return outcome(
+        await peer.belonging.revokeInvite({ invite: chosen.key }),
+        'that invite lets nobody in any more',
+      );
+    }
+    default:
+      return about(peer, command, argument);
+  }
+}
+
+async function invite(peer: Peer, argument: string): Promise<string> {
+  const [uses = USUAL.uses, hours = USUAL.hours, more] = argument
+    .split(/\s+/)
+    .filter(Boolean)
+    .map(Number);
+  const isRight =
+    Number.isInteger(uses) && uses >= 1 && uses <= 1_000 && hours > 0 && hours <= 8_760;
+  if (!isRight || more !== undefined) {
+    return '!! /invite takes how many people (up to 1000) and how many hours (up to 8760) [BAD_COMMAND]';
+  }
+  const made = await peer.belonging.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
+  if (!made.ok) return refusal(made.error);
+  const link = made.value.link ?? '';
+  const note = noteOn(link);
+  return note === null ? link : `${link}\n-- ${note}`;
+}
+
+/** What is wrong with a link that leads to this computer alone; null if others can follow it. */
+export function noteOn(link: string): string | null {
+  const invitation = parseInvite(link);
+  const isForHere =
+    invitation.ok && invitation.value.seeds.flatMap(parseAddressList).every(isForItself);
+  return isForHere
+    ? 'This link works on this computer only. For others, start this peer with --host 0.0.0.0.'
+    : null;
+}
+
+function list(peer: Peer): string {
+  const { members } = peer.status();
+  const lines = peer.belonging.invites().map((one, i) => `-- ${i + 1}. ${describe(one, members)}`);
+  return lines.length === 0 ? '-- nobody has made an invite yet' : lines.join('\n');
+}
+
+function describe(one: InviteView, members: readonly MemberEntry[]): string {
+  const maker = members.find(({ key }) => key === one.maker)?.name ?? 'somebody';
+  const uses = one.uses === 0 ? 'any number' : String(one.uses);
+  const until = one.until === 0 ? 'for ever' : `until ${new Date(one.until).toISOString()}`;
+  const state = one.isRevoked
+    ? 'taken back'
+    : one.until !== 0 && one.until < Date.now()
+      ? 'over'
+      : until;
+  return `by ${maker}, used by ${one.used} of ${uses}, ${state}`;
+}
+
+/** Namesakes are told apart by the name that stands before what they say, as “Ben (2)”, or by their number. */
+async function about(peer: Peer, command: string, asked: string): Promise<string> {
+  const { members } = peer.status();
+  const names = namesAtTerminal(members);
+  const shown = ({ key, name }: MemberEntry): string => names.get(key) ?? name;
+  const found = members.filter(
+    (one) =>
+      one.removed !== true && [one.name, shown(one), String(one.id)].some((name) => name === asked),
+  );
+  const [member, second] = found;
+  if (member === undefined) return `!! nobody here is called ${asked} [BAD_COMMAND]`;
+  if (second !== undefined) {
+    const who = found.map((one) => `${one.id} for ${shown(one)}`).join(', ');
+    return `!! ${found.length} people are called ${asked}: say the number, ${who} [BAD_COMMAND]`;
+  }
+  return change(peer, command, member.key, shown(member));
+}
+
+async function change(peer: Peer, command: string, who: PeerKey, name: string): Promise<string> {
+  if (command === '/remove') {
+    return outcome(
+      await peer.belonging.removeMember({ who, endsInvites: true }),
+      `${name} does not belong to the group any more; open invites have ended, too`,
+    );
+  }
+  const isAdmin = command === '/admin';
+  const words = isAdmin ? `${name} is an admin now` : `${name} is no admin any more`;
+  return outcome(await peer.belonging.appoint({ who, isAdmin }), words);
+}
+
+function outcome(settled: Result<unknown, NodeError>, words: string): string {
+  return settled.ok ? `-- ${words}` : refusal(settled.error);
+}
+
+function refusal({ code, message }: NodeError): string {
+  return `!! ${message} [${code}]`;
+}

@@ -1,0 +1,93 @@
+/** How a peer stands, in lines for a person at a terminal. What others are called is untrusted. */
+import type { MemberEntry, NodeStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
+import { namesOf, plainName } from '../../../shared/names.ts';
+import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
+
+/** The leader, and whether messages become final. */
+export function statusLines(status: NodeStatus): readonly string[] {
+  const { id, role, leader, epoch, voters, commit, pending } = status;
+  const named = namedIn(status);
+  const lead = leader === null ? 'nobody leads' : `peer ${named(leader)} leads`;
+  return [
+    `peer ${id}, ${role}; ${lead}; epoch ${epoch[0]}; ${quorumOf(status)}`,
+    `final up to ${commit}, ${pending} waiting; voters: ${voters.map(named).join(', ') || 'none yet'}`,
+    ...(status.takeover === undefined ? [] : [takeoverLine(status.takeover, named)]),
+    ...(status.diverged ? ['this peer has stopped: its history differs'] : []),
+  ];
+}
+
+function takeoverLine({ at, id }: Takeover, named: (id: PeerId) => string): string {
+  const when =
+    at === null
+      ? 'once it has been a voter for long enough'
+      : `at ${new Date(at).toLocaleTimeString('en-GB', { timeStyle: 'short' })}`;
+  return `peer ${named(id)} has a higher id but is new: it takes over ${when}`;
+}
+
+/** The other peers and how well they are heard. */
+export function peerLines(status: NodeStatus): readonly string[] {
+  if (status.peers.length === 0) return ['no other peer was met yet'];
+  const named = namedIn(status);
+  return status.peers.map(({ id, key, connected, suspected, phi, rttMs, commit }) => {
+    const name = named(id);
+    const member = status.members.find((one) => one.key === key);
+    if (member?.departed === true && !connected) return `${name}: has left for good`;
+    const link = connected ? 'connected' : suspected ? 'silent' : 'connecting';
+    const trip = rttMs === null ? '' : `, ${rttMs.toFixed(1)} ms`;
+    return `${name}: ${link}${trip}, phi ${phi}, has ${commit}`;
+  });
+}
+
+/**
+ * What people are called at a terminal: as in the window, the second who has a name gets a number behind it, “Ben (2)”. The
+ * names themselves are as they were told, for {@link printable}.
+ */
+export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<PeerKey, string> {
+  const called = namesOf(members);
+  return new Map(
+    members.map((member) => {
+      const number = called.get(member.key)?.slice(plainName(member).length) ?? '';
+      return [member.key, `${member.name}${number}`];
+    }),
+  );
+}
+
+/** Peers by number and name, “2 (Ben)”, or by the number alone where there is no other name. */
+function namedIn({ members }: NodeStatus): (id: PeerId) => string {
+  const names = namesAtTerminal(members);
+  return (id) => {
+    const member = members.find((one) => one.id === id);
+    const name = member && names.get(member.key);
+    return name === undefined || name === `peer_${id}` ? String(id) : `${id} (${printable(name)})`;
+  };
+}
+
+/** Whether messages become final now, and if not, which peers they wait for. */
+function quorumOf(status: NodeStatus): string {
+  if (status.established) return 'a quorum is up';
+  if (status.stale === true) {
+    return 'no quorum: the data are an old copy, so messages become final when another voter is here, or after /go-on';
+  }
+  const quorum = viewQuorum(status);
+  if (quorum.isQuorum || status.lists.length === 0) return 'messages wait to be final';
+  // The others may have changed the list since this peer last saw it.
+  return `no quorum: by the voters known here, messages become final when ${neededPeers(quorum)}`;
+}
+
+/** "peer 2 or 3 is back", or "enough of peers 2, 3 and 4 are back" if one is not enough. */
+function neededPeers({ anyOneOf, wanted }: QuorumView): string {
+  const list = (ids: readonly PeerId[], type: 'conjunction' | 'disjunction'): string =>
+    new Intl.ListFormat('en-GB', { type }).format(ids.map(String));
+  return anyOneOf.length > 0
+    ? `peer ${list(anyOneOf, 'disjunction')} is back`
+    : `enough of peers ${list(wanted, 'conjunction')} are back`;
+}
+
+/** Text without anything that moves the cursor, changes colours or turns the writing round. */
+export function printable(text: string): string {
+  return text
+    .replaceAll(/\r?\n/g, '\n    ')
+    .replaceAll(/[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu, (character) =>
+      character === '\n' || character === '\t' ? character : '\ufffd',
+    );
+}

@@ -1,0 +1,398 @@
+/** What a person sees: each message once, nothing that others could do to the screen, and commands. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type {
+  Hiding,
+  MemberEntry,
+  MessageId,
+  NodeStatus,
+  SendOutcome,
+  WaitingMessage,
+} from '../../../shared/model.ts';
+import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { encodeFile } from '../../../shared/record/contents.ts';
+import { FILE, GROUP_NAME, MEMBER_NAME } from '../../../shared/record/record.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import {
+  answers,
+  deletes,
+  edits,
+  hides,
+  reacts,
+  says,
+  story,
+} from '../../../shared/view/testing/log-builder.ts';
+import { unsigned, unsignedText } from '../../../shared/record/testing/unsigned.ts';
+import { ok } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { Signatures } from '../../peer/record/verification.ts';
+import { statusLines } from './status-lines.ts';
+import { TerminalInterface } from './terminal-interface.ts';
+
+const status: NodeStatus = {
+  id: 1,
+  key: keyOf(1),
+  role: 'follower',
+  established: true,
+  synchronising: false,
+  leader: 2,
+  epoch: [4, 2],
+  voters: [1, 2],
+  lists: [[1, 2]],
+  commit: 20,
+  hash: '',
+  pending: 0,
+  peers: [
+    { id: 2, key: keyOf(2), connected: true, suspected: false, phi: 0.1, rttMs: 1.25, commit: 20 },
+  ],
+  members: [
+    { id: 1, key: keyOf(1), name: 'Ann', address: '', voter: true },
+    { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true },
+  ],
+  diverged: false,
+  progress: null,
+  groupName: '',
+  anywhere: 'off',
+  farLinks: [],
+};
+
+function textOf(n: number, author: number): Message {
+  const message = messageOf(n, author);
+  return { ...message, body: unsignedText(message.body) };
+}
+
+/** Twenty final messages of Ben. */
+const stored = chain(
+  epoch(4, 2),
+  Array.from({ length: 20 }, (_, i) => textOf(i + 1, 2)),
+);
+
+/** One message of this peer, and one of Ben. */
+const own = chain(epoch(4, 2), [textOf(1, 1), textOf(2, 2)]);
+
+let printed: string[];
+let sent: string[];
+/** What was done beside sending texts. */
+let acts: string[];
+let asked: [from: number, limit: number][];
+let quits: number;
+let goneOn: number;
+let isOpen: boolean;
+let signatures: Signatures | null;
+/** The final entries. */
+let log: readonly Entry[];
+let terminal: TerminalInterface;
+
+/** Tells the terminal how the peer stands, with this part of it changed. */
+function show(part: Partial<NodeStatus> = {}): void {
+  terminal.show({ kind: 'status', status: { ...status, ...part } });
+}
+
+beforeEach(() => {
+  printed = [];
+  sent = [];
+  acts = [];
+  const act = (what: string): Promise<SendOutcome> => {
+    acts.push(what);
+    return Promise.resolve(ok(idOf(1)));
+  };
+  asked = [];
+  quits = 0;
+  goneOn = 0;
+  isOpen = true;
+  signatures = null;
+  log = stored;
+  const peer = {
+    status: () => status,
+    decidedFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
+    speech: {
+      send: (text: string) => sent.push(text),
+      deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),
+      hideMessage: ({ isHidden, message }: Hiding) => act(`hide ${message} ${isHidden}`),
+      nameSelf: ({ name }: { readonly name: string }) => act(`name ${name}`),
+      nameGroup: ({ name }: { readonly name: string }) => act(`group ${name}`),
+    },
+    history: {
+      hiderOf: (message: MessageId) => (message === idOf(77) ? keyOf(1) : null),
+      isSigned: (message: Message) => signatures?.isProven(message) !== false,
+      entries: (from: number, limit: number) => {
+        asked.push([from, limit]);
+        return Promise.resolve(log.slice(from - 1, from - 1 + limit));
+      },
+    },
+  } as unknown as Peer;
+  terminal = new TerminalInterface((line) => printed.push(line), {
+    peer: () => (isOpen ? peer : null),
+    quit: () => {
+      quits += 1;
+    },
+    goOn: () => {
+      goneOn += 1;
+      return false;
+    },
+  });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+function waiting(n: number): WaitingMessage {
+  const said = { kind: 'text', text: `text ${n}` } as const;
+  return { id: idOf(n), author: keyOf(2), said, sentAt: 0, n: null };
+}
+
+function final(n: number, text = `text ${n}`): Entry[] {
+  return chain(epoch(4, 2), [{ ...messageOf(n, 2), body: unsignedText(encodeUtf8(text)) }]);
+}
+
+test('nobody passes for somebody else by taking their name', () => {
+  const [ann, ben] = status.members as [MemberEntry, MemberEntry];
+  show({
+    members: [
+      { ...ann, since: 1 },
+      { ...ben, since: 2, name: 'Ann' },
+    ],
+  });
+  terminal.showFinal(final(1, 'I pay for all.'));
+  expect(printed.at(-1)).toBe('#1 Ann (2): I pay for all.');
+});
+
+describe('a message', () => {
+  beforeEach(() => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  });
+
+  test('that is final soon appears once', () => {
+    terminal.show({ kind: 'accepted', message: waiting(1), ref: null });
+    terminal.show({ kind: 'provisional', message: waiting(1) });
+    vi.advanceTimersByTime(249);
+    terminal.showFinal(final(1));
+    vi.advanceTimersByTime(10_000);
+    expect(printed).toEqual(['#1 somebody: text 1']);
+  });
+
+  test('that is not is marked once, and appears again with its number', () => {
+    terminal.show({ kind: 'accepted', message: waiting(1), ref: null });
+    vi.advanceTimersByTime(250);
+    terminal.show({ kind: 'provisional', message: waiting(1) });
+    vi.advanceTimersByTime(10_000);
+    terminal.showFinal(final(1));
+    expect(printed).toEqual(['#… somebody: text 1 (not final yet)', '#1 somebody: text 1']);
+  });
+
+  test.each([
+    ['two\nlines\r\nor three', 'two\n    lines\n    or three'],
+    ['a\tb', 'a\tb'],
+    ['\u001b[2Jgone', '\ufffd[2Jgone'],
+    ['over\rwritten', 'over\ufffdwritten'],
+    ['bell\u0007 \u009b31m', 'bell\ufffd \ufffd31m'],
+    ['\u202eright to left\u2066\u2069', '\ufffdright to left\ufffd\ufffd'],
+    ['a\u2028b\u2029c', 'a\ufffdb\ufffdc'],
+    ['日本 👍 ä', '日本 👍 ä'],
+  ])('of %j does nothing to the screen, waiting or final', (text, shown) => {
+    const message = { ...waiting(1), said: { kind: 'text', text } as const };
+    terminal.show({ kind: 'accepted', message, ref: null });
+    vi.advanceTimersByTime(250);
+    terminal.showFinal(final(1, text));
+    expect(printed).toEqual([`#… somebody: ${shown} (not final yet)`, `#1 somebody: ${shown}`]);
+  });
+});
+
+test.each([
+  [GROUP_NAME, 'Lake', '#1 somebody named the group Lake'],
+  [MEMBER_NAME, 'B\u202e', '#1 somebody took the name B\ufffd'],
+])('a name is no text', (type, name, shown) => {
+  terminal.showFinal(
+    chain(epoch(4, 2), [{ ...messageOf(1, 2), body: unsigned(type, encodeUtf8(name)) }]),
+  );
+  expect(printed).toEqual([shown]);
+});
+
+test.each([
+  ['', '#1 somebody: [Hütte.jpg, 3.4 MB]'],
+  ['Look', '#1 somebody: [Hütte.jpg, 3.4 MB] Look'],
+])('a file is told by name and size', (text, shown) => {
+  const photo = { digest: 'cd'.repeat(32), size: 3_449_000, width: 0, height: 0 };
+  const file = {
+    ...photo,
+    media: 'picture',
+    name: 'Hütte.jpg',
+    preview: new Uint8Array(0),
+  } as const;
+  const body = unsigned(FILE, encodeFile({ file, text }));
+  terminal.showFinal(chain(epoch(4, 2), [{ ...messageOf(1, 2), body }]));
+  expect(printed).toEqual([shown]);
+});
+
+test('what refers to a message names its number', () => {
+  terminal.showFinal(
+    story(
+      [2],
+      says(1, 2, 'Who drives?'),
+      ...[answers(2, 2, 1, 'We walk'), reacts(3, 2, 1, '👍'), edits(4, 2, 1, 'Who rows?')],
+      ...[deletes(5, 2, 1), reacts(6, 2, 99, '👍'), hides(7, 2, 1), hides(8, 2, 1)],
+    ),
+  );
+  expect(printed.slice(1)).toEqual([
+    '#2 peer 2: Who drives?',
+    '#3 peer 2 (to #2): We walk',
+    '#4 peer 2 👍 to #2',
+    '#5 peer 2 edited #2: Who rows?',
+    '#6 peer 2 deleted #2',
+    '#7 peer 2 👍 to an earlier message',
+    '#8 peer 2 has hidden #2',
+    // Its author is no admin any more.
+    '#9 peer 2 sent something that has no effect here',
+  ]);
+});
+
+test('what an admin has hidden is not printed', () => {
+  terminal.showFinal(final(77));
+  expect(printed).toEqual(['#1 somebody: (hidden by somebody)']);
+});
+
+test('what its author has not signed is marked', () => {
+  signatures = new Signatures(new Uint8Array(16));
+  terminal.showFinal(final(1));
+  expect(printed).toEqual(['#1 somebody (not signed): text 1']);
+});
+
+test('names and the words of errors do nothing to the screen either', () => {
+  const members = [{ id: 2, key: keyOf(2), name: '\u001bBen', address: '', voter: true }];
+  show({ members });
+  terminal.showFinal(final(1));
+  terminal.showError({ code: 'UNREACHABLE', message: 'no \u001banswer', fatal: false });
+  terminal.takeLine('/\u001bx');
+  expect(printed).toEqual([
+    '-- \ufffdBen leads',
+    '#1 \ufffdBen: text 1',
+    '!! no \ufffdanswer [UNREACHABLE]',
+    '!! /\ufffdx is no command; /help lists them [BAD_COMMAND]',
+  ]);
+});
+
+test('who leads is said when it changes, and not before this peer is in the group', () => {
+  show({ role: 'joining', leader: null });
+  show();
+  show({ commit: 21 });
+  show({ established: false });
+  show({ leader: null });
+  expect(printed).toEqual(['-- Ben leads', '-- Ben leads without a quorum', '-- nobody leads']);
+});
+
+describe('a line', () => {
+  test.each<[string, readonly string[], readonly string[]]>([
+    ['hello', ['hello'], []],
+    ['  ', [], []],
+    ['/peers ', [], ['-- 2 (Ben): connected, 1.3 ms, phi 0.1, has 20']],
+    ['/quip', [], ['!! /quip is no command; /help lists them [BAD_COMMAND]']],
+    ['/history 0', [], ['!! /history takes a whole number from 1 [BAD_COMMAND]']],
+    ['/history 1.5', [], ['!! /history takes a whole number from 1 [BAD_COMMAND]']],
+  ])('of %j sends %j and prints %j', (line, sends, prints) => {
+    show();
+    printed.length = 0;
+    terminal.takeLine(line);
+    expect([sent, printed, quits]).toEqual([sends, prints, 0]);
+  });
+
+  test('of /status tells who leads, whether there is a quorum, and who is in', () => {
+    show();
+    printed.length = 0;
+    terminal.takeLine('/status');
+    expect(printed).toEqual([
+      '-- peer 1, follower; peer 2 (Ben) leads; epoch 4; a quorum is up',
+      '-- final up to 20, 0 waiting; voters: 1 (Ann), 2 (Ben)',
+    ]);
+  });
+
+  test('of /status names people as their messages do, whichever way they write', () => {
+    const members = status.members.map((member) => ({ ...member, name: 'שרה' }));
+    show({ members });
+    terminal.showFinal(final(1));
+    expect(printed.at(-1)).toBe('#1 שרה (2): text 1');
+    expect(statusLines({ ...status, members })[1]).toContain('1 (שרה), 2 (שרה (2))');
+  });
+
+  test('of /go-on leaves nobody behind while a quorum is up, unless that is meant', () => {
+    terminal.takeLine('/go-on');
+    expect([goneOn, printed.join()]).toEqual([0, expect.stringContaining('/go-on anyway')]);
+    terminal.takeLine('/go-on anyway');
+    expect(goneOn).toBe(1);
+  });
+
+  test('of /help names every command, and /quit ends', () => {
+    terminal.takeLine('/help');
+    for (const name of ['status', 'peers', 'history', 'invite', 'help', 'quit'])
+      expect(printed.join()).toContain(`/${name}`);
+    terminal.takeLine('/quit');
+    expect(quits).toBe(1);
+  });
+
+  test.each([
+    ['/history', [11, 10]],
+    ['/history 3', [18, 3]],
+    ['/history 400', [1, 400]],
+    ['/history 99999', [1, 10_000]],
+  ])('of %j asks for the last entries', async (line, range) => {
+    terminal.takeLine(line);
+    const count = Math.min(20, range[1] ?? 0);
+    await vi.waitFor(() => expect(printed).toHaveLength(count));
+    expect([asked, printed.at(-1)]).toEqual([[range], '#20 Ben: text 20']);
+  });
+
+  test.each([
+    ['/name Ada L.', 'name Ada L.'],
+    ['/group  Lake weekend ', 'group Lake weekend'],
+    ['/delete #1', `delete ${idOf(1)}`],
+    ['/hide #2', `hide ${idOf(2)} true`],
+    ['/unhide #2', `hide ${idOf(2)} false`],
+  ])('of %j does so', async (line, done) => {
+    log = own;
+    terminal.takeLine(line);
+    await vi.waitFor(() => expect(acts).toEqual([done]));
+  });
+
+  test.each(['/delete', '/delete #2', '/delete 3', '/delete x'])(
+    'of %j deletes nothing of anybody else',
+    async (line) => {
+      log = own;
+      terminal.takeLine(line);
+      await vi.waitFor(() => expect(printed).toHaveLength(1));
+      expect([acts, printed]).toEqual([
+        [],
+        ['!! /delete takes the number of a message of yours [BAD_COMMAND]'],
+      ]);
+    },
+  );
+
+  test('that comes before there is a peer goes nowhere', () => {
+    isOpen = false;
+    terminal.takeLine('hello');
+    terminal.takeLine('/quit');
+    expect([sent, printed, quits]).toEqual([[], [], 0]);
+  });
+});
+
+test('the conversation so far is shown at the start, once there is a peer to ask', async () => {
+  isOpen = false;
+  const ready = {
+    kind: 'ready',
+    id: 1,
+    key: keyOf(1),
+    host: 'h',
+    port: 6001,
+    group: '',
+    invite: '',
+  } as const;
+  terminal.show({ ...ready, commit: 0 });
+  terminal.show({ ...ready, commit: 20 });
+  isOpen = true;
+  await vi.waitFor(() => expect(printed).toHaveLength(12));
+  expect(printed.slice(0, 3)).toEqual([
+    '-- peer 1 listens at h:6001; /help for help',
+    '-- peer 1 listens at h:6001; /help for help',
+    '#11 Ben: text 11',
+  ]);
+});

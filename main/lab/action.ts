@@ -1,0 +1,28 @@
+/** Checks what the page of a lab asks for. */
+import * as v from 'valibot';
+import { type LabAct, SCENARIOS } from '../../shared/ipc/inspector.ts';
+
+const peer = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+
+const act = v.variant('kind', [
+  v.strictObject({
+    kind: v.literal('say'),
+    peer,
+    text: v.pipe(v.string(), v.minLength(1), v.maxLength(200)),
+  }),
+  v.strictObject({ kind: v.picklist(['kill', 'start', 'pause', 'resume', 'cross']), peer }),
+  v.strictObject({
+    kind: v.literal('treat'),
+    from: peer,
+    to: peer,
+    how: v.picklist(['whole', 'slow', 'lossy', 'cut']),
+  }),
+  v.strictObject({ kind: v.literal('join') }),
+  v.strictObject({ kind: v.literal('play'), scenario: v.picklist(SCENARIOS) }),
+]) satisfies v.GenericSchema<unknown, LabAct>;
+
+/** Null for anything else. */
+export function decodeAct(asked: unknown): LabAct | null {
+  const decoded = v.safeParse(act, asked);
+  return decoded.success ? decoded.output : null;
+}

@@ -1,0 +1,77 @@
+/** Chooses the character encoding of a web page as browsers do: byte order mark, header, meta tag, and then a guess. */
+import { isUtf8 } from 'node:buffer';
+import { TextDecoder } from 'node:util';
+import { analyse } from 'chardet';
+import { encodingByMark } from '../platform/fs/text-file.ts';
+
+/** What browsers in Western countries assume where nothing else fits. It reads every byte, and ASCII as ASCII. */
+export const FALLBACK = 'windows-1252';
+
+/** The detector sees this many bytes. It is slow, and a title with its description is much shorter. */
+const SAMPLE_BYTES_MAX = 8_192;
+
+/** Fewer bytes beyond ASCII than this tell the detector little. Then the top-level domain decides, as in Firefox. */
+const TELLING_BYTES = 24;
+
+const BY_COUNTRY: ReadonlyMap<string, string> = new Map([
+  ['jp', 'shift_jis'],
+  ['cn', 'gbk'],
+  ['tw', 'big5'],
+  ['kr', 'euc-kr'],
+  ...['ru', 'ua', 'bg', 'by'].map((country) => [country, 'windows-1251'] as const),
+  ...['pl', 'cz', 'sk', 'hu', 'hr', 'si'].map((country) => [country, 'windows-1250'] as const),
+  ['gr', 'iso-8859-7'],
+  ['tr', 'windows-1254'],
+]);
+
+/** Text in these encodings is mostly ASCII. */
+const LATIN = /^(?:windows-125[024]|iso-8859-2)$/;
+
+/** The encoding that a page has before any tag is read; null if neither its first bytes nor the header name a known one. */
+export function encodingUpFront(beginning: Uint8Array, contentType: string): string | null {
+  return encodingByMark(beginning) ?? encodingIn(contentType);
+}
+
+/** The encoding that a meta tag names. A tag that could be read as ASCII is not in UTF-16, whatever it says. */
+export function encodingOfMeta(attributes: Readonly<Record<string, string>>): string | null {
+  const { charset, content = '', 'http-equiv': header = '' } = attributes;
+  const inHeader = header.toLowerCase() === 'content-type' ? encodingIn(content) : null;
+  const named = charset === undefined ? inHeader : known(charset);
+  return named?.startsWith('utf-16') === true ? 'utf-8' : named;
+}
+
+/** For a page of this host that names none. `bytes` may end in the middle of a character. */
+export function guessEncoding(bytes: Buffer, host: string): string {
+  // Markup would outweigh the words, so only runs of text with bytes beyond ASCII count.
+  const runs = bytes.toString('latin1').split(/[<>"]/).slice(0, -1);
+  const words = Buffer.from(runs.filter((run) => /[\x80-\xff]/.test(run)).join(' '), 'latin1');
+  if (isUtf8(words)) return 'utf-8';
+  const sample = words.subarray(0, SAMPLE_BYTES_MAX);
+  const beyondAscii = sample.filter((byte) => byte >= 0x80).length;
+  const isLatin = 2 * beyondAscii < sample.length;
+  if (beyondAscii < TELLING_BYTES) {
+    const usual = BY_COUNTRY.get(host.slice(host.lastIndexOf('.') + 1));
+    if (usual !== undefined || isLatin) return usual ?? FALLBACK;
+  }
+  const fits = (name: string | null): boolean =>
+    name !== null && !name.startsWith('utf-') && (isLatin || !LATIN.test(name));
+  return (
+    analyse(sample)
+      .map(({ name }) => known(name))
+      .find(fits) ?? FALLBACK
+  );
+}
+
+function encodingIn(contentType: string): string | null {
+  const [, label] = /charset\s*=\s*["']?([\w:.-]+)/i.exec(contentType) ?? [];
+  return label === undefined ? null : known(label);
+}
+
+/** The standard name for a label; null if there is no decoder for it. */
+function known(label: string): string | null {
+  try {
+    return new TextDecoder(label).encoding;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,28 @@
+/** The real ways to the internet, for the one thing that the app asks of it: the page behind a link, after a click. */
+import { lookup } from 'node:dns/promises';
+import { once } from 'node:events';
+import { connect } from 'node:tls';
+import type { WaysOut } from './fetch-page.ts';
+
+export const WAYS_OUT: WaysOut = {
+  lookUp: async (name) => {
+    const found = await lookup(name, { all: true });
+    return found.map(({ address }) => address);
+  },
+  connect: async ({ address, name }, signal) => {
+    const socket = connect({
+      host: address,
+      port: 443,
+      servername: name,
+      rejectUnauthorized: true,
+      ALPNProtocols: ['http/1.1'],
+    });
+    try {
+      await once(socket, 'secureConnect', { signal });
+    } catch (error) {
+      socket.destroy();
+      throw error;
+    }
+    return socket;
+  },
+};

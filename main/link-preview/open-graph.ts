@@ -1,0 +1,124 @@
+/** Reads what a web page says about itself in its tags. The page is text here: nothing in it runs, and nothing is loaded. */
+import { TextDecoder } from 'node:util';
+import { Parser } from 'htmlparser2';
+import { encodingOfMeta, encodingUpFront, FALLBACK, guessEncoding } from './charset.ts';
+import type { WebPage } from './fetch-page.ts';
+
+/** What a page says, as it stands there. Empty where it says nothing. */
+export interface PageHead {
+  readonly title: string;
+  /** What the site calls itself. */
+  readonly site: string;
+  /** The address of a picture. */
+  readonly picture: string;
+}
+
+/** More than this is not read, bytes. The heads of some sites are full of scripts. */
+const BYTES_MAX = 1024 * 1024;
+
+/** The meta tags for each fact, the preferred one first: Open Graph (ogp.me), then Twitter's cards. */
+const TAGS = {
+  title: ['og:title', 'twitter:title'],
+  site: ['og:site_name'],
+  picture: [
+    'og:image',
+    'og:image:secure_url',
+    'og:image:url',
+    'twitter:image',
+    'twitter:image:src',
+  ],
+} as const;
+
+const WANTED: ReadonlySet<string> = new Set(Object.values(TAGS).flat());
+
+/** Reads to the end of the head, and on into the body if the head has no title for sharing: some sites stream their tags there. */
+export async function readHead({ address, body, type }: WebPage): Promise<PageHead> {
+  const parts: Uint8Array[] = [];
+  let bytes = 0;
+  let upFront: string | null = null;
+  let reader: TagReader | null = null;
+  try {
+    for await (const part of body) {
+      if (reader === null) upFront = encodingUpFront(part, type);
+      reader ??= new TagReader(upFront ?? FALLBACK);
+      reader.write(part);
+      parts.push(part);
+      bytes += part.length;
+      if (reader.isDone || bytes >= BYTES_MAX) break;
+    }
+  } catch (error) {
+    // A body that stalls or breaks does not spoil a whole head.
+    if (reader?.isPastHead !== true) throw error;
+  }
+  if (reader !== null && upFront !== null) return reader.end();
+  // Tags are ASCII in every encoding that a page may name in them. The words are read again, now that it is known.
+  const page = Buffer.concat(parts);
+  const again = new TagReader(reader?.namedEncoding ?? guessEncoding(page, address.hostname));
+  again.write(page);
+  return again.end();
+}
+
+/** Collects the title and the meta tags of a page that comes in parts. */
+class TagReader {
+  isPastHead = false;
+  /** What the first meta tag that names a known encoding says. */
+  namedEncoding: string | null = null;
+  readonly #decoder: TextDecoder;
+  readonly #meta = new Map<string, string>();
+  #title = '';
+  #isInTitle = false;
+  #isSharedInHead = false;
+  /** A drawing has titles of its own. */
+  #svgDepth = 0;
+  readonly #parser = new Parser({
+    onopentag: (tag, attributes) => this.#open(tag, attributes),
+    ontext: (text) => {
+      if (this.#isInTitle) this.#title += text;
+    },
+    onclosetag: (tag) => {
+      if (tag === 'title') this.#isInTitle = false;
+      if (tag === 'svg') this.#svgDepth -= 1;
+      if (tag === 'head') this.isPastHead = true;
+    },
+  });
+
+  constructor(encoding: string) {
+    this.#decoder = new TextDecoder(encoding);
+  }
+
+  get isDone(): boolean {
+    return this.#isSharedInHead && this.isPastHead;
+  }
+
+  write(part: Uint8Array): void {
+    this.#parser.write(this.#decoder.decode(part, { stream: true }));
+  }
+
+  end(): PageHead {
+    this.#parser.end();
+    return {
+      title: this.#first(TAGS.title) || this.#title,
+      site: this.#first(TAGS.site),
+      picture: this.#first(TAGS.picture),
+    };
+  }
+
+  #open(tag: string, attributes: Readonly<Record<string, string>>): void {
+    if (tag === 'svg') this.#svgDepth += 1;
+    if (tag === 'title') this.#isInTitle = this.#title.trim() === '' && this.#svgDepth === 0;
+    if (tag === 'body') this.isPastHead = true;
+    if (tag !== 'meta') return;
+    this.namedEncoding ??= encodingOfMeta(attributes);
+    const { content = '', name = '', property = '' } = attributes;
+    for (const key of [property.toLowerCase(), name.toLowerCase()]) {
+      if (WANTED.has(key) && content.trim() !== '' && !this.#meta.has(key)) {
+        this.#meta.set(key, content);
+      }
+    }
+    this.#isSharedInHead ||= !this.isPastHead && this.#first(TAGS.title) !== '';
+  }
+
+  #first(keys: readonly string[]): string {
+    return keys.map((key) => this.#meta.get(key)).find((value) => value !== undefined) ?? '';
+  }
+}

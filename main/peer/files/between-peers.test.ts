@@ -1,0 +1,332 @@
+/** The files of several peers, linked in memory. */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { appendFileSync, truncateSync, writeFileSync } from 'node:fs';
+import * as disk from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { decodeFileFrame, type FileFrame, LIST } from '../../../shared/files/frames.ts';
+import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { epoch, keyOf, memberOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeFile } from '../../../shared/record/contents.ts';
+import { encodeRecord, FILE } from '../../../shared/record/record.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Room } from './disk-quota.ts';
+import { piecesOf } from './complete-file.ts';
+import { Files } from './file-sharing.ts';
+
+vi.mock('node:fs/promises', { spy: true });
+
+const patient = { timeout: 20_000 };
+let root = '';
+let log: Message[] = [];
+let signaturesChecked = 0;
+let frames: { from: number; frame: FileFrame }[] = [];
+/** Frames for which this is true are lost. */
+let isLost: (from: number, frame: FileFrame) => boolean = () => false;
+const online = new Map<number, Files>();
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-sharing-'));
+  [log, frames, isLost] = [[], [], () => false];
+});
+
+afterEach(async () => {
+  for (const id of online.keys()) await stop(id);
+  rmSync(root, { recursive: true, maxRetries: 3 });
+});
+
+function filesOf(id: number, room?: Room, life = { isOver: false }): Files {
+  const sendFrame = (to: number, _: number, content: Uint8Array): void => {
+    const copy = Uint8Array.from(content);
+    const frame = decodeFileFrame(copy) as FileFrame;
+    frames.push({ from: id, frame });
+    if (!isLost(id, frame)) setImmediate(() => online.get(to)?.takeFrame(id, copy));
+  };
+  const links = {
+    sendFrame,
+    handOver: async (to: number, feature: number, content: Uint8Array) => {
+      sendFrame(to, feature, content);
+      return true;
+    },
+    ping: () => Promise.resolve(1),
+  };
+  const data = join(root, String(id));
+  mkdirSync(data, { recursive: true });
+  return new Files({
+    ...{ core: { replica: { isNewcomer: () => false } }, links: () => links, life },
+    ...{ identity: { publicKey: keyOf(id) }, isSigned: () => ++signaturesChecked > 0 },
+    ...{ options: { data, room, log: { warn: () => undefined } }, tell: () => undefined },
+  } as never);
+}
+
+function link(id: number, files: Files): void {
+  const linked = (one: number) => ({ ...memberOf(one), promised: epoch(0, 0), nonce: 0 });
+  for (const [other, theirs] of online) {
+    files.linkUp(linked(other));
+    theirs.linkUp(linked(id));
+  }
+  online.set(id, files);
+}
+
+/** Starts a peer that has stored these messages, and links it with all who are online. */
+async function start(id: number, stored = log, room?: Room): Promise<Files> {
+  const files = filesOf(id, room);
+  await files.load([stored]);
+  link(id, files);
+  return files;
+}
+
+async function stop(id: number): Promise<void> {
+  const files = online.get(id);
+  online.delete(id);
+  for (const other of online.values()) other.linkDown(id);
+  await files?.close();
+}
+
+function record(author: number, digest: string, size: number): Message {
+  const file = { digest, size, name: 'a', media: 'file', width: 0, height: 0 } as const;
+  const content = encodeFile({ file: { ...file, preview: new Uint8Array(0) }, text: '' });
+  const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
+  const body = encodeRecord({ type: FILE, salt: new Uint8Array(16), content }, proof);
+  const message = { ...messageOf(log.length + 1, author), sentAt: Date.now(), body };
+  log.push(message);
+  for (const files of online.values()) files.note(message);
+  return message;
+}
+
+async function send(author: number, size: number) {
+  const bytes = Buffer.alloc(size, `${log.length} `);
+  const intake = await online.get(author)?.take();
+  await intake?.add(bytes);
+  const digest = (await intake?.end()) ?? '';
+  const pathAt = (peer: number): string => join(root, String(peer), 'files.noindex', digest);
+  return { id: record(author, digest, size).id, bytes, digest, pathAt };
+}
+
+function isWhole(files: Files, id: string): boolean {
+  const state = files.stateOf(id);
+  return state !== null && state.here === state.size;
+}
+
+async function arrived(files: Files, id: string): Promise<void> {
+  await vi.waitFor(() => expect(isWhole(files, id)).toBe(true), patient);
+}
+
+async function saved(files: Files, id: string): Promise<Buffer> {
+  const read = (from: number, length: number) => files.read(id, from, length);
+  const pieces: Uint8Array[] = [];
+  const size = files.stateOf(id)?.size ?? 0;
+  for await (const piece of piecesOf({ size, read })) pieces.push(piece);
+  return Buffer.concat(pieces);
+}
+
+function flipBit(path: string, at: number): void {
+  const bytes = readFileSync(path);
+  bytes[at] = (bytes[at] ?? 0) ^ 1;
+  writeFileSync(path, bytes);
+}
+
+describe('the quota', () => {
+  test.each([
+    [5, 60, 100_000],
+    [16_000, 40, 200_000],
+    [1_500_000, 5, 4_000_000],
+  ])('holds when files of %i bytes come at once', async (size, count, limit) => {
+    await start(1);
+    for (let n = 0; n < count; n++) await send(1, size);
+    const ben = await start(2, [], new Room(() => limit));
+    for (const message of log) ben.note(message);
+    await vi.waitFor(() => expect(log.some(({ id }) => isWhole(ben, id))).toBe(true), patient);
+    const isComing = ({ id }: Message): boolean => ben.stateOf(id)?.isWanted === true;
+    await vi.waitFor(() => expect(log.filter(isComing)).toHaveLength(0), patient);
+    const folder = join(root, '2', 'files.noindex');
+    const blocks = readdirSync(folder).map((name) => {
+      const bytes = statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0;
+      return Math.ceil(bytes / 4096);
+    });
+    const taken = 4096 * blocks.reduce((a, b) => a + b, 0);
+    expect(taken).toBeLessThanOrEqual(limit);
+    expect(taken).toBeGreaterThan(limit / 2);
+  });
+
+  test('gives way to a file that the user has asked for, also after a restart', async () => {
+    await start(1);
+    const { id } = await send(1, 300_000);
+    await stop(1);
+    (await start(2, log, new Room(() => 100_000))).want(id, true);
+    await stop(2);
+    await start(1);
+    await arrived(await start(2, log, new Room(() => 100_000)), id);
+  });
+
+  test('lets new files of up to 100 MB come by themselves', async () => {
+    const ben = await start(2);
+    const films = [100_000_000, 110_000_000].map((size, n) => record(1, keyOf(n), size));
+    await vi.waitFor(() =>
+      expect(films.map(({ id }) => ben.stateOf(id)?.isWanted)).toEqual([true, false]),
+    );
+  });
+});
+
+describe('a damaged file', () => {
+  const SIZE = 4 * PIECE_BYTES + 100;
+  const harms: [string, (path: string) => void][] = [
+    ['a flipped bit', (path) => flipBit(path, SIZE - 1)],
+    ['damage in two pieces', (path) => [3, 2 * PIECE_BYTES].forEach((at) => flipBit(path, at))],
+    ['a lost end', (path) => truncateSync(path, PIECE_BYTES + 7)],
+    ['a virus scanner', (path) => rmSync(path)],
+  ];
+
+  async function shared() {
+    const [ada, ben] = [await start(1), await start(2)];
+    const file = await send(1, SIZE);
+    await arrived(ben, file.id);
+    return { ada, ben, ...file };
+  }
+
+  test.each(harms)('is not saved after %s, and is fetched again', async (_, harm) => {
+    const { ben, bytes, id, pathAt } = await shared();
+    harm(pathAt(2));
+    await expect(saved(ben, id).then(() => 'saved')).rejects.toThrow(t.errors.fileDamaged);
+    await arrived(ben, id);
+    expect((await saved(ben, id)).equals(bytes)).toBe(true);
+    expect(ben.stateOf(id)?.repairs).toBe(1);
+  });
+
+  test.each(harms)('does not count as a copy after %s', async (_, harm) => {
+    const { ada, ben, id, pathAt } = await shared();
+    // Ben's copy stays damaged: no bytes reach him.
+    isLost = (_from, { kind }) => kind === 'part';
+    harm(pathAt(2));
+    expect(await ada.free(id, false)).toBe(false);
+    expect([isWhole(ada, id), isWhole(ben, id)]).toEqual([true, false]);
+    expect(ada.stateOf(id)?.holders).toEqual([]);
+  });
+
+  test('is not opened in another program, and is still known as damaged after a restart', async () => {
+    const { ben, id, pathAt } = await shared();
+    await stop(1);
+    flipBit(pathAt(2), 9);
+    await expect(ben.lend(id, 'a.txt')).rejects.toThrow(t.errors.fileDamaged);
+    await stop(2);
+    const again = await start(2);
+    await vi.waitFor(() => expect(again.stateOf(id)?.here).toBe(4 * PIECE_BYTES));
+    await start(1);
+    await arrived(again, id);
+  });
+
+  test('is not served, and two damaged copies repair each other', async () => {
+    const { ada, ben, bytes, id, pathAt } = await shared();
+    flipBit(pathAt(1), 9);
+    flipBit(pathAt(2), PIECE_BYTES + 9);
+    const cleo = await start(3);
+    for (const files of [cleo, ada, ben]) {
+      await arrived(files, id);
+      expect((await saved(files, id)).equals(bytes)).toBe(true);
+    }
+  });
+
+  test('is read whole if only its list of digests is damaged, or if bytes follow its end', async () => {
+    const { bytes, id, pathAt } = await shared();
+    await stop(1);
+    await stop(2);
+    flipBit(`${pathAt(1)}.list`, 40);
+    const ada = await start(1);
+    expect((await saved(ada, id)).equals(bytes)).toBe(true);
+    appendFileSync(pathAt(1), 'more');
+    expect(readFileSync((await ada.lend(id, 'a.txt')) ?? '').equals(bytes)).toBe(true);
+  });
+});
+
+describe('the start', () => {
+  test('opens no file that is whole, and checks no signature for it', async () => {
+    await start(1);
+    for (let n = 0; n < 20; n++) await send(1, 10);
+    await stop(1);
+    vi.clearAllMocks();
+    signaturesChecked = 0;
+    const ada = await start(1);
+    const calls = [disk.open, disk.readFile, disk.stat].map((one) => vi.mocked(one).mock.calls);
+    expect([calls.flat().length, signaturesChecked]).toEqual([0, 0]);
+    expect(vi.mocked(disk.readdir)).toHaveBeenCalled();
+    expect(log.every(({ id }) => isWhole(ada, id))).toBe(true);
+  });
+
+  test('catches up with what has happened while the records were read', async () => {
+    await start(1);
+    const first = await send(1, 10);
+    await stop(1);
+    const ben = await start(2);
+    const ada = filesOf(1);
+    link(1, ada);
+    const second = await send(2, 10);
+    await ada.load([log.slice(0, 1)]);
+    await arrived(ada, second.id);
+    await arrived(ben, first.id);
+  });
+
+  test('removes nothing if the store has failed before all records were read', async () => {
+    await start(1);
+    const { pathAt } = await send(1, 10);
+    await stop(1);
+    await filesOf(1, undefined, { isOver: true }).load([]);
+    expect(statSync(pathAt(1)).size).toBe(10);
+  });
+});
+
+describe('who has a file', () => {
+  test('the sender knows that nobody has it, and then who, also after restarts', async () => {
+    await start(1);
+    const { id } = await send(1, 1_000);
+    await stop(1);
+    const ada = await start(1);
+    expect([ada.undelivered, ada.stateOf(id)?.isUndelivered]).toEqual([1, true]);
+    const ben = await start(2);
+    await vi.waitFor(() => expect(ada.undelivered).toBe(0), patient);
+    expect(ben.stateOf(id)?.holders).toEqual([keyOf(1)]);
+    await stop(2);
+    await stop(1);
+    expect((await start(1)).stateOf(id)).toMatchObject({
+      holders: [keyOf(2)],
+      isUndelivered: false,
+    });
+  });
+
+  test('an older app, which announces nothing, is asked after its download', async () => {
+    const [ada] = [await start(1), await start(2)];
+    isLost = (from, { kind }) =>
+      from === 2 && kind === 'have' && frames.filter((one) => one.frame.kind === 'have').length < 3;
+    const { id } = await send(1, 1_000);
+    await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toEqual([keyOf(2)]), patient);
+  });
+
+  test('a member who removes the file is no holder any more', async () => {
+    const [ada, ben] = [await start(1), await start(2)];
+    const { id } = await send(1, 1_000);
+    await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toHaveLength(1), patient);
+    await ben.free(id, false);
+    await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toEqual([]), patient);
+  });
+});
+
+test('a small file overtakes a large one that is on its way', async () => {
+  await start(1);
+  const [film, voice] = [await send(1, 24 * PIECE_BYTES), await send(1, 200_000)];
+  const ben = await start(2, []);
+  ben.note(log[0] as Message);
+  const filmParts = (): number =>
+    frames.filter(
+      ({ frame }) => frame.kind === 'part' && frame.digest === film.digest && frame.piece !== LIST,
+    ).length;
+  let partsBefore = 0;
+  isLost = (_from, frame) => {
+    if (frame.kind === 'part' && frame.piece !== LIST) ben.note(log[1] as Message);
+    if (frame.kind === 'part' && frame.digest === voice.digest) partsBefore = filmParts();
+    return false;
+  };
+  await arrived(ben, film.id);
+  await arrived(ben, voice.id);
+  expect(partsBefore).toBeLessThan(filmParts() * 0.75);
+});

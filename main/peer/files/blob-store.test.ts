@@ -1,0 +1,113 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { Shelf } from './blob-store.ts';
+
+const bytes = Buffer.alloc(PIECE_BYTES + 5, 'photo');
+let folder = '';
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'lockstep-shelf-'));
+});
+
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** A file of this user, and the list of its pieces. */
+async function taken(
+  shelf: Shelf,
+): Promise<{ readonly digest: string; readonly list: Uint8Array }> {
+  const intake = await shelf.take();
+  await intake.add(bytes);
+  const digest = await intake.end();
+  return { digest, list: (await shelf.listOf(digest)) ?? new Uint8Array(0) };
+}
+
+test('a file that is being fetched has the pieces that are right, also after a restart', async () => {
+  const source = await Shelf.open(join(folder, 'a'), () => []);
+  const { digest, list } = await taken(source);
+  const here = join(folder, 'b');
+  const reopen = async (): Promise<Shelf> => {
+    const opened = await Shelf.open(here, () => [bytes.length + 1, bytes.length]);
+    await opened.settled();
+    return opened;
+  };
+  let shelf = await reopen();
+  expect(await shelf.begin(digest, bytes.length, list)).toBe('stored');
+  // The last piece comes first, so the file has its full length with a hole in it.
+  expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
+  shelf = await reopen();
+  expect([0, 1].map((piece) => shelf.holding(digest)?.hasPiece(piece))).toEqual([false, true]);
+  expect(await shelf.put(digest, 0, bytes.subarray(0, PIECE_BYTES))).toBe('stored');
+  shelf = await reopen();
+  expect(shelf.holding(digest)?.isWhole).toBe(true);
+  expect(Buffer.compare(await shelf.read(digest, 0, bytes.length), bytes)).toBe(0);
+  await shelf.remove(digest);
+  expect(readdirSync(here)).toEqual([]);
+});
+
+test('a start reads none of the bytes of whole files', async () => {
+  const { digest } = await taken(await Shelf.open(folder, () => []));
+  const file = await open(join(folder, digest), 'r+');
+  await file.write('x', 0);
+  await file.close();
+  const shelf = await Shelf.open(folder, () => [bytes.length + 1, bytes.length]);
+  expect(shelf.holding(digest)?.isWhole).toBe(true);
+});
+
+test('a file that a scanner takes away while it comes has to be fetched again', async () => {
+  const { digest, list } = await taken(await Shelf.open(join(folder, 'a'), () => []));
+  const shelf = await Shelf.open(join(folder, 'b'), () => []);
+  await shelf.begin(digest, bytes.length, list);
+  rmSync(join(folder, 'b', digest));
+  expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('refused');
+  expect(shelf.holding(digest)).toBe(null);
+  expect(await shelf.begin(digest, bytes.length, list)).toBe('stored');
+  expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
+});
+
+test('nothing is left of a file that is deleted while its last piece comes', async () => {
+  const { digest, list } = await taken(await Shelf.open(join(folder, 'a'), () => []));
+  const here = join(folder, 'b');
+  const shelf = await Shelf.open(here, () => []);
+  for (let turns = 0; turns < 30; turns++) {
+    await shelf.begin(digest, bytes.length, list);
+    await shelf.put(digest, 0, bytes.subarray(0, PIECE_BYTES));
+    const last = shelf.put(digest, 1, bytes.subarray(PIECE_BYTES));
+    for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
+    await Promise.all([last, shelf.remove(digest)]);
+    expect(readdirSync(here)).toEqual([]);
+  }
+});
+
+test('what the system does not let go is removed later', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  try {
+    const shelf = await Shelf.open(folder, () => []);
+    const { digest } = await taken(shelf);
+    // A folder in its place is refused on every system.
+    rmSync(join(folder, digest));
+    mkdirSync(join(folder, digest));
+    await shelf.remove(digest);
+    rmdirSync(join(folder, digest));
+    writeFileSync(join(folder, digest), bytes);
+    vi.advanceTimersByTime(60_000);
+    await vi.waitFor(() => expect(readdirSync(folder)).toEqual([]));
+  } finally {
+    vi.useRealTimers();
+  }
+});
+
+test('folders and files of others are left alone', async () => {
+  const names = ['@eaDir', 'Thumbs.db', 'ab'.repeat(32)];
+  mkdirSync(join(folder, '@eaDir'));
+  mkdirSync(join(folder, 'ab'.repeat(32)));
+  writeFileSync(join(folder, 'Thumbs.db'), '');
+  for (const sizes of [[], [bytes.length]]) {
+    const shelf = await Shelf.open(folder, () => sizes);
+    expect(shelf.holding('ab'.repeat(32))).toBe(null);
+    expect(readdirSync(folder).sort()).toEqual(names);
+  }
+});

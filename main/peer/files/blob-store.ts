@@ -1,0 +1,438 @@
+/**
+ * Where the bytes of a group's files lie: plain files in one folder, each called by its digest. `DIGEST` has the bytes, and
+ * `DIGEST.list` the digests of its pieces; until all pieces are here, it is called `DIGEST.fetching`. The bytes have no ending,
+ * so that previewers and virus scanners leave them alone. Only the log says which files may lie here.
+ *
+ * No byte leaves here unchecked. A piece that fails its checksum is missing from then on, also after a restart.
+ */
+import { randomUUID } from 'node:crypto';
+import {
+  mkdir,
+  open,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  stat,
+  statfs,
+  truncate,
+  utimes,
+  writeFile,
+} from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileDigest, PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
+import { hexOf } from '../bytes.ts';
+import { sha256 } from '../keys/identity.ts';
+import { patiently } from '../../platform/fs/retry-busy.ts';
+import { Intake } from './import.ts';
+import {
+  allPieces,
+  badPieces,
+  hashPieces,
+  isManifestOf,
+  isPiece,
+  type Manifest,
+  readPieceAt,
+} from './integrity.ts';
+import { Loans } from '../../platform/fs/temporary-copies.ts';
+
+/** What files leave free on the disk. */
+const RESERVE_BYTES = 1024 ** 3;
+
+/** Beside the folder of the files. */
+const LOANS = 'opened.noindex';
+
+const WHOLE = '.list';
+const FETCHING = '.fetching';
+const NOTHING = new Uint8Array(0);
+/** What this app writes into the folder, with its digest. Whatever else lies there is left alone. */
+const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
+/** What could not be removed is tried again after this time, milliseconds. */
+const RETRY_MS = 60_000;
+
+/** A file of which this computer has something. */
+interface Held {
+  readonly size: number;
+  /** The digests of the pieces. Null for a whole file until its first read. */
+  list: Uint8Array | null;
+  missing: Set<number>;
+}
+
+/** What has become of bytes that came. `refused`: the disk has not taken them, or they are not wanted any more. */
+export type Stored = 'stored' | 'wrong' | 'refused';
+
+/** What is known of a file here. */
+export interface Holding {
+  readonly size: number;
+  readonly hasPiece: (piece: number) => boolean;
+  readonly isWhole: boolean;
+  /** Bytes that are here. */
+  readonly bytes: number;
+}
+
+/** Hears that a file has other pieces than before: `scanned` after a check of all of them, `damaged` when a read fails. */
+export type ShelfListener = (digest: string, why: 'damaged' | 'scanned') => void;
+
+export class Shelf {
+  readonly #folder: string;
+  readonly #listener: ShelfListener;
+  readonly #loans: Loans;
+  readonly #held = new Map<string, Held>();
+  /** What is done to one file is done in turn: nothing is stored while it is being removed. */
+  readonly #turns = new Map<string, Promise<unknown>>();
+  /** Files that the system has refused to remove. On Windows it does so while another program has them open. */
+  readonly #stuck = new Set<string>();
+  #retrying: NodeJS.Timeout | null = null;
+
+  private constructor(folder: string, listener: ShelfListener) {
+    this.#folder = folder;
+    this.#listener = listener;
+    this.#loans = new Loans(join(dirname(folder), LOANS));
+  }
+
+  /**
+   * Opens the folder. `sizesOf` tells which sizes living records say of a file; one that no record names is removed. Whole
+   * files are known by their names alone. Unfinished downloads are scanned in the background, see {@link settled}.
+   */
+  static async open(
+    folder: string,
+    sizesOf: (digest: string) => readonly number[],
+    listener: ShelfListener = () => undefined,
+  ): Promise<Shelf> {
+    const shelf = new Shelf(folder, listener);
+    await shelf.#loans.endAll();
+    // There is none before the first file.
+    const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+    const names = new Set(entries.filter((one) => !one.isDirectory()).map(({ name }) => name));
+    const unfinished: string[] = [];
+    for (const name of names) {
+      const [isOwn, digest = ''] = OWN_NAME.exec(name) ?? [];
+      if (isOwn === undefined) continue;
+      const sizes = sizesOf(digest);
+      if (sizes.length === 0) await isRemoved(join(folder, name));
+      else if (name !== digest) continue;
+      else if (names.has(digest + WHOLE)) await shelf.#findWhole(digest, sizes);
+      else unfinished.push(digest);
+    }
+    let before: Promise<void> = Promise.resolve();
+    for (const digest of unfinished) {
+      const previous = before;
+      before = shelf.#inTurn(digest, () =>
+        previous.then(() => shelf.#scan(digest, sizesOf(digest))),
+      );
+    }
+    return shelf;
+  }
+
+  /** Resolves when the scans, writes and removals that have begun are done. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#turns.values());
+  }
+
+  async #findWhole(digest: string, sizes: readonly number[]): Promise<void> {
+    const [size] = sizes;
+    if (size !== undefined && sizes.length === 1) {
+      this.#held.set(digest, { size, list: null, missing: new Set() });
+      return;
+    }
+    const manifest = await this.#readManifest(digest, sizes, WHOLE).catch(() => null);
+    if (manifest !== null) this.#held.set(digest, { ...manifest, missing: new Set() });
+  }
+
+  /** Finds out which pieces of a file are here. */
+  async #scan(digest: string, sizes: readonly number[]): Promise<void> {
+    const path = this.#pathOf(digest);
+    try {
+      const manifest = await this.#readManifest(digest, sizes, FETCHING);
+      if (manifest === null) return;
+      const missing = await badPieces(path, manifest);
+      if (missing.size === 0) await patiently(() => rename(path + FETCHING, path + WHOLE));
+      this.#held.set(digest, { ...manifest, missing });
+    } catch {
+      // What can't be read now is not here.
+      return;
+    }
+    this.#listener(digest, 'scanned');
+  }
+
+  /** Rebuilds a damaged list from the bytes, which may be the last good copy. If they don't fit either, the file is removed. */
+  async #readManifest(
+    digest: string,
+    sizes: readonly number[],
+    ending: string,
+  ): Promise<Manifest | null> {
+    const path = this.#pathOf(digest);
+    const list = await readFile(path + ending).catch(() => NOTHING);
+    const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
+    if (listed !== undefined) return { size: listed, list };
+    const { size } = await stat(path);
+    const rebuilt = sizes.includes(size) ? { size, list: await hashPieces(path, size) } : null;
+    if (rebuilt === null || !isManifestOf(digest, rebuilt)) {
+      await this.#clear(digest);
+      return null;
+    }
+    await writeFile(path + ending, rebuilt.list, { mode: 0o600 });
+    return rebuilt;
+  }
+
+  /** What is here of a file; null if nothing is. */
+  holding(digest: string): Holding | null {
+    const held = this.#held.get(digest);
+    if (held === undefined) return null;
+    const { missing, size } = held;
+    const count = pieceCount(size);
+    const isWhole = missing.size === 0;
+    const bytes = isWhole ? size : (count - missing.size) * PIECE_BYTES;
+    return { size, hasPiece: (piece) => piece < count && !missing.has(piece), isWhole, bytes };
+  }
+
+  /** The digests of a file's pieces; null if they are not here. */
+  async listOf(digest: string): Promise<Uint8Array | null> {
+    const held = this.#held.get(digest);
+    if (held === undefined || held.list !== null) return held?.list ?? null;
+    return this.#inTurn(digest, async () => {
+      if (this.#held.get(digest) !== held || held.list !== null) return held.list;
+      try {
+        held.list = (await this.#readManifest(digest, [held.size], WHOLE))?.list ?? null;
+        if (held.list === null) this.#lose(digest);
+      } catch (error) {
+        this.#noteFailure(digest, error);
+      }
+      return held.list;
+    });
+  }
+
+  /** Whether these bytes leave the disk enough for the conversation: a full one would end the peer. */
+  async hasRoom(bytes: number): Promise<boolean> {
+    try {
+      await this.#makeFolder();
+      const { bavail, bsize } = await statfs(this.#folder);
+      return bavail * bsize - bytes >= RESERVE_BYTES;
+    } catch {
+      return false;
+    }
+  }
+
+  /** Makes a place for a file whose digests are known. They are wrong if the file has others. */
+  begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
+    if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
+    return this.#inTurn(digest, async () => {
+      if (this.#held.has(digest)) return 'stored';
+      const path = this.#pathOf(digest);
+      return this.#storing(digest, async () => {
+        await this.#makeFolder();
+        // The list of a file that was taken away would make the new one look whole at the next start.
+        await isRemoved(path + WHOLE);
+        await writeFile(path + (size === 0 ? WHOLE : FETCHING), list, { mode: 0o600 });
+        await writeFile(path, NOTHING, { mode: 0o600 });
+        this.#held.set(digest, { size, list, missing: allPieces(size) });
+      });
+    });
+  }
+
+  /** Stores one piece. It is wrong if its bytes are not those of the file. */
+  async put(digest: string, piece: number, bytes: Uint8Array): Promise<Stored> {
+    const held = this.#held.get(digest);
+    if (held === undefined || held.list === null) return 'refused';
+    const isRight = isPiece({ size: held.size, list: held.list }, piece, bytes);
+    return this.#inTurn(digest, async () => {
+      if (!(await isRight)) return 'wrong';
+      // Somebody has removed it, or has sent it from here.
+      if (this.#held.get(digest) !== held) return 'refused';
+      return this.#storing(digest, () => this.#write(digest, held, piece, bytes));
+    });
+  }
+
+  async #write(digest: string, held: Held, piece: number, bytes: Uint8Array): Promise<void> {
+    const path = this.#pathOf(digest);
+    const file = await open(path, 'r+');
+    try {
+      await file.write(bytes, 0, bytes.length, piece * PIECE_BYTES);
+    } finally {
+      await file.close();
+    }
+    const isLast = held.missing.size === 1 && held.missing.has(piece);
+    if (isLast) await patiently(() => rename(path + FETCHING, path + WHOLE));
+    held.missing.delete(piece);
+  }
+
+  async #storing(digest: string, store: () => Promise<void>): Promise<Stored> {
+    try {
+      await store();
+      return 'stored';
+    } catch (error) {
+      this.#noteFailure(digest, error);
+      return 'refused';
+    }
+  }
+
+  /** If somebody has taken a file away, perhaps a virus scanner, it has to be fetched again. */
+  #noteFailure(digest: string, error: unknown): void {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') this.#lose(digest);
+  }
+
+  #lose(digest: string): void {
+    if (this.#held.delete(digest)) this.#listener(digest, 'damaged');
+  }
+
+  /** Does this after everything else that was to be done to the same file. */
+  async #inTurn<Value>(digest: string, work: () => Promise<Value>): Promise<Value> {
+    const turn = (this.#turns.get(digest) ?? Promise.resolve()).then(work);
+    const settled = turn.catch(() => undefined);
+    this.#turns.set(digest, settled);
+    try {
+      return await turn;
+    } finally {
+      if (this.#turns.get(digest) === settled) this.#turns.delete(digest);
+    }
+  }
+
+  /** One checked piece, in `memory` if there is any. Null if it is missing, damaged, or can't be read now. */
+  async readPiece(digest: string, piece: number, memory?: Uint8Array): Promise<Uint8Array | null> {
+    const list = await this.listOf(digest);
+    const held = this.#held.get(digest);
+    if (held === undefined || list === null) return null;
+    if (this.holding(digest)?.hasPiece(piece) !== true) return null;
+    const manifest = { size: held.size, list };
+    try {
+      const bytes = await readPieceAt(this.#pathOf(digest), held.size, piece, memory);
+      if (await isPiece(manifest, piece, bytes)) return bytes;
+      if (!held.missing.has(piece)) this.#noteDamage(digest, held, manifest, piece);
+    } catch (error) {
+      if (this.#held.get(digest) === held) this.#noteFailure(digest, error);
+    }
+    return null;
+  }
+
+  /** Damage may not end at one piece, so all are checked before any is stored again. */
+  #noteDamage(digest: string, held: Held, manifest: Manifest, piece: number): void {
+    if (this.#held.get(digest) !== held) return;
+    held.missing.add(piece);
+    const path = this.#pathOf(digest);
+    void this.#inTurn(digest, async () => {
+      if (this.#held.get(digest) !== held) return;
+      await this.#storing(digest, async () => {
+        await writeFile(path + FETCHING, manifest.list, { mode: 0o600 });
+        await isRemoved(path + WHOLE);
+        for (const bad of await badPieces(path, manifest)) held.missing.add(bad);
+      });
+      this.#listener(digest, 'scanned');
+    });
+    this.#listener(digest, 'damaged');
+  }
+
+  /** Checked bytes of a file; fewer where it ends, or where they are missing or damaged. */
+  async read(digest: string, from: number, length: number): Promise<Uint8Array> {
+    const to = Math.min(from + length, this.#held.get(digest)?.size ?? 0);
+    const parts: Uint8Array[] = [];
+    for (let at = from; at < to; at += PIECE_BYTES - (at % PIECE_BYTES)) {
+      const bytes = await this.readPiece(digest, Math.floor(at / PIECE_BYTES));
+      if (bytes === null) break;
+      parts.push(bytes.subarray(at % PIECE_BYTES).subarray(0, to - at));
+    }
+    return parts.length > 1 ? Buffer.concat(parts) : (parts[0] ?? NOTHING);
+  }
+
+  /** Takes in a file of this user, from its beginning to its end. `onKept` runs before the intake ends. */
+  async take(onKept?: (digest: string) => Promise<void>): Promise<Intake> {
+    await this.#makeFolder();
+    const path = join(this.#folder, `new-${randomUUID()}`);
+    const file = await open(path, 'wx', 0o600);
+    return new Intake(file, {
+      keep: async (size, list) => {
+        const digest = hexOf(fileDigest(sha256, size, list));
+        await this.#inTurn(digest, async () => {
+          await writeFile(this.#pathOf(digest) + WHOLE, list, { mode: 0o600 });
+          await patiently(() => rename(path, this.#pathOf(digest)));
+          this.#held.set(digest, { size, list, missing: new Set() });
+        });
+        await onKept?.(digest);
+        return digest;
+      },
+      drop: () => isRemoved(path),
+    });
+  }
+
+  /** Keeps for the next start when somebody has used a file. */
+  async use(digest: string, at: number): Promise<void> {
+    const seconds = at / 1_000;
+    // Some disks keep no times, and a scanner may have taken the file away.
+    await utimes(this.#pathOf(digest), seconds, seconds).catch(() => undefined);
+  }
+
+  /** What {@link use} has kept, milliseconds since 1970; 0 if the disk does not tell. */
+  async usedAt(digest: string): Promise<number> {
+    return (await stat(this.#pathOf(digest)).catch(() => null))?.mtimeMs ?? 0;
+  }
+
+  /** Changes whenever a program writes to the file or replaces it; null if the disk does not tell. */
+  async versionOf(digest: string): Promise<string | null> {
+    const facts = await stat(this.#pathOf(digest)).catch(() => null);
+    return facts && `${facts.ino} ${facts.size} ${facts.ctimeMs}`;
+  }
+
+  /** Copies a whole file for other programs, under this name. Answers where the copy is; null if the file fails its check. */
+  async lend(digest: string, name: string): Promise<string | null> {
+    const size = this.#held.get(digest)?.size;
+    if (size === undefined) return null;
+    const memory = Buffer.alloc(Math.min(size, PIECE_BYTES));
+    for (let piece = 0; piece < pieceCount(size); piece++) {
+      if ((await this.readPiece(digest, piece, memory)) === null) return null;
+    }
+    const path = this.#pathOf(digest);
+    // No checksum covers bytes behind the end.
+    if ((await stat(path)).size > size) await truncate(path, size);
+    return this.#loans.lend(digest, path, name);
+  }
+
+  /** Takes a file off the disk, as soon as the system lets it go. */
+  async remove(digest: string): Promise<void> {
+    // From now on nothing is read or stored.
+    this.#held.delete(digest);
+    await this.#inTurn(digest, async () => {
+      this.#held.delete(digest);
+      await this.#loans.end(digest);
+      await this.#clear(digest);
+    });
+  }
+
+  async #clear(digest: string): Promise<void> {
+    const path = this.#pathOf(digest);
+    const areRemoved = await Promise.all([path, path + WHOLE, path + FETCHING].map(isRemoved));
+    if (areRemoved.every(Boolean)) this.#stuck.delete(digest);
+    else this.#stuck.add(digest);
+    if (this.#stuck.size > 0) this.#retrying ??= setTimeout(() => this.#retry(), RETRY_MS).unref();
+  }
+
+  #retry(): void {
+    this.#retrying = null;
+    for (const digest of this.#stuck) {
+      void this.#inTurn(digest, async () => {
+        // Somebody may have sent it again.
+        if (this.#held.has(digest)) this.#stuck.delete(digest);
+        else await this.#clear(digest);
+      });
+    }
+  }
+
+  /** Does nothing more by itself. */
+  close(): void {
+    if (this.#retrying !== null) clearTimeout(this.#retrying);
+  }
+
+  #pathOf(digest: string): string {
+    return join(this.#folder, digest);
+  }
+
+  async #makeFolder(): Promise<void> {
+    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+  }
+}
+
+/** False if the system refuses, or if this is a folder. */
+function isRemoved(path: string): Promise<boolean> {
+  return patiently(() => rm(path, { force: true })).then(
+    () => true,
+    () => false,
+  );
+}

@@ -1,0 +1,210 @@
+/**
+ * Which files are being fetched, and what all files count against the quota. A download reserves its whole size once a peer has
+ * sent the list of its pieces, and not before: anybody can write a record of a file that does not exist.
+ */
+import { wallNow } from '../clock.ts';
+import type { Exchange } from './exchange.ts';
+import { isManifestOf } from './integrity.ts';
+import { type KnownFile, largest } from './known-file.ts';
+import type { Room } from './disk-quota.ts';
+import type { Shelf, Stored } from './blob-store.ts';
+import { footprintOf, NO_SHARE, Usage } from './usage.ts';
+import type { Wishes } from './download-preferences.ts';
+
+/** How often everybody is asked who has what is missing, milliseconds. */
+const FIND_MS = 5_000;
+/** For a file that was sent or wanted since then everybody is asked at once, however many others are missing, milliseconds. */
+const JUST_SENT_MS = 60_000;
+
+interface DownloadsOptions {
+  readonly exchange: Exchange;
+  readonly known: ReadonlyMap<string, KnownFile>;
+  readonly room: Room;
+  readonly shelf: Shelf;
+  readonly wishes: Wishes;
+  /** The state of a file may be another one. */
+  readonly changed: (digest: string) => void;
+}
+
+export class Downloads {
+  readonly #options: DownloadsOptions;
+  readonly #usage = new Usage();
+  /** Sizes of the files that the quota has admitted and that have no place on the shelf yet. */
+  readonly #admitted = new Map<string, number>();
+  /** Files that were missing at the start and are not asked for yet, the newest last. */
+  #late: string[] = [];
+  #finding: NodeJS.Timeout | null = null;
+  #isClosed = false;
+
+  constructor(options: DownloadsOptions) {
+    this.#options = options;
+  }
+
+  /** Bytes that are here or reserved. */
+  get bytes(): number {
+    return this.#usage.total.bytes;
+  }
+
+  /** Goes on with what was wanted when the last process ended, and with what comes by itself. */
+  resume(): void {
+    const { known, wishes } = this.#options;
+    for (const digest of known.keys()) this.count(digest);
+    const late: (readonly [string, number])[] = [];
+    for (const [digest, file] of known) {
+      const wish = wishes.of(digest);
+      if (this.#isHere(digest) || wish === 'refused') continue;
+      if (wish === 'asked') file.isAskedFor = true;
+      if (wish !== undefined) this.fetch(digest);
+      else if (file.comesAlone) late.push([digest, file.usedAt]);
+    }
+    this.#late = late.sort(([, a], [, b]) => a - b).map(([digest]) => digest);
+    this.#fetchLate();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    if (this.#finding !== null) clearInterval(this.#finding);
+  }
+
+  /** Notes what a file takes now. */
+  count(digest: string): void {
+    const { exchange, known, shelf } = this.#options;
+    const holding = shelf.holding(digest);
+    const size = holding?.size ?? this.#admitted.get(digest);
+    if (size === undefined || !known.has(digest)) {
+      this.#usage.set(digest, NO_SHARE);
+      return;
+    }
+    const here = holding?.bytes ?? 0;
+    const reserved = exchange.isWanted(digest) ? Math.max(0, size - here) : 0;
+    this.#usage.set(digest, { bytes: footprintOf(here + reserved), reserved });
+  }
+
+  /** Bytes by which a download of this file would raise {@link bytes}, as far as that is known. */
+  costOf(digest: string): number {
+    return Math.max(0, footprintOf(this.#sizeOf(digest)) - this.#usage.of(digest).bytes);
+  }
+
+  #sizeOf(digest: string): number {
+    const { known, shelf } = this.#options;
+    const sizes = known.get(digest)?.sizesToFetch ?? [0];
+    return shelf.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
+  }
+
+  #isHere(digest: string): boolean {
+    return this.#options.shelf.holding(digest)?.isWhole === true;
+  }
+
+  /** Fetches a file that nobody has asked for, if the quota has room or can make some. */
+  fetchIfAdmitted(digest: string, usedAt: number): void {
+    const { room, wishes } = this.#options;
+    void room.admit({ size: this.costOf(digest), usedAt }, () => {
+      if (wishes.of(digest) === undefined) this.fetch(digest);
+    });
+  }
+
+  /** Fetches what was missing at the start, the newest first, as long as nothing has to go for it. */
+  #fetchLate(): void {
+    const { exchange, room, wishes } = this.#options;
+    const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
+    let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), room.rest);
+    for (let next = this.#late.at(-1); next !== undefined; next = this.#late.at(-1)) {
+      const bytes = this.costOf(next);
+      // Those behind one for which there is no room may be smaller.
+      if (bytes <= room.rest && wishes.of(next) === undefined) {
+        if (bytes > rest) return;
+        rest -= bytes;
+        this.fetch(next);
+      }
+      this.#late.pop();
+    }
+  }
+
+  fetch(digest: string): void {
+    const { changed, exchange, known, wishes } = this.#options;
+    const file = known.get(digest);
+    if (this.#isClosed || file === undefined || this.#isHere(digest)) return;
+    const sizes = file.sizesToFetch;
+    // An empty file has no pieces.
+    if (sizes.includes(0))
+      void this.begin(digest, 0, new Uint8Array(0)).then(() => changed(digest));
+    if (largest(sizes) === 0) return;
+    wishes.note(digest, file.isAskedFor ? 'asked' : 'wanted');
+    if (!exchange.isWanted(digest)) exchange.fetch(digest, file);
+    changed(digest);
+    const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
+    if (isNew || file.isAskedFor || exchange.isShort) void this.#findIfRoom(digest);
+    this.#finding ??= setInterval(() => this.#findMissing(), FIND_MS);
+  }
+
+  /** The list of a file's pieces has come. A file that the user has asked for may exceed the quota; no other may. */
+  async begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
+    const { known, room, shelf, wishes } = this.#options;
+    const file = known.get(digest);
+    if (!isManifestOf(digest, { size, list })) return 'wrong';
+    if (file === undefined) return 'refused';
+    let reserved = 0;
+    const reserve = (): void => {
+      this.#admitted.set(digest, size);
+      this.count(digest);
+      ({ reserved } = this.#usage.total);
+    };
+    if (file.isAskedFor || this.#usage.of(digest).bytes > 0) reserve();
+    else await room.admit({ size: footprintOf(size), usedAt: file.usedAt }, reserve);
+    if (!this.#admitted.has(digest) && shelf.holding(digest) === null) {
+      if (wishes.of(digest) === 'wanted') wishes.note(digest, null);
+      this.stop(digest);
+      return 'refused';
+    }
+    // Many downloads begin at once, and each has found room on the disk for itself alone.
+    const hasRoom = await shelf.hasRoom(reserved);
+    const isOn = hasRoom && !this.#isClosed && known.has(digest) && wishes.of(digest) !== 'refused';
+    const stored = isOn ? await shelf.begin(digest, size, list) : 'refused';
+    this.#admitted.delete(digest);
+    if (!hasRoom) this.stop(digest);
+    this.count(digest);
+    return stored;
+  }
+
+  stop(digest: string): void {
+    if (this.#options.exchange.stop(digest)) this.#options.changed(digest);
+  }
+
+  /** More of a file may be here. Ends its download if that is all of it. */
+  progress(digest: string): void {
+    const { changed, exchange, known, shelf, wishes } = this.#options;
+    const file = known.get(digest);
+    const wasAwaited = exchange.isWanted(digest) || wishes.of(digest) !== undefined;
+    if (file !== undefined && wasAwaited && this.#isHere(digest)) {
+      exchange.stop(digest);
+      if (file.isDamaged) file.repairs += 1;
+      file.isDamaged = false;
+      file.isAskedFor = false;
+      wishes.note(digest, null);
+      void shelf.use(digest, file.usedAt);
+      exchange.announce(digest);
+    }
+    changed(digest);
+  }
+
+  /** Asks again who has something of what is missing. */
+  #findMissing(): void {
+    const { exchange } = this.#options;
+    // This user may have sent the same file meanwhile.
+    for (const digest of exchange.wanted) if (this.#isHere(digest)) this.progress(digest);
+    this.#fetchLate();
+    const turn = exchange.takeTurn();
+    for (const digest of turn) void this.#findIfRoom(digest);
+    if (turn.length > 0 || this.#finding === null) return;
+    clearInterval(this.#finding);
+    this.#finding = null;
+  }
+
+  /** On a full disk the file waits until somebody asks for it again. */
+  async #findIfRoom(digest: string): Promise<void> {
+    const { exchange, shelf } = this.#options;
+    const missing = this.#sizeOf(digest) - (shelf.holding(digest)?.bytes ?? 0);
+    if (await shelf.hasRoom(missing)) exchange.find(digest);
+    else this.stop(digest);
+  }
+}

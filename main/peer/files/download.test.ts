@@ -1,0 +1,89 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { type FileFrame, LIST } from '../../../shared/files/frames.ts';
+import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { Fetching } from './download.ts';
+import { Shelf } from './blob-store.ts';
+
+type Want = Extract<FileFrame, { readonly kind: 'want' }>;
+
+const bytes = Buffer.alloc(PIECE_BYTES + 5, 'photo');
+const all = Uint8Array.of(0xff);
+const [mallory, ada] = [6, 7];
+let folder = '';
+let now = 0;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'lockstep-fetching-'));
+  now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(folder, { recursive: true });
+});
+
+/** A file that Ada has, on its way to a peer whose records say these sizes. Its questions wait until somebody answers. */
+async function transfer(sizesToFetch: readonly number[]) {
+  const source = await Shelf.open(join(folder, 'a'), () => []);
+  const intake = await source.take();
+  await intake.add(bytes);
+  const digest = await intake.end();
+  const shelf = await Shelf.open(join(folder, 'b'), () => []);
+  const wants: { readonly to: number; readonly want: Want }[] = [];
+  const links = {
+    send: (to: number, want: FileFrame) => want.kind === 'want' && wants.push({ to, want }),
+    room: () => 64 * 1024,
+    noteAsked: () => undefined,
+  };
+  const fetching = new Fetching({ sizesToFetch }, { digest, first: 0, links, shelf });
+  /** Ada answers everything that she is asked for; others answer nothing. */
+  const answerByAda = async (): Promise<void> => {
+    for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {
+      const { from, length, piece } = next;
+      const list = (await source.listOf(digest)) ?? all;
+      const whole = piece === LIST ? list : bytes.subarray(piece * PIECE_BYTES);
+      const part = whole.subarray(from, from + length);
+      await fetching.take(ada, { kind: 'part', digest, piece, from, bytes: part });
+      fetching.ask();
+    }
+  };
+  return { answerByAda, digest, fetching, shelf, wants };
+}
+
+function take(wants: { readonly to: number; readonly want: Want }[], from: number) {
+  const at = wants.findIndex(({ to }) => to === from);
+  return at === -1 ? undefined : wants.splice(at, 1)[0]?.want;
+}
+
+test('what one peer gives too slowly is asked of another one', async () => {
+  const { answerByAda, digest, fetching, shelf } = await transfer([bytes.length]);
+  const isWhole = (): boolean => shelf.holding(digest)?.isWhole === true;
+  fetching.hear(mallory, all);
+  // First Mallory keeps the list for himself, then a piece.
+  for (const hasList of [false, true]) {
+    fetching.hear(ada, all);
+    await answerByAda();
+    expect([shelf.holding(digest) !== null, isWhole()]).toEqual([hasList, false]);
+    now += 6_000;
+  }
+  fetching.hear(ada, all);
+  await answerByAda();
+  expect(isWhole()).toBe(true);
+});
+
+test('records that say a wrong size keep nobody from getting a file', async () => {
+  const sizes = [1, bytes.length + 1, 5_000 * PIECE_BYTES];
+  const { answerByAda, digest, fetching, shelf } = await transfer(sizes);
+  fetching.hear(ada, all);
+  await answerByAda();
+  expect(shelf.holding(digest)).toBe(null);
+  // Now the record of the right size comes.
+  sizes.push(bytes.length);
+  fetching.hear(ada, all);
+  await answerByAda();
+  expect(shelf.holding(digest)).toMatchObject({ size: bytes.length, isWhole: true });
+});

@@ -1,0 +1,193 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { decodeFileFrame, encodeFileFrame } from '../../../shared/files/frames.ts';
+import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import {
+  epoch,
+  idOf,
+  keyOf,
+  memberOf,
+  messageOf,
+} from '../../../shared/protocol/testing/entries.ts';
+import type { Attachment } from '../../../shared/record/attachment.ts';
+import { encodeFile } from '../../../shared/record/contents.ts';
+import { DELETION, deletionOf, encodeRecord, FILE } from '../../../shared/record/record.ts';
+import { Room } from './disk-quota.ts';
+import { footprintOf } from './usage.ts';
+import { Files } from './file-sharing.ts';
+
+const film: Attachment = {
+  ...{ digest: 'cd'.repeat(32), size: 500_000_000, name: 'film.mp4' },
+  ...{ media: 'video', width: 0, height: 0, preview: new Uint8Array(0) },
+};
+
+const self = 9;
+let data = '';
+
+beforeEach(() => {
+  found = [];
+  data = mkdtempSync(join(tmpdir(), 'lockstep-files-'));
+});
+
+afterEach(() => rmSync(data, { recursive: true }));
+
+function says(n: number, author: number, type: number, content: Uint8Array): Message {
+  const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
+  const body = encodeRecord({ type, salt: new Uint8Array(16), content }, proof);
+  return { ...messageOf(n, author), sentAt: Date.now(), body };
+}
+
+function sends(n: number, author: number, file: Attachment): Message {
+  return says(n, author, FILE, encodeFile({ file, text: '' }));
+}
+
+interface Group {
+  readonly isSigned?: boolean;
+  readonly areNewcomers?: boolean;
+  readonly room?: Room;
+}
+
+/** Files that the others were asked for. */
+let found: string[] = [];
+
+/** The files of a peer. Whoever is linked says that he has everything that he is asked for. */
+function filesIn({ areNewcomers = false, isSigned = true, room }: Group): Files {
+  const links = {
+    sendFrame: (to: number, _: number, content: Uint8Array) => {
+      const frame = decodeFileFrame(content);
+      if (frame?.kind !== 'find') return;
+      found.push(frame.digest);
+      const have = { kind: 'have', digest: frame.digest, pieces: new Uint8Array(8).fill(255) };
+      setImmediate(() => files.takeFrame(to, encodeFileFrame(have as never).slice()));
+    },
+    ping: () => Promise.resolve(null),
+  };
+  const files = new Files({
+    ...{ core: { replica: { isNewcomer: () => areNewcomers } }, links: () => links },
+    life: { isOver: false },
+    ...{ identity: { publicKey: keyOf(self) }, isSigned: () => isSigned },
+    ...{ options: { data, room }, tell: () => undefined },
+  } as unknown as ConstructorParameters<typeof Files>[0]);
+  return files;
+}
+
+function linked(id: number): LinkedPeer {
+  return { ...memberOf(id), promised: epoch(0, 0), nonce: 0 };
+}
+
+function digestOf(n: number): string {
+  return n.toString(16).padStart(64, '0');
+}
+
+/** A photo that is here, as the record of anybody can name it. */
+async function photoIn(files: Files): Promise<Attachment> {
+  const intake = await files.take();
+  await intake?.add(Buffer.from('photo'));
+  return { ...film, size: 5, digest: (await intake?.end()) ?? '' };
+}
+
+test.each([
+  ['its author has signed that', 1, true, true],
+  ['somebody says so in the name of its author', 1, false, false],
+  ['another member says so', 2, true, false],
+])('a file is deleted if %s', async (_, author, isSigned, isGone) => {
+  const files = filesIn({ isSigned });
+  await files.load([]);
+  files.note(sends(1, 1, film));
+  files.note(says(2, author, DELETION, deletionOf(idOf(1))));
+  expect(files.stateOf(idOf(1)) === null).toBe(isGone);
+  await files.close();
+});
+
+test.each([
+  ['goes although somebody else has named it with a wrong size', 6, 0],
+  ['stays if somebody else has sent it, too', 5, 5],
+])('a file that is deleted %s', async (_, size, here) => {
+  const files = filesIn({});
+  await files.load([]);
+  const photo = await photoIn(files);
+  files.note(sends(1, 1, photo));
+  files.note(sends(2, 2, { ...photo, size }));
+  files.note(says(3, 1, DELETION, deletionOf(idOf(1))));
+  expect(files.stateOf(idOf(2))?.here).toBe(here);
+  await files.close();
+});
+
+test('files that nobody has take no room from others', async () => {
+  const room = new Room(() => 40_000_000);
+  const files = filesIn({ room });
+  await files.load([]);
+  for (const id of [1, 2]) files.linkUp(linked(id));
+  const photo = await photoIn(files);
+  files.note(sends(1, 1, photo));
+  files.note(sends(2, 2, photo));
+  for (let n = 3; n < 100; n++)
+    files.note(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
+  await room.tidy();
+  expect(files.bytes).toBe(footprintOf(photo.size));
+  expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
+  await files.close();
+});
+
+test('a file for which there is no room keeps no older one from coming', async () => {
+  const files = filesIn({ room: new Room(() => 5_000_000) });
+  const old = Date.now() - 3_600_000;
+  const small = { ...sends(1, 1, { ...film, digest: digestOf(1), size: 9 }), sentAt: old };
+  await files.load([[small, sends(2, 2, { ...film, digest: digestOf(2), size: 9_000_000 })]]);
+  const areWanted = [1, 2].map((n) => files.stateOf(idOf(n))?.isWanted);
+  expect(areWanted).toEqual([true, false]);
+  await files.close();
+});
+
+test('a new file is asked for at once, however many are missing', async () => {
+  const files = filesIn({});
+  await files.load([]);
+  files.linkUp(linked(1));
+  const old = Date.now() - 86_400_000;
+  for (let n = 3; n < 504; n++) {
+    files.note({ ...sends(n, 1, { ...film, digest: digestOf(n), size: 9 }), sentAt: old });
+  }
+  files.note(sends(1, 1, { ...film, digest: digestOf(1), size: 9 }));
+  // Sooner than its turn comes among the others.
+  await vi.waitFor(() => expect(found).toContain(digestOf(1)), { timeout: 9_000 });
+  await files.close();
+});
+
+test.each([
+  ['goes for others if two members have it', [1, 2], false, true],
+  ['stays if only newcomers say that they have it', [1, 2], true, false],
+  ['stays if this user has sent it', [1, 2, self], false, false],
+])('a file %s', async (_, authors, areNewcomers, mayGo) => {
+  const files = filesIn({ areNewcomers });
+  await files.load([]);
+  for (const id of [1, 2]) files.linkUp(linked(id));
+  const photo = await photoIn(files);
+  for (const author of authors) files.note(sends(author, author, photo));
+  const offered = (await files.files()).map(({ digest }) => digest);
+  const isKept = offered.includes(photo.digest) && (await files.isKept(photo.digest));
+  expect(isKept).toBe(mayGo);
+  expect(await files.free(idOf(1), false)).toBe(!areNewcomers);
+  await files.close();
+});
+
+test('a sound is new until this user has played it, also after a restart', async () => {
+  const isHeard = (files: Files, n: number): boolean | undefined => files.stateOf(idOf(n))?.isHeard;
+  const said = [sends(1, 1, film), sends(2, self, { ...film, digest: digestOf(2) })];
+  const files = filesIn({});
+  await files.load([]);
+  for (const message of said) files.note(message);
+  expect([isHeard(files, 1), isHeard(files, 2)]).toEqual([false, true]);
+  files.hear(idOf(1));
+  expect(isHeard(files, 1)).toBe(true);
+  await files.close();
+
+  const later = filesIn({});
+  await later.load([said]);
+  expect(isHeard(later, 1)).toBe(true);
+  later.note(says(3, 1, DELETION, deletionOf(idOf(1))));
+  await later.close();
+  expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);
+});

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
+import { Flows } from './flow-control.ts';
+
+test('on a fast link the questions go out in batches, and not one for each part that comes', async () => {
+  // Seven quick answers make the window as large as it gets. The eighth never comes.
+  let pings = 0;
+  let flows!: Flows;
+  await new Promise<void>((isLarge) => {
+    const ping = (): Promise<number> => {
+      if (++pings < 8) return Promise.resolve(1);
+      isLarge();
+      return new Promise(() => undefined);
+    };
+    flows = new Flows({ ping, ask: () => undefined });
+    flows.noteAsked(1, PART_BYTES_MAX);
+  });
+  const ask = (): number => {
+    let parts = 0;
+    for (; flows.room(1) > 0; parts++) flows.noteAsked(1, PART_BYTES_MAX);
+    return parts;
+  };
+  expect(ask()).toBe(63);
+  const batches = Array.from({ length: 32 }, () => {
+    flows.noteAsked(1, -PART_BYTES_MAX);
+    return ask();
+  });
+  expect(batches.filter((parts) => parts > 0)).toEqual([16, 16]);
+});

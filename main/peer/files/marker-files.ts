@@ -1,0 +1,44 @@
+/**
+ * Empty files beside the bytes of files. Each says something about one of them by its name, `DIGEST.ending`, also after a
+ * restart.
+ */
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { patiently } from '../../platform/fs/retry-busy.ts';
+
+export class EmptyFiles {
+  readonly #folder: string;
+  /** All files that were in the folder when it was opened. */
+  readonly names: readonly string[];
+  /** One change after the other, or the disk could have the older one in the end. */
+  #written: Promise<unknown> = Promise.resolve();
+
+  private constructor(folder: string, names: readonly string[]) {
+    this.#folder = folder;
+    this.names = names;
+  }
+
+  static async open(folder: string): Promise<EmptyFiles> {
+    // There is none before the first file.
+    return new EmptyFiles(folder, await readdir(folder).catch((): string[] => []));
+  }
+
+  /** Removes files, and then makes one. A disk that refuses it is full or gone, and then the next start knows less. */
+  change(removed: readonly string[], made: string | null): void {
+    this.#written = this.#written.then(() => this.#write(removed, made)).catch(() => undefined);
+  }
+
+  /** Resolves once the disk has every change. */
+  async written(): Promise<void> {
+    await this.#written;
+  }
+
+  async #write(removed: readonly string[], made: string | null): Promise<void> {
+    for (const name of removed) {
+      await patiently(() => rm(join(this.#folder, name), { force: true }));
+    }
+    if (made === null) return;
+    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+    await writeFile(join(this.#folder, made), '', { mode: 0o600 });
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * Answers FIND. Peers delete their own copy on the word that a file is whole here, so a whole file is read back and checked
+ * first. While that takes long, HAVEs name the pieces that have passed: a download need not wait for the end.
+ */
+import { bitsOf, type FileFrame } from '../../../shared/files/frames.ts';
+import { PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
+import type { PeerId } from '../../../shared/model.ts';
+import { commonNow } from '../clock.ts';
+import type { Shelf } from './blob-store.ts';
+
+/** Time between the HAVEs of a check that is under way, milliseconds. */
+const PROGRESS_MS = 250;
+/** A check of a larger file counts for this long if no program has written to the file, milliseconds. */
+const VALID_MS = 3_600_000;
+const CACHED_PIECES_MIN = 4;
+
+interface Check {
+  readonly version: string;
+  readonly at: number;
+}
+
+export class Offers {
+  readonly #shelf: Shelf;
+  readonly #send: (to: PeerId, frame: FileFrame) => void;
+  /** Peers that wait for a check, by its file. */
+  readonly #askers = new Map<string, Set<PeerId>>();
+  readonly #passed = new Map<string, Check>();
+  /** All checks take turns piece by piece, in one buffer: a small file never waits for a large one. */
+  #turn: Promise<unknown> = Promise.resolve();
+  #memory: Uint8Array | null = null;
+  #isClosed = false;
+
+  constructor(shelf: Shelf, send: (to: PeerId, frame: FileFrame) => void) {
+    this.#shelf = shelf;
+    this.#send = send;
+  }
+
+  /** Says nothing if nothing of the file is here. */
+  answer(to: PeerId, digest: string): void {
+    const holding = this.#shelf.holding(digest);
+    const askers = this.#askers.get(digest);
+    if (holding === null) return;
+    if (!holding.isWhole) this.tell([to], digest);
+    else if (askers !== undefined) askers.add(to);
+    else void this.#answerChecked(new Set([to]), digest, pieceCount(holding.size));
+  }
+
+  /** Sends HAVE for the pieces below `end` that are here, without a check. */
+  tell(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
+    const holding = this.#shelf.holding(digest);
+    const isHere = (piece: number): boolean => piece < end && holding?.hasPiece(piece) === true;
+    const pieces = bitsOf(pieceCount(holding?.size ?? 0), isHere);
+    for (const to of peers) this.#send(to, { kind: 'have', digest, pieces });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  async #answerChecked(askers: Set<PeerId>, digest: string, count: number): Promise<void> {
+    this.#askers.set(digest, askers);
+    const version = count < CACHED_PIECES_MIN ? null : await this.#shelf.versionOf(digest);
+    const last = this.#passed.get(digest);
+    let passed = count;
+    if (last?.version !== version || commonNow() - last.at >= VALID_MS) {
+      this.#passed.delete(digest);
+      passed = await this.#check(askers, digest, count);
+      if (passed === count && version !== null) {
+        this.#passed.set(digest, { version, at: commonNow() });
+      }
+    }
+    this.#askers.delete(digest);
+    if (this.#askers.size === 0) this.#memory = null;
+    this.tell(askers, digest, passed);
+  }
+
+  /** Answers how many pieces have passed, from the first one on. */
+  async #check(askers: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
+    let toldAt = commonNow();
+    for (let piece = 0; piece < count; piece++) {
+      if (commonNow() - toldAt >= PROGRESS_MS) {
+        this.tell(askers, digest, piece);
+        toldAt = commonNow();
+      }
+      const read = this.#turn.then(() => {
+        this.#memory ??= Buffer.allocUnsafe(PIECE_BYTES);
+        return this.#isClosed ? null : this.#shelf.readPiece(digest, piece, this.#memory);
+      });
+      this.#turn = read;
+      if ((await read) === null) return piece;
+    }
+    return count;
+  }
+}

@@ -1,0 +1,29 @@
+/** Which sounds this user has played, also after a restart: `DIGEST.heard` says it. */
+import type { EmptyFiles } from './marker-files.ts';
+
+const ENDING = '.heard';
+
+export class Heard {
+  readonly #files: EmptyFiles;
+  readonly #digests: Set<string>;
+
+  constructor(files: EmptyFiles) {
+    this.#files = files;
+    const marks = files.names.filter((name) => name.endsWith(ENDING));
+    this.#digests = new Set(marks.map((name) => name.slice(0, -ENDING.length)));
+  }
+
+  has(digest: string): boolean {
+    return this.#digests.has(digest);
+  }
+
+  add(digest: string): void {
+    this.#digests.add(digest);
+    this.#files.change([], digest + ENDING);
+  }
+
+  /** No message has the sound any more. */
+  forget(digest: string): void {
+    if (this.#digests.delete(digest)) this.#files.change([digest + ENDING], null);
+  }
+}

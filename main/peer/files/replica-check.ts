@@ -1,0 +1,67 @@
+/** Finds out which of the others who are here have all of a file. */
+import type { PeerId } from '../../../shared/model.ts';
+
+/** A peer that has the file answers within this time, or reports progress; one that lacks it says nothing, milliseconds. */
+const ANSWER_MS = 2_000;
+
+interface Question {
+  /** The most pieces that each asked peer has named so far. */
+  readonly asked: Map<PeerId, number>;
+  readonly owners: Set<PeerId>;
+  readonly enough: number;
+  readonly timer: NodeJS.Timeout;
+  readonly settle: () => void;
+}
+
+export class Copies {
+  readonly #find: (digest: string, to: PeerId) => void;
+  readonly #questions = new Map<string, Set<Question>>();
+
+  /** `find` asks a peer what it has of a file. */
+  constructor(find: (digest: string, to: PeerId) => void) {
+    this.#find = find;
+  }
+
+  /** Those of these peers that say that they have all of it. It stops waiting once there are `enough`. */
+  ownersAmong(
+    peers: readonly PeerId[],
+    enough: number,
+    digest: string,
+  ): Promise<ReadonlySet<PeerId>> {
+    const owners = new Set<PeerId>();
+    if (peers.length < Math.max(1, enough)) return Promise.resolve(owners);
+    return new Promise((resolve) => {
+      const questions = this.#questions.get(digest) ?? new Set();
+      const settle = (): void => {
+        clearTimeout(question.timer);
+        questions.delete(question);
+        if (questions.size === 0) this.#questions.delete(digest);
+        resolve(owners);
+      };
+      const asked = new Map(peers.map((peer) => [peer, 0]));
+      const question = { asked, owners, enough, settle, timer: setTimeout(settle, ANSWER_MS) };
+      this.#questions.set(digest, questions.add(question));
+      for (const peer of peers) this.#find(digest, peer);
+    });
+  }
+
+  /** A peer has so many pieces of this file. While their number grows, it is still checking its copy. */
+  hear(from: PeerId, digest: string, pieces: number, isWhole: boolean): void {
+    for (const { asked, enough, owners, settle, timer } of this.#questions.get(digest) ?? []) {
+      const before = asked.get(from);
+      if (before === undefined) continue;
+      if (pieces > before) timer.refresh();
+      asked.set(from, Math.max(before, pieces));
+      if (isWhole) owners.add(from);
+      else owners.delete(from);
+      if (owners.size >= enough) settle();
+    }
+  }
+
+  /** Nothing is asked any more. */
+  end(): void {
+    for (const questions of this.#questions.values()) {
+      for (const { settle } of questions) settle();
+    }
+  }
+}

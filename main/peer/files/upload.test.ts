@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { Giving } from './upload.ts';
+import type { Shelf } from './blob-store.ts';
+
+test.each([
+  ['many bytes', 64 * 1024],
+  ['a few bytes', 1],
+])('whoever asks for %s again and again without reading is sent away', (_, length) => {
+  const shelf = { holding: () => null } as unknown as Shelf;
+  const giving = new Giving(shelf, () => new Promise(() => undefined));
+  const ask = (): boolean =>
+    giving.take(9, { kind: 'want', digest: 'ab', piece: 0, from: 0, length });
+  let asked = 0;
+  while (asked < 20_000 && ask()) asked++;
+  expect(asked).toBeGreaterThan(100);
+  expect(asked).toBeLessThan(20_000);
+});

@@ -1,0 +1,44 @@
+/** What the files of one group count against the disk quota. */
+import { DIGEST_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
+
+/** Common file systems allocate in blocks of this size. */
+const BLOCK_BYTES = 4096;
+
+/** What a file takes on disk together with the list of its pieces. A tiny one takes two blocks. */
+export function footprintOf(size: number): number {
+  const inBlocks = (bytes: number): number =>
+    Math.max(1, Math.ceil(bytes / BLOCK_BYTES)) * BLOCK_BYTES;
+  return inBlocks(size) + inBlocks(pieceCount(size) * DIGEST_BYTES);
+}
+
+interface Share {
+  /** Bytes on disk, and those that are reserved for a download. */
+  readonly bytes: number;
+  /** The reserved ones alone. */
+  readonly reserved: number;
+}
+
+export const NO_SHARE: Share = { bytes: 0, reserved: 0 };
+
+export class Usage {
+  readonly #shares = new Map<string, Share>();
+  #total = NO_SHARE;
+
+  get total(): Share {
+    return this.#total;
+  }
+
+  of(digest: string): Share {
+    return this.#shares.get(digest) ?? NO_SHARE;
+  }
+
+  set(digest: string, share: Share): void {
+    const before = this.of(digest);
+    this.#total = {
+      bytes: this.#total.bytes - before.bytes + share.bytes,
+      reserved: this.#total.reserved - before.reserved + share.reserved,
+    };
+    if (share.bytes === 0) this.#shares.delete(digest);
+    else this.#shares.set(digest, share);
+  }
+}

@@ -1,0 +1,43 @@
+import { expect, test, vi } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import type { Nearby } from '../../platform/mdns/discovery.ts';
+import { Neighbours } from './discovery.ts';
+
+const opened = vi.hoisted(() => vi.fn<() => void>());
+
+vi.mock('../../platform/mdns/discovery.ts', () => ({
+  openNearby: (): Partial<Nearby> => {
+    opened();
+    return { seek: () => () => undefined, groups: () => [], close: () => undefined };
+  },
+}));
+
+function neighbours(startsLate: boolean): Neighbours {
+  opened.mockClear();
+  const nothing = (): undefined => undefined;
+  const around = { asked: nothing, invited: nothing, changed: nothing };
+  const log = createLogger({ level: 'silent' });
+  const inviteTo = (): Promise<null> => Promise.resolve(null);
+  const made = new Neighbours({ ...around, log, startsLate, inviteTo, isWanted: () => true });
+  made.renew();
+  return made;
+}
+
+test('where the system asks people first, nobody listens to the network before somebody wants that', () => {
+  const first = neighbours(true);
+  expect(first.view().search).toBe('possible');
+  expect(opened).not.toHaveBeenCalled();
+  first.search();
+  expect(first.view().search).toBe('running');
+  expect(opened).toHaveBeenCalledTimes(1);
+
+  const member = neighbours(true);
+  member.seek({ group: new Uint8Array(16), port: 6001, found: () => undefined });
+  expect(member.view().search).toBeNull();
+  expect(opened).toHaveBeenCalledTimes(1);
+});
+
+test('elsewhere groups show up by themselves', () => {
+  expect(neighbours(false).view().search).toBeNull();
+  expect(opened).toHaveBeenCalledTimes(1);
+});

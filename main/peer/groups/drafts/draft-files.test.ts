@@ -1,0 +1,68 @@
+/** The files of drafts on the disk. */
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createDraftFiles } from './draft-files.ts';
+import type { GroupRecord } from '../settings-store.ts';
+
+const group = 'club';
+const photo = { group, key: 10, name: 'a.jpg', type: '', size: 3, isUnchanged: false, wave: null };
+
+let root: string;
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-draft-files-'));
+  mkdirSync(join(root, group));
+});
+
+afterEach(() => rmSync(root, { recursive: true }));
+
+function start() {
+  const record = { ref: group } as GroupRecord;
+  return createDraftFiles({
+    folderOf: (ref) => join(root, ref),
+    group: (ref) => (ref === group ? record : null),
+    groups: () => [record],
+  });
+}
+
+const names = () => readdirSync(join(root, group, 'drafts')).toSorted();
+
+test('files come back in their order with their bytes, and leave nothing when they are dropped', async () => {
+  const files = start();
+  const voice = { ...photo, key: 9, size: 0, topic: 'aa'.repeat(8), wave: [1, 2] };
+  void files.keepDraftFile(photo);
+  void files.keepDraftFile(voice);
+  void files.addToDraftFile({ group, key: 10, bytes: Uint8Array.of(7, 8) });
+  await files.addToDraftFile({ group, key: 10, bytes: Uint8Array.of(9) });
+  const again = start();
+  expect(await again.getDraftFiles({})).toEqual([
+    { ...voice, isWhole: true },
+    { ...photo, isWhole: true },
+  ]);
+  expect(await again.readDraftFile({ group, key: 10, at: 1 })).toEqual(Uint8Array.of(8, 9));
+  for (const key of [9, 10]) await again.dropDraftFile({ group, key });
+  expect(await again.addToDraftFile({ group, key: 10, bytes: Uint8Array.of(1) })).toBe(false);
+  expect(names()).toEqual([]);
+});
+
+test('of a partial copy the name stays, and what has no description is removed', async () => {
+  const files = start();
+  await files.keepDraftFile(photo);
+  await files.addToDraftFile({ group, key: 10, bytes: Uint8Array.of(7) });
+  for (const name of ['11', '11.json', '12']) writeFileSync(join(root, group, 'drafts', name), '{');
+  expect(await start().getDraftFiles({})).toEqual([{ ...photo, isWhole: false }]);
+  expect(names()).toEqual(['10.json']);
+});
+
+test('nothing is stored beyond the declared size, for an unknown group, or for one that was left', async () => {
+  const files = start();
+  await files.keepDraftFile(photo);
+  expect(await files.addToDraftFile({ group, key: 10, bytes: new Uint8Array(4) })).toBe(false);
+  mkdirSync(join(root, 'other'));
+  expect(await files.keepDraftFile({ ...photo, group: 'other' })).toBe(false);
+  rmSync(join(root, group), { recursive: true });
+  expect(await files.keepDraftFile(photo)).toBe(false);
+  expect(existsSync(join(root, group))).toBe(false);
+});

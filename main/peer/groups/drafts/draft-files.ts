@@ -1,0 +1,126 @@
+/**
+ * Stores the files that wait in drafts, in the folder `drafts` of their group: `KEY.json` describes a file, and `KEY` holds
+ * its bytes. They are removed when the file is sent or taken off, and with the group's folder.
+ */
+import { mkdir, open, readdir, readFile, rm, stat, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { PIECE_BYTES } from '../../../../shared/files/pieces.ts';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import {
+  type DraftFile,
+  draftFile,
+  type StoredDraftFile,
+} from '../../../../shared/ipc/draft-files.ts';
+import type { Answers, COMPUTER_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import { saveAs } from '../../../export/atomic-write.ts';
+import { patiently } from '../../../platform/fs/retry-busy.ts';
+import type { Groups } from '../settings-store.ts';
+
+/** Copies leave this much of the disk to the conversations. */
+const RESERVE_BYTES = 1024 ** 3;
+
+const schema = v.object(draftFile);
+
+type DraftFileAnswers = Pick<
+  Answers<typeof COMPUTER_REQUESTS>,
+  'addToDraftFile' | 'dropDraftFile' | 'getDraftFiles' | 'keepDraftFile' | 'readDraftFile'
+>;
+
+export function createDraftFiles(
+  groups: Pick<Groups, 'folderOf' | 'group' | 'groups'>,
+): DraftFileAnswers {
+  let queue: Promise<unknown> = Promise.resolve();
+
+  /** Runs in the order of the requests. Answers `failed` for an unknown group, and for whatever the disk refuses. */
+  function inTurn<Value>(
+    group: GroupRef,
+    failed: Value,
+    work: (folder: string) => Promise<Value>,
+  ): Promise<Value> {
+    const folder = join(groups.folderOf(group), 'drafts');
+    const done = queue
+      .then(() => (groups.group(group) === null ? failed : work(folder)))
+      .catch(() => failed);
+    queue = done;
+    return done;
+  }
+
+  return {
+    keepDraftFile: ({ group, ...file }) => inTurn(group, false, (folder) => describe(folder, file)),
+    addToDraftFile: ({ bytes, group, key }) =>
+      inTurn(group, false, (folder) => append(folder, key, bytes)),
+    readDraftFile: ({ at, group, key }) =>
+      inTurn(group, null, (folder) => readPiece(join(folder, String(key)), at)),
+    dropDraftFile: ({ group, key }) =>
+      inTurn(group, null, async (folder) => {
+        for (const name of [`${key}.json`, String(key)]) await remove(join(folder, name));
+        return null;
+      }),
+    getDraftFiles: async () => {
+      const lists = groups
+        .groups()
+        .map(({ ref }) => inTurn(ref, [], (folder) => listAndTidy(folder, ref)));
+      return (await Promise.all(lists)).flat().sort((a, b) => a.key - b.key);
+    },
+  };
+}
+
+async function describe(folder: string, file: DraftFile): Promise<boolean> {
+  // Not recursive: the folder of a group that is being left must not come back.
+  await mkdir(folder, { mode: 0o700 }).catch(() => undefined);
+  await saveAs(join(folder, `${file.key}.json`), [JSON.stringify(file)]);
+  return true;
+}
+
+async function descriptionOf(folder: string, key: number): Promise<DraftFile> {
+  return v.parse(schema, JSON.parse(await readFile(join(folder, `${key}.json`), 'utf8')));
+}
+
+async function append(folder: string, key: number, bytes: Uint8Array): Promise<boolean> {
+  const { size } = await descriptionOf(folder, key);
+  const { bavail, bsize } = await statfs(folder);
+  const file = await open(join(folder, String(key)), 'a', 0o600);
+  try {
+    const missing = size - (await file.stat()).size;
+    if (bytes.length > missing || bavail * bsize - missing < RESERVE_BYTES) return false;
+    await file.appendFile(bytes);
+    if (bytes.length === missing) await file.sync();
+    return true;
+  } finally {
+    await file.close();
+  }
+}
+
+async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
+  const file = await open(path, 'r');
+  try {
+    const piece = new Uint8Array(PIECE_BYTES);
+    const { bytesRead } = await file.read(piece, 0, piece.length, at);
+    return piece.slice(0, bytesRead);
+  } finally {
+    await file.close();
+  }
+}
+
+/** Also removes what a crash has left: partial copies, and bytes without a readable description. */
+async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraftFile[]> {
+  const names = await readdir(folder);
+  const files: StoredDraftFile[] = [];
+  for (const name of names.filter((one) => /^\d+\.json$/.test(one))) {
+    const key = Number.parseInt(name);
+    const file = await descriptionOf(folder, key).catch(() => null);
+    const { size } = await stat(join(folder, String(key))).catch(() => ({ size: 0 }));
+    if (file !== null) files.push({ ...file, group, isWhole: size === file.size });
+  }
+  const kept = new Set(
+    files.flatMap(({ isWhole, key }) => [`${key}.json`, ...(isWhole ? [String(key)] : [])]),
+  );
+  for (const name of names.filter((one) => !kept.has(one))) await remove(join(folder, name));
+  return files;
+}
+
+/** What another program holds open goes at the next start. */
+async function remove(path: string): Promise<void> {
+  await patiently(() => rm(path, { force: true })).catch(() => undefined);
+}

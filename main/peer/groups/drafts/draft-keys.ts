@@ -1,0 +1,27 @@
+/** The keys of drafts in the settings file: `GROUP/TOPIC`, or `GROUP` for the view of all topics. */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { TopicId } from '../../../../shared/model.ts';
+
+export function draftKey(group: GroupRef, topic: TopicId | undefined): string {
+  return topic === undefined ? group : `${group}/${topic}`;
+}
+
+/** The topics of a group that have an entry; undefined stands for the view of all topics. */
+export function topicsWithEntry(entries: object, group: GroupRef): (TopicId | undefined)[] {
+  return Object.keys(entries)
+    .map((key) => key.split('/'))
+    .filter(([ref]) => ref === group)
+    .map(([, topic]) => topic);
+}
+
+/** Migrates entries that are kept per group: each moves to the topic that was on screen, unless that one has its own. */
+export function movedToShownTopics<Value>(
+  entries: Readonly<Record<string, Value>>,
+  groups: readonly { readonly ref: GroupRef; readonly topic?: TopicId | undefined }[],
+): Readonly<Record<string, Value>> {
+  const moved = Object.entries(entries).map(([key, value]) => {
+    const wanted = draftKey(key, groups.find(({ ref }) => ref === key)?.topic);
+    return [Object.hasOwn(entries, wanted) ? key : wanted, value] as const;
+  });
+  return Object.fromEntries(moved);
+}

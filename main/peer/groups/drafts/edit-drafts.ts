@@ -1,0 +1,34 @@
+/** A draft that edits a message holds that message's text, so it goes when the message is deleted. */
+import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../../shared/model.ts';
+import { foldWaiting } from '../../../../shared/view/changes.ts';
+import type { Groups } from '../settings-store.ts';
+import type { OpenGroup } from '../open-group.ts';
+
+/** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
+export function mayBringDeletion(event: GroupEvent): boolean {
+  if (event.kind === 'message-accepted') return event.payload.said.kind === 'deletion';
+  if (event.kind === 'rows-changed')
+    return event.payload.rows.some(({ kind }) => kind === 'erased');
+  return event.kind === 'phase-changed';
+}
+
+/** Removes such drafts from all topics of a group; they are off the disk when this resolves. */
+export async function dropDeletedEdits(groups: Groups, group: OpenGroup | null): Promise<void> {
+  if (group === null) return;
+  const { ref } = group;
+  for (const topic of groups.draftTopics(ref)) {
+    const aim = groups.aim(ref, topic);
+    if (aim?.kind !== 'edit' || !(await isDeleted(group, aim.message))) continue;
+    // Meanwhile the user may have turned to another message.
+    if (groups.aim(ref, topic)?.message !== aim.message) continue;
+    groups.saveAim(ref, null, topic);
+    groups.flush();
+  }
+}
+
+async function isDeleted(group: OpenGroup, message: MessageId): Promise<boolean> {
+  const waiting = foldWaiting(group.view().waiting).rows;
+  const final = (await group.participant?.findMessages({ messages: [message] })) ?? [];
+  return [...waiting, ...final].some(({ id, kind }) => id === message && kind === 'erased');
+}

@@ -1,0 +1,115 @@
+/** Drafts by topic, from the window's requests to the settings file. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { FIRST_SETTINGS } from '../../../../shared/ipc/contract.ts';
+import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
+import { err } from '../../../../shared/result.ts';
+import { createLogger } from '../../../platform/logger.ts';
+import { type Groups, openGroups } from '../settings-store.ts';
+import type { Home } from '../group-manager.ts';
+import { atHome } from '../testing/group-fixture.ts';
+import { FakeNode, ready, statusAt } from '../testing/fake-node.ts';
+import type { Viewer } from '../window/window-session.ts';
+
+const log = createLogger({ level: 'silent' });
+const group = 'club';
+const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
+const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
+
+let root: string;
+let node: FakeNode;
+let groups: Groups;
+let home: Home;
+let viewer: Viewer;
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-drafts-'));
+});
+
+afterEach(async () => {
+  await quit();
+  rmSync(root, { recursive: true });
+});
+
+/** A settings file with one draft for the whole group, as the releases write it. */
+function writeReleased(topic: string | undefined, draft: object = {}): void {
+  const record = {
+    ...{ ref: group, group: 'aa', id: 7, name: 'Ada', host: '127.0.0.1', port: 6001, title: '' },
+    ...{ openedAt: 1, activeAt: 1, joinedAt: 1, readTo: null, announced: null, topic },
+    ...{ people: {}, compared: [], diverged: false },
+  };
+  const file = {
+    ...{ version: 1, groups: [record], settings: FIRST_SETTINGS, drafts: {}, aims: {} },
+    ...{ ...draft, place: null, closingExplained: true },
+  };
+  writeFileSync(join(root, 'lockstep.json'), JSON.stringify(file));
+}
+
+async function start(ids = [TRIP, FOOD]): Promise<void> {
+  const topics = ids.map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
+  node = new FakeNode();
+  node.early = [ready];
+  node.status = (commit) => ({ ...statusAt(commit), topics });
+  groups = openGroups(root, log);
+  ({ home, viewer } = atHome(node.open, groups));
+  await home.openAll();
+  await expect.poll(() => home.get(group)?.phase.kind).toBe('open');
+}
+
+async function quit(): Promise<void> {
+  await home.leave();
+  groups.flush();
+}
+
+async function draftIn(topic: string | null) {
+  await home.get(group)?.showTopic({ topic });
+  const snapshot = await viewer.getSnapshot({ group });
+  return [snapshot?.draft, snapshot?.aim];
+}
+
+test('each topic keeps its own text and aim across a restart, until the group is left', async () => {
+  writeReleased(undefined);
+  await start();
+  viewer.saveDraft({ group, text: 'for everybody' });
+  viewer.saveDraft({ group, text: 'the tent', topic: TRIP });
+  viewer.saveAim({ group, aim: reply, topic: TRIP });
+  await draftIn(FOOD);
+  await quit();
+  await start();
+  expect(viewer.view().groups).toMatchObject([{ draftTopics: [null, TRIP], shownTopic: FOOD }]);
+  expect(await draftIn(FOOD)).toEqual(['', null]);
+  expect(await draftIn(null)).toEqual(['for everybody', null]);
+  expect(await draftIn(TRIP)).toEqual(['the tent', reply]);
+  await viewer.leaveGroup({ group });
+  expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toMatch(/tent|everybody|reply/);
+});
+
+test.each([
+  [TRIP, null],
+  [null, TRIP],
+])('the draft of a release opens where it was typed (%s)', async (shown, other) => {
+  writeReleased(shown ?? undefined, { drafts: { club: 'the tent' }, aims: { club: reply } });
+  await start();
+  expect(await viewer.getSnapshot({ group })).toMatchObject({ draft: 'the tent', aim: reply });
+  expect(await draftIn(other)).toEqual(['', null]);
+});
+
+test('a refused text returns to the draft in which it was typed', async () => {
+  writeReleased(TRIP);
+  await start();
+  node.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
+  await viewer.sendMessage({ group, text: 'in the topic', re: null, topic: TRIP });
+  await draftIn(null);
+  await viewer.sendMessage({ group, text: 'an answer', re: reply.message, topic: TRIP });
+  expect(await draftIn(null)).toEqual(['an answer', null]);
+  expect(await draftIn(TRIP)).toEqual(['in the topic', null]);
+});
+
+test('the draft of a topic that the group has lost moves to the view of all topics', async () => {
+  writeReleased(TRIP, { drafts: { club: 'the tent' } });
+  await start([FOOD]);
+  expect(await draftIn(null)).toEqual(['the tent', null]);
+  expect(groups.draftTopics(group)).toEqual([undefined]);
+});

@@ -1,0 +1,23 @@
+/**
+ * Says in one group what was sent in another one, with its file. The bytes are copied here. The others fetch them in that group
+ * even if they have them in another one: else whoever knows a digest could have the bytes by naming it.
+ */
+import type { Answer, Args } from '../../../shared/ipc/requests.ts';
+import { REQUESTS } from '../../../shared/ipc/requests.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Home } from './group-manager.ts';
+
+export async function forwardFile(
+  home: Pick<Home, 'get'>,
+  { from, message, text, to }: Args<'forwardFile'>,
+): Promise<Answer<'forwardFile'>> {
+  const source = home.get(from)?.participant ?? null;
+  const target = home.get(to)?.participant ?? null;
+  if (source === null || target === null) {
+    return REQUESTS.forwardFile.unanswered(t.errors.notOpen);
+  }
+  const file = await source.fileOf(message);
+  const whole = source.files.whole(message);
+  if (file === null || whole === null) return REQUESTS.forwardFile.unanswered(t.files.notHere);
+  return target.files.forward(file, whole, text);
+}

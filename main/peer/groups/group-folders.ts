@@ -1,0 +1,41 @@
+/**
+ * Removing what a group has stored on this machine: its conversation and its keys. A group that is left for
+ * good is set aside first, so that a crash in between leaves neither a group without its data nor data that
+ * nobody knows of.
+ */
+import { readdir, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Logger } from '../../platform/logger.ts';
+import { patiently } from '../../platform/fs/retry-busy.ts';
+
+/** The folder of a group that was left ends like this. No other one does. */
+const asideEnding = '.left';
+
+/** Removes a folder with all that is in it; the log says why if it can't. */
+export async function removeFolder(folder: string, log: Logger): Promise<void> {
+  try {
+    await patiently(() => rm(folder, { recursive: true, force: true }));
+  } catch (error) {
+    log.warn('folder-not-removed', { folder, reason: (error as Error).message });
+  }
+}
+
+/** Renames a folder, so that it is removed at the next start at the latest. Returns the new name. */
+export async function setAside(folder: string): Promise<string> {
+  const aside = `${folder}${asideEnding}`;
+  try {
+    await patiently(() => rename(folder, aside));
+    return aside;
+  } catch {
+    // The folder is gone already, or something in it is still open. Then it is removed where it is.
+    return folder;
+  }
+}
+
+/** Removes what was set aside among these folders. */
+export async function removeSetAside(folders: string, log: Logger): Promise<void> {
+  const names = await readdir(folders).catch(() => []);
+  for (const name of names.filter((one) => one.endsWith(asideEnding))) {
+    await removeFolder(join(folders, name), log);
+  }
+}

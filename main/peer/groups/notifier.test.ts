@@ -1,0 +1,203 @@
+/** What the system is told to announce, and when. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Settings } from '../../../shared/ipc/contract.ts';
+import { Announcer, type News } from './notifier.ts';
+
+const news: News = {
+  group: 'lake',
+  title: 'Lake weekend',
+  announced: null,
+  message: 'm1',
+  author: 'Ben',
+  by: 'b',
+  text: 'who drives?',
+  isCall: false,
+  isMissed: false,
+};
+
+let settings: Pick<Settings, 'notifications' | 'previews'>;
+let focused: boolean;
+let selected: string;
+/** What stands on the desktop, in order; `-` takes back what was said of a group. */
+let story: string[];
+let announcer: Announcer;
+let heard = 0;
+
+/** Another message comes. */
+function hear(part: Partial<News> = {}): void {
+  heard += 1;
+  announcer.hear({ ...news, message: `m${heard}`, ...part });
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  settings = { notifications: 'all', previews: true };
+  focused = false;
+  selected = 'lab';
+  story = [];
+  announcer = new Announcer({
+    settings: () => settings as Settings,
+    isFocused: () => focused,
+    isSelected: (group) => group === selected,
+    show: ({ body, title }) => story.push(`${title} | ${body}`),
+    hide: (group) => story.push(`- ${group ?? 'summary'}`),
+  });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test('a message is announced at once, and what follows it within a moment together', () => {
+  announcer.hear(news);
+  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+  for (const text of ['and when?', 'anybody?']) hear({ text });
+  hear({ group: 'lab', title: 'Lab', text: 'hi' });
+  expect(story.splice(0)).toHaveLength(2);
+  vi.advanceTimersByTime(5_000);
+  expect(story.splice(0)).toEqual(['Lake weekend | 2 new messages']);
+  announcer.hear(news);
+  expect(story).toEqual([]);
+  vi.advanceTimersByTime(5_000);
+  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+});
+
+test('somebody who asks to join is announced, unless a member sees them in the window', () => {
+  announcer.asked('lake', 'Lake weekend', 'Mia');
+  expect(story.splice(0)).toEqual(['Lake weekend | Mia would like to join Lake weekend.']);
+  focused = true;
+  announcer.asked('lake', 'Lake weekend', 'Mia');
+  expect(story).toEqual([]);
+});
+
+test('somebody whom a group has let in hears it, unless they see it in the window', () => {
+  announcer.letIn('lake', 'Lake weekend');
+  announcer.letIn('lake', '');
+  const words = 'You are in! The conversation is here.';
+  expect(story.splice(0)).toEqual([`Lake weekend | ${words}`, `Lockstep | ${words}`]);
+  focused = true;
+  announcer.letIn('lab', 'Lab');
+  expect(story).toEqual([]);
+  announcer.letIn('lake', 'Lake weekend');
+  expect(story).toHaveLength(1);
+});
+
+test('what has no room in an announcement is left out in whole letters', () => {
+  announcer.hear({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
+  expect(story).toEqual([`Lake weekend | Ben: ${'a'.repeat(195)}`]);
+});
+
+test('a name and a text from right to left leave the order of an announcement as it is', () => {
+  announcer.hear({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
+  expect(story).toEqual(['Lake weekend | \u2068דנה\u2069: \u2068שלום! מה שלומך?\u2069']);
+});
+
+test('without previews nobody reads who said what', () => {
+  settings = { ...settings, previews: false };
+  announcer.hear(news);
+  expect(story).toEqual(['Lake weekend | New message']);
+});
+
+test.each([
+  ['they are off', { notifications: 'off' }, false, {}],
+  ['only those that call the reader are wanted', { notifications: 'calls' }, false, {}],
+  ['somebody looks at the conversation', {}, true, { group: 'lab' }],
+  ['somebody has just turned to the window', {}, true, { isMissed: true }],
+] as const)('nothing is announced when %s', (_, chosen, isFocused, part) => {
+  settings = { ...settings, ...chosen };
+  focused = isFocused;
+  announcer.hear({ ...news, ...part });
+  vi.advanceTimersByTime(60_000);
+  expect(story).toEqual([]);
+});
+
+test('who wants mentions and replies alone hears of those', () => {
+  settings = { ...settings, notifications: 'calls' };
+  announcer.hear({ ...news, isCall: true });
+  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+});
+
+test('a group may be quieter than the settings say, or louder', () => {
+  announcer.hear({ ...news, announced: 'off', isCall: true });
+  announcer.hear({ ...news, announced: 'calls' });
+  expect(story).toEqual([]);
+  settings = { ...settings, notifications: 'off' };
+  announcer.hear({ ...news, announced: 'all' });
+  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+});
+
+test('what was missed is one summary, however long it takes to come', () => {
+  for (let second = 0; second < 10; second += 1) {
+    hear({ isMissed: true });
+    hear({ group: 'lab', isMissed: true });
+    vi.advanceTimersByTime(1_000);
+  }
+  expect(story).toEqual([]);
+  vi.advanceTimersByTime(6_000);
+  expect(story).toEqual(['Lockstep | 20 new messages in 2 groups']);
+});
+
+test('what has been read is taken back, and not announced later', () => {
+  hear();
+  hear();
+  announcer.seen('lake');
+  vi.advanceTimersByTime(60_000);
+  expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
+});
+
+test('a deleted text is taken back, and not announced later; an edited one is announced as it reads now', () => {
+  hear({ message: 'on screen' });
+  for (const message of ['deleted', 'edited']) hear({ message });
+  const author = 'b';
+  for (const message of ['on screen', 'deleted'])
+    announcer.correct('lake', { kind: 'deletion', message, author });
+  announcer.correct('lake', { kind: 'edit', message: 'edited', author, text: 'who cooks?' });
+  vi.advanceTimersByTime(5_000);
+  expect(story).toEqual([
+    'Lake weekend | Ben: who drives?',
+    '- lake',
+    'Lake weekend | Ben: who cooks?',
+  ]);
+});
+
+test('a deleted text that was missed is taken back, too', () => {
+  hear({ message: 'deleted', isMissed: true });
+  hear({ message: 'missed', isMissed: true });
+  announcer.correct('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
+  vi.advanceTimersByTime(60_000);
+  announcer.correct('lake', { kind: 'deletion', message: 'missed', author: 'b' });
+  expect(story).toEqual(['Lake weekend | Ben: who drives?', '- summary']);
+});
+
+test('what an admin hides is taken back, whoever has said it', () => {
+  for (const message of ['on screen', 'later']) hear({ message });
+  for (const message of ['on screen', 'later'])
+    announcer.correct('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
+  vi.advanceTimersByTime(5_000);
+  expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
+});
+
+test('nobody can take back what somebody else has said', () => {
+  hear({ message: 'kept' });
+  announcer.correct('lake', { kind: 'deletion', message: 'kept', author: 'c' });
+  expect(story).toEqual(['Lake weekend | Ben: who drives?']);
+});
+
+test('news of a list is announced like a mention, also where only those are', () => {
+  const turn = {
+    message: 'm1',
+    seq: 7,
+    question: 'Who **rides**?',
+    turn: { kind: 'seated', label: 'Car' },
+  } as const;
+  announcer.turned({ ...news, announced: 'calls' }, turn);
+  announcer.turned({ ...news, group: 'club', announced: 'off' }, turn);
+  expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
+});
+
+test('somebody who reads one topic is told of messages in the others', () => {
+  [focused, selected] = [true, 'lake'];
+  hear({ text: 'on screen' });
+  hear({ text: 'in another topic', isAside: true });
+  expect(story).toEqual(['Lake weekend | Ben: in another topic']);
+});

@@ -1,0 +1,113 @@
+/** How much the others hear of somebody who types and reads, and when they stop seeing it. */
+import { beforeEach, expect, test, vi } from 'vitest';
+import { FIRST_SETTINGS } from '../../../shared/ipc/contract.ts';
+import type { Presence } from '../../../shared/protocol/presence.ts';
+import { Presences, type PresencesOptions } from './presence.ts';
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  return () => vi.useRealTimers();
+});
+
+test('typing and reading without a pause cost a frame now and then, and the last one is true', () => {
+  const shown: Presence[] = [];
+  let readTo = 0;
+  const presences = new Presences({
+    settings: () => FIRST_SETTINGS,
+    readTo: () => readTo,
+    show: (presence) => shown.push(presence),
+    changed: () => undefined,
+    known: {},
+    remember: () => undefined,
+  });
+  for (let time = 0; time < 6_000; time += 100) {
+    presences.typed(false);
+    readTo += 1;
+    presences.read();
+    vi.advanceTimersByTime(100);
+  }
+  presences.typed(true);
+  vi.advanceTimersByTime(1_000);
+  const writing = shown.filter(({ kind }) => kind === 'writing');
+  expect(writing.map((one) => one.kind === 'writing' && one.isWriting)).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect(shown.length - writing.length).toBeLessThanOrEqual(8);
+  expect(shown.findLast(({ kind }) => kind === 'has-read')).toEqual({
+    kind: 'has-read',
+    seq: readTo,
+  });
+});
+
+test('somebody whose last word is lost stops writing by themselves', () => {
+  const presences = new Presences({
+    settings: () => FIRST_SETTINGS,
+    readTo: () => 0,
+    show: () => undefined,
+    changed: () => undefined,
+    known: {},
+    remember: () => undefined,
+  });
+  presences.seen('ben', { kind: 'writing', isWriting: true });
+  expect(presences.view.writing).toEqual(['ben']);
+  vi.advanceTimersByTime(6_000);
+  expect(presences.view.writing).toEqual([]);
+});
+
+test('people who are away are remembered as they were when they were here last', () => {
+  let remembered: PresencesOptions['known'] = {};
+  const start = (): Presences =>
+    new Presences({
+      settings: () => FIRST_SETTINGS,
+      readTo: () => 0,
+      show: () => undefined,
+      changed: () => undefined,
+      known: remembered,
+      remember: (people) => (remembered = people),
+    });
+  const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
+  const presences = start();
+  presences.seen('ben', { kind: 'has-read', seq: 6 });
+  presences.meet([ben]);
+  vi.advanceTimersByTime(60_000);
+  presences.part([ben]);
+  const left = Date.now();
+  vi.advanceTimersByTime(60_000);
+  const again = start();
+  // After a restart he has said nothing yet.
+  again.meet([{ ...ben, connected: false, commit: 0 }]);
+  expect(again.view.readTo).toEqual({ ben: 6 });
+  expect(again.view.lastSeen).toMatchObject({ ben: { at: left, storedTo: 7 } });
+});
+
+test('a sign of life counts whatever its way, and is remembered', () => {
+  let remembered: PresencesOptions['known'] = {};
+  const start = (): Presences =>
+    new Presences({
+      settings: () => FIRST_SETTINGS,
+      readTo: () => 0,
+      show: () => undefined,
+      changed: () => undefined,
+      known: remembered,
+      remember: (people) => (remembered = people),
+    });
+  const aliveAt = ({ view }: Presences, who: string): number | undefined =>
+    view.lastSeen[who]?.aliveAt;
+  const day = 86_400_000;
+  const presences = start();
+  // Only others hear Cleo, for days in which nothing else happens.
+  presences.meet([], ['cleo']);
+  vi.advanceTimersByTime(8 * day);
+  presences.meet([]);
+  expect(aliveAt(presences, 'cleo')).toBe(Date.now());
+  vi.advanceTimersByTime(day);
+  presences.noteAlive(['ben']);
+  presences.meet([]);
+  expect(aliveAt(start(), 'ben')).toBe(Date.now());
+  expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);
+  // The clock was ahead, and is right now.
+  vi.setSystemTime(Date.now() - 3 * day);
+  expect(aliveAt(start(), 'ben')).toBe(Date.now());
+});

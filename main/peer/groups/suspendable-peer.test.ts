@@ -1,0 +1,270 @@
+/** A node that the computer's sleep sends away: what its session notices of that, and what it must not. */
+import { beforeEach, expect, test, vi } from 'vitest';
+import type {
+  FatalCode,
+  NodeError,
+  NodeEvent,
+  NodeStatus,
+  SendOutcome,
+} from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import { createLogger } from '../../platform/logger.ts';
+import type { PeerOptions } from '../node/peer.ts';
+import type { Node, RestingNode } from './open-group.ts';
+import { Sleeper } from './suspendable-peer.ts';
+import { NO_FILES, quietDoor, together } from './testing/fake-node.ts';
+
+const options: PeerOptions = {
+  data: '/nowhere',
+  id: 7,
+  host: '192.0.2.7',
+  port: 6001,
+  seeds: [],
+  invite: null,
+  code: null,
+  name: 'Ada',
+  log: createLogger({ level: 'silent' }),
+};
+const ready = {
+  kind: 'ready',
+  id: 7,
+  key: 'k',
+  host: 'h',
+  port: 1,
+  group: 'aa',
+  invite: 'x',
+  commit: 0,
+} as const;
+
+/** What happened, in order: nodes by their number, and what the session heard. */
+let story: string[];
+/** Why the next nodes can't open. */
+let refusals: FatalCode[];
+/** Port of each node that was asked for. */
+let ports: (number | null)[];
+/** Resolves when nodes that leave may have left. */
+let leaving: Promise<void>;
+/** Resolves when nodes that are opened may be open. */
+let opening: Promise<void>;
+let sleeper: Sleeper;
+let peer: RestingNode;
+
+beforeEach(async () => {
+  vi.useRealTimers();
+  story = [];
+  refusals = [];
+  ports = [];
+  leaving = Promise.resolve();
+  opening = Promise.resolve();
+  sleeper = new Sleeper(openNode);
+  const opened = await sleeper.openNode(options, (event) => story.push(`heard ${event.kind}`));
+  if (!opened.ok) throw new Error('the first node opens');
+  peer = opened.value;
+  expect(story.splice(0)).toEqual(['1 opens', 'heard ready']);
+});
+
+async function openNode(
+  { port }: PeerOptions,
+  tell: (event: NodeEvent) => void,
+): Promise<Result<Node, NodeError>> {
+  ports.push(port);
+  const number = ports.length;
+  await opening;
+  const code = refusals.shift();
+  if (code !== undefined) return err({ code, message: 'words', fatal: true });
+  story.push(`${number} opens`);
+  tell(ready);
+  let closing: Promise<void> | null = null;
+  const close = async (): Promise<void> => {
+    await leaving;
+    story.push(`${number} has left`);
+    tell({ kind: 'closed' });
+  };
+  const end = (): Promise<void> => (closing ??= close());
+  return ok({
+    speech: {
+      sendFile: () => Promise.reject(new Error('nobody sends a file')),
+      sendMessage: (text) => {
+        if (closing !== null) return Promise.resolve(err(notSent));
+        story.push(`${number} sends ${text}`);
+        return Promise.resolve(ok(text));
+      },
+      sendList: () => ok('id'),
+      forwardText: () => ok('id'),
+      editMessage: () => ok('id'),
+      addLinkPreview: () => ok('id'),
+      react: () => ok('id'),
+      deleteMessage: () => ok('id'),
+      hideMessage: () => ok('id'),
+      nameGroup: () => ok('id'),
+      nameSelf: () => ok('id'),
+    },
+    ...together(() => Promise.resolve(ok('id'))),
+    belonging: quietDoor(() => 'lockstep://x'),
+    history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), waiting: () => [] },
+    files: NO_FILES,
+    decidedFrom: () => NOTHING_DECIDED,
+    clocks: NO_CLOCKS,
+    show: () => undefined,
+    status: () => status,
+    testWays: () => Promise.resolve([]),
+    watch: () => {},
+    leave: end,
+    close: end,
+  });
+}
+
+/** Says something as soon as the node is here. */
+async function say(text: string): Promise<SendOutcome> {
+  return (await peer.present()).speech.sendMessage(text);
+}
+
+/** A promise, and what resolves it. */
+function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
+  let open = (): void => undefined;
+  const passed = new Promise<void>((resolve) => {
+    open = resolve;
+  });
+  return { open, passed };
+}
+
+/** Whatever does not wait for a node is through by then. */
+function turn(): Promise<void> {
+  return new Promise((resolve) => setImmediate(resolve));
+}
+
+const notSent: NodeError = { code: 'NOT_READY', message: 'It was not sent.', fatal: false };
+
+const status: NodeStatus = {
+  id: 7,
+  key: 'k',
+  role: 'follower',
+  established: true,
+  synchronising: false,
+  leader: 9,
+  epoch: [1, 9],
+  voters: [7, 9],
+  lists: [[7, 9]],
+  commit: 1,
+  hash: '',
+  pending: 0,
+  peers: [{ id: 9, key: 'l', connected: true, suspected: false, phi: 0, rttMs: null, commit: 0 }],
+  members: [],
+  diverged: false,
+  progress: null,
+  groupName: '',
+  anywhere: 'off',
+  farLinks: [],
+};
+
+test('leaves before the sleep and is back after it, and the session hears of neither', async () => {
+  await sleeper.rest();
+  expect(story).toEqual(['1 has left']);
+  expect(peer.status()).toMatchObject({ leader: null, peers: [{ id: 9, connected: false }] });
+  await sleeper.wake();
+  expect(story).toEqual(['1 has left', '2 opens']);
+  expect(peer.status()).toEqual(status);
+  // The folder's port, or a free one.
+  expect(ports).toEqual([6001, 0]);
+  await peer.leave();
+  expect(story.slice(2)).toEqual(['2 has left', 'heard closed']);
+});
+
+test('messages that are written while it is away are sent when it is back, in their order', async () => {
+  const left = gate();
+  leaving = left.passed;
+  const resting = sleeper.rest();
+  await turn();
+  const sent = [say('a')];
+  left.open();
+  await resting;
+  sent.push(say('b'));
+  await sleeper.wake();
+  expect(await Promise.all(sent)).toEqual([ok('a'), ok('b')]);
+  expect(story).toEqual(['1 has left', '2 opens', '2 sends a', '2 sends b']);
+});
+
+test('whatever the lid does while it leaves, it ends as the computer does', async () => {
+  const left = gate();
+  leaving = left.passed;
+  void sleeper.rest();
+  await turn();
+  void sleeper.wake();
+  const resting = sleeper.rest();
+  left.open();
+  await resting;
+  expect(story).toEqual(['1 has left']);
+  void sleeper.wake();
+  void sleeper.rest();
+  await sleeper.wake();
+  expect(story).toEqual(['1 has left', '2 opens']);
+});
+
+test('a wake without a sleep before it changes nothing', async () => {
+  await sleeper.wake();
+  expect(story).toEqual([]);
+});
+
+test('tries again until the network is up, and says so when that takes long', async () => {
+  vi.useFakeTimers();
+  await sleeper.rest();
+  refusals = Array.from({ length: 12 }, () => 'BAD_OPTION');
+  const waking = sleeper.wake();
+  await vi.advanceTimersByTimeAsync(8_999);
+  expect(story).toEqual(['1 has left']);
+  await vi.advanceTimersByTimeAsync(3_001);
+  await waking;
+  expect(story).toEqual(['1 has left', 'heard error', '14 opens']);
+});
+
+test('a folder that can no longer be opened ends the group, and nothing is tried again', async () => {
+  await sleeper.rest();
+  refusals = ['CORRUPT'];
+  await sleeper.wake();
+  expect(story).toEqual(['1 has left', 'heard error']);
+  const sending = say('a');
+  await peer.close();
+  expect(await sending).toEqual(err(notSent));
+});
+
+test('all groups are left before the sleep, and each is back after it', async () => {
+  const other = await sleeper.openNode({ ...options, data: '/elsewhere' }, () => undefined);
+  story.length = 0;
+  await sleeper.rest();
+  expect(story.toSorted()).toEqual(['1 has left', '2 has left']);
+  await sleeper.wake();
+  expect(story.slice(2).toSorted()).toEqual(['3 opens', '4 opens']);
+  if (other.ok) await other.value.leave();
+  story.length = 0;
+  await sleeper.rest();
+  expect(story).toHaveLength(1);
+});
+
+test('closing the app while the node comes back ends that one too', async () => {
+  await sleeper.rest();
+  const opened = gate();
+  opening = opened.passed;
+  void sleeper.wake();
+  await turn();
+  const closing = peer.leave();
+  opened.open();
+  await closing;
+  expect(story).toEqual(['1 has left', '2 opens', 'heard ready', '2 has left', 'heard closed']);
+});
+
+test('closing the app while the group is left for a sleep opens nothing again', async () => {
+  const left = gate();
+  leaving = left.passed;
+  void sleeper.rest();
+  await turn();
+  void sleeper.wake();
+  const sending = say('a');
+  const closing = peer.leave();
+  left.open();
+  await closing;
+  expect(await sending).toEqual(err(notSent));
+  await sleeper.wake();
+  expect(story).toEqual(['1 has left', 'heard closed']);
+});

@@ -1,0 +1,213 @@
+/** Nodes for tests of the app: they open no socket and no file, and every word of theirs is the test's. */
+import { mkdirSync } from 'node:fs';
+import { basename } from 'node:path';
+import type {
+  FatalCode,
+  NodeError,
+  NodeEvent,
+  NodeStatus,
+  SendOutcome,
+} from '../../../../shared/model.ts';
+import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
+import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { Entry } from '../../../../shared/protocol/types.ts';
+import { unsignedText } from '../../../../shared/record/testing/unsigned.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { NOTHING_DECIDED } from '../../../../shared/view/fold.ts';
+import { NO_CLOCKS } from '../../../../shared/view/written-at.ts';
+import type { PeerOptions } from '../../node/peer.ts';
+import { packEntries } from '../../storage/write-codec.ts';
+import type { Node } from '../open-group.ts';
+
+/** What a node tells when its group is known. */
+export const ready = {
+  kind: 'ready',
+  id: 7,
+  key: keyOf(7),
+  host: '127.0.0.1',
+  port: 6001,
+  group: 'aa',
+  invite: 'lockstep://x',
+  commit: 0,
+} as const;
+
+/** Opens nodes that all do as this says; what they are told to tell comes from the one opened last. */
+export class FakeNode {
+  /** What nodes were opened with, in order. */
+  readonly opened: PeerOptions[] = [];
+  /** Resolves when one has started, or failed to. */
+  started: Promise<void> = Promise.resolve();
+  /** Why a node cannot open, for all of them or by the name of its folder. */
+  refusal: FatalCode | null = null;
+  readonly refusals = new Map<string, FatalCode>();
+  /** A port on which somebody else listens. */
+  taken: number | null = null;
+  /** What is final, in the folders of all nodes. */
+  stored: Entry[] = [];
+  /** What it tells while it starts. */
+  early: NodeEvent[] = [];
+  closed = 0;
+  /** The texts that nodes were asked to send, in order. */
+  readonly said: string[] = [];
+  /** What others were told of this app's user. */
+  readonly shown: Presence[] = [];
+  /** Resolves when it has left. */
+  left: Promise<void> = Promise.resolve();
+  invite: string = ready.invite;
+  outcome: Promise<SendOutcome> = Promise.resolve(ok('01900000-0000-7000-8000-000000000009'));
+  status: (commit: number) => NodeStatus = statusAt;
+  readonly #listeners = new Map<string, (event: NodeEvent) => void>();
+
+  get options(): PeerOptions | null {
+    return this.opened.at(-1) ?? null;
+  }
+
+  /** Tells this to the group of the newest node, or of the one in this folder. */
+  tell(event: NodeEvent, folder = basename(this.options?.data ?? '')): void {
+    this.#listeners.get(folder)?.(event);
+  }
+
+  /** These entries become final at the newest node, or at the one in this folder. */
+  finalise(entries: readonly Entry[], folder = basename(this.options?.data ?? '')): void {
+    this.stored.push(...entries);
+    this.opened.findLast(({ data }) => basename(data) === folder)?.onFinal?.(entries);
+  }
+
+  fail(code: FatalCode): void {
+    this.tell({ kind: 'error', error: { code, message: 'words', fatal: true } });
+  }
+
+  readonly open = async (
+    options: PeerOptions,
+    onEvent: (event: NodeEvent) => void,
+  ): Promise<Result<Node, NodeError>> => {
+    const folder = basename(options.data);
+    this.opened.push(options);
+    this.#listeners.set(folder, onEvent);
+    mkdirSync(options.data, { recursive: true });
+    await this.started;
+    const isTaken = options.port === this.taken;
+    const code = isTaken ? 'PORT_IN_USE' : (this.refusals.get(folder) ?? this.refusal);
+    if (code !== null) return err({ code, message: 'words', fatal: true });
+    const end = async (): Promise<void> => {
+      await this.left;
+      this.closed += 1;
+    };
+    for (const event of this.early) onEvent(event);
+    return ok({
+      speech: {
+        sendMessage: (text) => {
+          this.said.push(text);
+          return this.outcome;
+        },
+        forwardText: () => this.outcome,
+        sendFile: () => this.outcome,
+        sendList: () => this.outcome,
+        editMessage: () => this.outcome,
+        addLinkPreview: () => this.outcome,
+        react: () => this.outcome,
+        deleteMessage: () => this.outcome,
+        hideMessage: () => this.outcome,
+        nameGroup: () => this.outcome,
+        nameSelf: () => this.outcome,
+      },
+      ...together(() => this.outcome),
+      belonging: quietDoor(() => this.invite),
+      history: {
+        packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
+        entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),
+        waiting: () => [],
+      },
+      files: NO_FILES,
+      decidedFrom: () => NOTHING_DECIDED,
+      clocks: NO_CLOCKS,
+      show: (presence) => this.shown.push(presence),
+      status: () => this.status(this.stored.length),
+      testWays: () => Promise.resolve([]),
+      watch: () => {},
+      leave: end,
+      close: end,
+    });
+  };
+}
+
+/** Of a node that has no file, and takes none. */
+export const NO_FILES: Node['files'] = {
+  loaded: Promise.resolve(),
+  undelivered: 0,
+  findHolders: () => {},
+  free: () => Promise.resolve(true),
+  hasRoom: () => Promise.resolve(true),
+  hear: () => {},
+  lend: () => Promise.resolve(null),
+  read: () => Promise.resolve(new Uint8Array(0)),
+  stateOf: () => null,
+  take: () => Promise.resolve(null),
+  want: () => {},
+};
+
+/** What a node says of who belongs to its group, where nobody comes or goes. It has one own invite, with this link. */
+export function quietDoor(link: () => string): Node['belonging'] {
+  const invite = { key: keyOf(8), maker: keyOf(7), until: 0, uses: 0, used: 0, isRevoked: false };
+  const done = ok('01900000-0000-7000-8000-00000000000f');
+  return {
+    invites: () => [{ ...invite, link: link() }],
+    rejoinLink: link,
+    makeInvite: async (terms) => ok({ ...invite, ...terms, link: link() }),
+    revokeInvite: async () => done,
+    makeCode: async () =>
+      ok({ key: 'c0'.repeat(32), code: 'K7QF-M2XA-9RTBC', address: '127.0.0.1:6001', until: 1 }),
+    removeMember: async () => done,
+    appoint: async () => done,
+    groupCode: () => ({ digits: ['12345'], words: ['lake'] }),
+  };
+}
+
+/** A leader alone in its group, which it has founded. */
+export function statusAt(commit: number, name = 'Ada'): NodeStatus {
+  return {
+    id: 7,
+    key: keyOf(7),
+    role: 'leader',
+    established: true,
+    synchronising: false,
+    leader: 7,
+    epoch: [1, 7],
+    voters: [7],
+    lists: [[7]],
+    commit,
+    hash: '',
+    pending: 0,
+    peers: [],
+    members: [{ id: 7, key: keyOf(7), name, address: '', voter: true, joined: 0 }],
+    diverged: false,
+    progress: null,
+    groupName: '',
+    anywhere: 'off',
+    farLinks: [],
+  };
+}
+
+/** An own message. */
+export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
+  return {
+    seq,
+    epoch: { number: 1, leader: 7 },
+    kind: 'message',
+    id: `01900000-0000-7000-8000-${String(seq).padStart(12, '0')}`,
+    author: keyOf(7),
+    after: null,
+    sentAt: seq,
+    body: unsignedText(Buffer.from(`text ${seq}`)),
+    hash: new Uint8Array(32).fill(seq),
+    ...part,
+  };
+}
+
+/** Lists and topics that answer everything in the same way. */
+export function together(answer: () => Promise<SendOutcome>): Pick<Node, 'lists' | 'topics'> {
+  return {
+    lists: { pick: answer, addOption: answer, closeList: answer },
+    topics: { openTopic: answer, renameTopic: answer, closeTopic: answer, moveMessage: answer },
+  };
+}

@@ -1,0 +1,33 @@
+/** Views without a thread of their own, for tests of the app. */
+import { Follower } from '../../view/projector.ts';
+import type { View, ViewOptions, Views } from '../../view/views.ts';
+
+export const localViews: Pick<Views, 'open'> = {
+  open: ({ onChange, onFailed, read, ...source }: ViewOptions): View => {
+    let isOpen = true;
+    /** What the thread says comes later, and not after the end. */
+    const later = (tell: () => void): void => {
+      queueMicrotask(() => {
+        if (isOpen) tell();
+      });
+    };
+    const follower = new Follower(source, {
+      wants: (from) => {
+        void read(from).then((part) => later(() => follower.take(part)));
+      },
+      changed: (change) => later(() => onChange(change)),
+      rebuilds: () => undefined,
+      failed: (error) => later(() => onFailed(error)),
+    });
+    return {
+      final: (upTo) => later(() => follower.final(upTo)),
+      erase: (deletions) => follower.erase(deletions),
+      ask: (question) => Promise.resolve(follower.answer(question) as never),
+      close: () => {
+        if (isOpen) follower.close();
+        isOpen = false;
+        return Promise.resolve();
+      },
+    };
+  },
+};

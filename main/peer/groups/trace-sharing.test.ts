@@ -1,0 +1,94 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { PeerId, PeerKey } from '../../../shared/model.ts';
+import type { Look } from '../../../shared/protocol/presence.ts';
+import type { Telling } from '../../../shared/trace/events.ts';
+import { commonNow } from '../clock.ts';
+import type { PeerWitness } from '../node/runtime/tracer.ts';
+import { statusAt } from './testing/fake-node.ts';
+import { Sharing } from './trace-sharing.ts';
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+const keys: readonly PeerKey[] = ['ada', 'ben'];
+
+/** Two apps of one group, each with a node that tells how it begins, and then whatever the test lets it write. */
+function pair() {
+  const witnesses: (PeerWitness | null)[] = [null, null];
+  const allowed = [false, false];
+  const apps = keys.map((_, at) => new Sharing({ isAllowed: () => allowed[at] === true, changed }));
+  const write = (at: number, text: string): void =>
+    witnesses[at]?.([{ at: 0, peer: at + 1, kind: 'writes', id: text, text }]);
+  for (const [at, app] of apps.entries()) {
+    const other = 1 - at;
+    app.attach({
+      show: (presence) => apps[other]?.seen(keys[at] as PeerKey, presence as Look),
+      status: () => ({
+        ...statusAt(0),
+        peers: [{ ...peer, id: other + 1, key: keys[other] ?? '' }],
+      }),
+      watch: (witness) => {
+        witnesses[at] = witness;
+        witness?.([{ at: 0, peer: at + 1, kind: 'thaws' }]);
+      },
+    });
+  }
+  return { allowed, apps, write };
+}
+
+const peer = { connected: true, suspected: false, phi: 0, rttMs: null, commit: 0 };
+
+const changed = (): void => undefined;
+
+test('a member that looks sees others who allow it, and they see who looks', () => {
+  const { allowed, apps, write } = pair();
+  const [ada, ben] = apps as [Sharing, Sharing];
+  const seen: (readonly [PeerId, string])[] = [];
+  const look = (told: readonly Telling[]): void => {
+    for (const { kind, peer } of told) seen.push([peer, kind]);
+  };
+  ada.watch(look);
+  write(1, 'nobody may see this');
+  vi.advanceTimersByTime(1_000);
+  expect([seen, ben.seenBy]).toEqual([[[1, 'thaws']], []]);
+
+  allowed[1] = true;
+  ben.renew();
+  write(1, 'hello');
+  vi.advanceTimersByTime(1_000);
+  expect(seen.slice(1)).toEqual([
+    [2, 'thaws'],
+    [2, 'writes'],
+  ]);
+  expect([ben.seenBy, ada.seenBy]).toEqual([['ada'], []]);
+
+  // Without a word for a while, the window knows that Ben shares no more.
+  allowed[1] = false;
+  ben.renew();
+  vi.advanceTimersByTime(3_000);
+  expect(seen.at(-1)).toEqual([2, 'hushes']);
+  ada.watch(null);
+  expect(ben.seenBy).toEqual([]);
+});
+
+test('a member that shows too much, or what is still to come, fills no memory', () => {
+  const { apps } = pair();
+  const [ada] = apps as [Sharing, Sharing];
+  let letters = 0;
+  let latest = -Infinity;
+  ada.watch((told) => {
+    letters += JSON.stringify(told).length;
+    latest = Math.max(latest, ...told.map(({ at }) => at));
+  });
+  const fact = { at: 1e15, peer: 2, kind: 'writes', id: '1', text: 'x'.repeat(250_000) };
+  const facts = JSON.stringify([fact]);
+  for (let i = 0; i < 400; i++) ada.seen('ben', { kind: 'shows', at: commonNow(), facts });
+  expect(latest).toBeLessThanOrEqual(commonNow());
+  expect(letters).toBeLessThan(70_000_000);
+  ada.watch(null);
+});

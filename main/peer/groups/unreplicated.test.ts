@@ -1,0 +1,55 @@
+/** Whether the app asks before it closes: for each message that nobody else has, and for no other one. */
+import { expect, test } from 'vitest';
+import type { PeerView, WaitingMessage } from '../../../shared/model.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { countOnlyHere, type Known } from './unreplicated.ts';
+import { statusAt } from './testing/fake-node.ts';
+
+const self = keyOf(7);
+const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
+
+function said(sentAt: number, author = self): WaitingMessage {
+  return { id: `m${sentAt}`, author, said: { kind: 'text', text: 'hi' }, sentAt, n: null };
+}
+
+function final(seq: number, sentAt: number): Row {
+  const base = { id: `m${seq}`, author: self, place: seq, protocol: null };
+  return { ...base, kind: 'text', text: 'hi', seq, sentAt };
+}
+
+/** Ben has left at 100, with everything up to number 10. */
+const known: Known = {
+  status: { ...statusAt(10), members: [...statusAt(10).members, ben] },
+  waiting: [],
+  rows: [],
+  people: [{ at: 100, storedTo: 10, readTo: 0 }],
+};
+const here: PeerView = { ...ben, connected: true, suspected: false, phi: 0, rttMs: 1, commit: 1 };
+
+test.each<[string, Partial<Known>, number]>([
+  ['nothing was written', {}, 0],
+  ['written after everybody had left', { waiting: [said(101), said(102)] }, 2],
+  ['written while Ben was here, and not final yet', { waiting: [said(99)] }, 0],
+  ['from somebody else', { waiting: [said(101, ben.key)] }, 0],
+  [
+    'an emoji below a message',
+    {
+      waiting: [
+        { ...said(101), said: { kind: 'reaction', message: 'm1', emoji: '👍', isOn: true } },
+      ],
+    },
+    0,
+  ],
+  ['final here alone', { rows: [final(10, 99), final(11, 99), final(12, 101)] }, 1],
+  ['Ben is here', { waiting: [said(101)], status: { ...known.status, peers: [here] } }, 0],
+  ['nobody else is in the group', { waiting: [said(101)], status: statusAt(10) }, 0],
+  [
+    'nothing comes or goes here any more',
+    { waiting: [said(101)], status: { ...known.status, diverged: true } },
+    0,
+  ],
+  ['nobody was ever met', { waiting: [said(101)], people: [] }, 0],
+])('%s', (_, part, count) => {
+  expect(countOnlyHere({ ...known, ...part })).toBe(count);
+});

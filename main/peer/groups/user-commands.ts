@@ -1,0 +1,167 @@
+/**
+ * This user in a group that is open: has the node do what they ask for, and looks things up. Refusals of the node reach
+ * the page in words for people.
+ */
+import { namesOf } from '../../../shared/names.ts';
+import type { Answer, Asked, ParticipantAnswers } from '../../../shared/ipc/requests.ts';
+import { onSite } from '../../../shared/invites/link.ts';
+import {
+  belongs,
+  type InviteView,
+  letsIn,
+  type MessageId,
+  type NodeError,
+  type PeerKey,
+} from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Attachment } from '../../../shared/record/attachment.ts';
+import { waitingHiders } from '../../../shared/view/changes.ts';
+import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
+import { type Source, withHidden } from '../../export/source.ts';
+import type { Conversation } from './conversation.ts';
+import { GroupFiles } from './group-files.ts';
+import { refusalWords } from './window/error-text.ts';
+import type { Node, RestingNode } from './open-group.ts';
+
+const DAY_MS = 24 * 3_600_000;
+
+export interface ParticipantOptions {
+  readonly node: RestingNode;
+  readonly conversation: Conversation;
+  /** Group id, hex. */
+  readonly group: string;
+  /** Where people get Lockstep. */
+  readonly site: string | null;
+  /** Remembers whose keys were compared. */
+  readonly noteCompared: (compared: readonly PeerKey[]) => void;
+}
+
+export class Participant implements ParticipantAnswers {
+  readonly #options: ParticipantOptions;
+  readonly files: GroupFiles;
+
+  constructor(options: ParticipantOptions) {
+    this.#options = options;
+    this.files = new GroupFiles(options.node);
+  }
+
+  async makeInvite(terms: Asked<'makeInvite'>): Promise<Answer<'makeInvite'>> {
+    const made = await this.ask(({ belonging }) => belonging.makeInvite(terms));
+    return made.ok ? ok(this.#toSend(made.value)) : made;
+  }
+
+  getInvites(): Answer<'getInvites'> {
+    const now = Date.now();
+    const invites = this.#options.node.last.belonging.invites();
+    return invites.filter((invite) => letsIn(invite, now)).map((invite) => this.#toSend(invite));
+  }
+
+  /** Its link leads people who have no Lockstep yet to the site, which helps them in. */
+  #toSend(invite: InviteView): InviteView {
+    const { site } = this.#options;
+    if (site === null || invite.link === null) return invite;
+    return { ...invite, link: onSite(site, invite.link) };
+  }
+
+  /** A plain link with which one person can join within a day; null if there is none now. */
+  async inviteForOne(): Promise<string | null> {
+    const made = await this.ask(({ belonging }) =>
+      belonging.makeInvite({ uses: 1, until: Date.now() + DAY_MS }),
+    );
+    return made.ok ? made.value.link : null;
+  }
+
+  /** A link with which this user can join the group anew. */
+  rejoinLink(): string | null {
+    return this.#options.node.last.belonging.rejoinLink();
+  }
+
+  getGroupCode(): Answer<'getGroupCode'> {
+    return this.#options.node.last.belonging.groupCode();
+  }
+
+  noteCompared({ digits }: Asked<'noteCompared'>): Answer<'noteCompared'> {
+    const { node, noteCompared } = this.#options;
+    if (node.last.belonging.groupCode().digits.join() !== digits.join()) return null;
+    const members = node.status().members.filter(belongs);
+    const compared = members.map(({ key }) => key);
+    noteCompared(compared);
+    return compared;
+  }
+
+  loadRows(asked: Asked<'loadRows'>): Promise<Answer<'loadRows'>> {
+    return this.#options.conversation.ask({ kind: 'rows', ...asked });
+  }
+
+  getLists({ limit }: Asked<'getLists'>): Promise<Answer<'getLists'>> {
+    return this.#options.conversation.ask({ kind: 'lists', limit });
+  }
+
+  findMessages({ messages }: Asked<'findMessages'>): Promise<Answer<'findMessages'>> {
+    return this.#options.conversation.ask({ kind: 'find', ids: messages });
+  }
+
+  /** What the record of a message says of its file; null if it has none. */
+  async fileOf(message: MessageId): Promise<Attachment | null> {
+    const waiting = this.#options.conversation.waiting.find(({ id }) => id === message)?.said;
+    const said = waiting ?? (await this.findMessages({ messages: [message] }))[0];
+    return (said?.kind === 'text' ? said.file : undefined) ?? null;
+  }
+
+  getDetails({ message }: Asked<'getDetails'>): Promise<Answer<'getDetails'>> {
+    void this.files.findHolders(message);
+    return this.#options.conversation.ask({ kind: 'details', id: message });
+  }
+
+  async getGap({ from, to }: Asked<'getGap'>): Promise<Answer<'getGap'>> {
+    const length = Math.max(0, to - from + 1);
+    const { history } = await this.#options.node.present();
+    return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
+  }
+
+  search(question: Asked<'search'>): Promise<Answer<'search'>> {
+    const { conversation, node } = this.#options;
+    const { members, topics = [] } = node.status();
+    const [names, hiders] = [namesOf(members), waitingHiders(conversation.waiting)];
+    return conversation.ask({ kind: 'search', ...question, names, topics, hiders });
+  }
+
+  findPlace(asked: Asked<'findPlace'>): Promise<Answer<'findPlace'>> {
+    return this.#options.conversation.ask({ kind: 'place', ...asked });
+  }
+
+  /** The final messages, for an export under this title. */
+  async source(title: string, onRead: Source['onRead']): Promise<Result<Source, NodeError>> {
+    const { conversation, group, node } = this.#options;
+    const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
+    if (!(await conversation.ask(all)).isComplete) {
+      return err({ code: 'NOT_READY', message: t.errors.notRead, fatal: false });
+    }
+    const { commit, members, topics = [] } = node.status();
+    const source: Source = {
+      ...{
+        title,
+        group,
+        commit,
+        onRead,
+        topics,
+        names: namesOf(members),
+        places: conversation.now.places,
+      },
+      readEntries: async (from) => (await node.present()).history.packedEntries(from),
+      readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
+      findRows: (ids) => conversation.ask({ kind: 'find', ids }),
+    };
+    return ok(withHidden(source, waitingHiders(conversation.waiting)));
+  }
+
+  /** Has the node do something, as soon as it is here. What it refuses is said in words for people. */
+  async ask<Value>(
+    ask: (node: Node) => Result<Value, NodeError> | Promise<Result<Value, NodeError>>,
+  ): Promise<Result<Value, NodeError>> {
+    const answer = await ask(await this.#options.node.present());
+    if (answer.ok) return answer;
+    return err({ ...answer.error, message: refusalWords(answer.error) });
+  }
+}

@@ -1,0 +1,76 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { PageEvent } from '../../../../shared/ipc/contract.ts';
+import type { WaitingMessage } from '../../../../shared/model.ts';
+import type { Row } from '../../../../shared/view/row.ts';
+import { FRAME_MS, Outbox } from './event-batcher.ts';
+
+let sent: string[][];
+let outbox: Outbox;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.advanceTimersByTime(1_000);
+  sent = [[]];
+  outbox = new Outbox((event) => sent.at(-1)?.push(describeEvent(event)));
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+function describeEvent(event: PageEvent): string {
+  if (event.kind === 'rows-changed') {
+    const { places, rows, settled } = event.payload;
+    expect(settled).toEqual(rows.map(({ id }) => id));
+    expect(places).toBe(rows.at(-1)?.place);
+    return rows.map(({ place }) => place).join('+');
+  }
+  return event.kind === 'message-accepted' ? event.payload.id : event.kind;
+}
+
+function final(...places: number[]): PageEvent {
+  return finalIn('a', ...places);
+}
+
+function finalIn(group: string, ...places: number[]): PageEvent {
+  const rows = places.map((place) => ({ place, id: `m${place}` }) as Row);
+  const last = places.at(-1) ?? 0;
+  const view = { numbering: 1, seq: last, places: last, end: null, rows };
+  const settled = rows.map(({ id }) => id);
+  return { kind: 'rows-changed', group, payload: { ...view, settled, skipped: null, missedTo: 0 } };
+}
+
+function accepted(id: string): PageEvent {
+  return { kind: 'message-accepted', group: 'a', payload: { id } as WaitingMessage };
+}
+
+function nextFrame(): void {
+  sent.push([]);
+  vi.advanceTimersByTime(FRAME_MS);
+}
+
+test('the first event after a quiet time goes at once, the next ones with the next frame', () => {
+  outbox.push(accepted('a'));
+  vi.advanceTimersByTime(1);
+  outbox.push(accepted('b'));
+  outbox.push(accepted('c'));
+  nextFrame();
+  expect(sent).toEqual([['a'], ['b', 'c']]);
+});
+
+test('rows next to each other become one event; across another one they do not', () => {
+  outbox.push(final(1));
+  outbox.push(final(2, 3));
+  outbox.push(accepted('a'));
+  outbox.push(final(4));
+  outbox.push(final(5));
+  outbox.flush();
+  expect(sent).toEqual([['1+2+3', 'a', '4+5']]);
+});
+
+test('rows of different groups stay apart', () => {
+  outbox.push(final(1));
+  outbox.push(finalIn('b', 2));
+  outbox.flush();
+  expect(sent).toEqual([['1', '2']]);
+});

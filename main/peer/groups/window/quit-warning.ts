@@ -1,0 +1,36 @@
+/** What the app asks before it ends while nobody else has something that its user has sent. Pure. */
+import { oneLine } from '../../../../shared/sanitize-line.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+
+/** What only this computer has of one group. */
+export interface OnlyHere {
+  readonly name: string;
+  readonly messages: number;
+  readonly files: number;
+}
+
+interface ClosingQuestion {
+  readonly message: string;
+  readonly detail: string;
+  readonly buttons: [keep: string, close: string];
+}
+
+/** Null if closing keeps nothing from anybody. Unsent messages come first: their files wait with them. */
+export function closingQuestion(groups: readonly OnlyHere[]): ClosingQuestion | null {
+  const about = (what: 'files' | 'messages'): readonly [number, readonly string[]] => [
+    groups.reduce((sum, group) => sum + group[what], 0),
+    groups.filter((group) => group[what] > 0).map(({ name }) => oneLine(name)),
+  ];
+  const [messages, files] = [about('messages'), about('files')];
+  const { close, keepRunning, question, words } = t.closing;
+  if (messages[0] > 0) {
+    const detail = files[0] > 0 ? `${words} ${t.closing.files.question(...files)}` : words;
+    return { message: question(...messages), detail, buttons: [keepRunning, close(messages[0])] };
+  }
+  if (files[0] === 0) return null;
+  return {
+    message: t.closing.files.question(...files),
+    detail: t.closing.files.words,
+    buttons: [keepRunning, t.closing.files.close],
+  };
+}

@@ -1,0 +1,30 @@
+/** Which changes of a status reach the window. */
+import { expect, test } from 'vitest';
+import type { NodeStatus } from '../../../../shared/model.ts';
+import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
+import { StatusNews } from './status-throttle.ts';
+import { statusAt } from '../testing/fake-node.ts';
+
+function statusWith(rttMs: number | null, commit = 1): NodeStatus {
+  const peer = { id: 2, key: keyOf(2), connected: true, suspected: false, phi: rttMs ?? 0 };
+  return { ...statusAt(1), peers: [{ ...peer, rttMs, commit }] };
+}
+
+test('another latency is told seldom, and everything else at once', () => {
+  const news = new StatusNews();
+  const told = statusWith(1);
+  const looks = Array.from({ length: 20 }, (_, at) => news.isNews(statusWith(20 + at), told));
+  expect(looks.filter(Boolean)).toHaveLength(2);
+  expect(news.isNews(statusWith(1, 2), told)).toBe(true);
+  expect(news.isNews(told, statusWith(null))).toBe(true);
+  expect(news.isNews(told, told)).toBe(false);
+});
+
+test.each([
+  [1, 5],
+  [200, 240],
+])('a latency of %i ms that becomes %i ms is never told', (before, now) => {
+  const news = new StatusNews();
+  const looks = Array.from({ length: 20 }, () => news.isNews(statusWith(now), statusWith(before)));
+  expect(looks).not.toContain(true);
+});

@@ -1,0 +1,146 @@
+/** Deletions and hidings take effect everywhere before they are final. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../../../shared/assert.ts';
+import { exportAs } from '../../cli/commands/export.ts';
+import { plainTextOf } from '../../export/plain-text.ts';
+import { openPeer, type Peer } from '../node/peer.ts';
+import {
+  finalAt,
+  joinPeer,
+  NO_INVITES,
+  SILENT,
+  startPeer,
+  temporaryFolder,
+  until,
+  valueOf,
+} from '../node/testing/peers.ts';
+import { openGroups } from './settings-store.ts';
+import { atHome } from './testing/group-fixture.ts';
+
+function appAt(root: string) {
+  const groups = openGroups(root, SILENT);
+  const { home, viewer } = atHome(
+    (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
+    groups,
+  );
+  const close = async (): Promise<void> => {
+    await home.leave();
+    groups.flush();
+  };
+  onTestFinished(close);
+  return { close, groups, home, viewer };
+}
+
+/** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
+async function leftAlone() {
+  const root = temporaryFolder();
+  const { close, groups, home, viewer } = appAt(root);
+  await viewer.startGroup({ id: 1, name: 'Ada', host: '127.0.0.1', port: 0, groupName: 'Lab' });
+  const ref = viewer.selected ?? '';
+  const ada = await until(() => must(home.get(ref)?.participant, 'the group is open'));
+  const node = valueOf(await ada.ask((value) => ({ ok: true, value }))) as Peer;
+  const ben = (await joinPeer(2, node)).peer;
+  const message = await finalAt(node, node.speech.sendMessage('under the quincetree'));
+  await finalAt(node, node.speech.editMessage({ message, text: 'under the quincebush' }));
+  await finalAt(node, node.speech.sendMessage('Which quince?', { re: message }));
+  const found = async (typed: string): Promise<readonly string[]> => {
+    const { hits } = await ada.search({ typed, before: null, limit: 10 });
+    return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
+  };
+  await until(async () => expect(await found('quince')).toHaveLength(2));
+  const [row] = await ada.findMessages({ messages: [message] });
+  await ben.close();
+  await until(() => expect(node.status().established).toBe(false));
+  const exported = async (): Promise<string> =>
+    text(plainTextOf(valueOf(await ada.source('Lab', () => undefined))));
+  const folder = groups.folderOf(ref);
+  const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
+  return {
+    groups,
+    ref,
+    root,
+    settings,
+    viewer,
+    close,
+    exported,
+    folder,
+    found,
+    message,
+    node,
+    number: `#${row?.seq}`,
+  };
+}
+
+const SECRET = /quince(tree|bush)/;
+
+test('a deletion that is not final takes the text out of search, exports and all files', async () => {
+  const { close, exported, folder, found, message, node, number } = await leftAlone();
+  const deletion = valueOf(await node.speech.deleteMessage({ message }));
+  expect(await found('quince')).toEqual(['Which quince?']);
+  expect(await found(number)).toEqual(['erased']);
+  expect(await exported()).not.toMatch(SECRET);
+  expect(node.history.waiting().map(({ id }) => id)).toContain(deletion);
+  await close();
+  const files = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isFile());
+  expect(files.map(({ name }) => name)).toContain('view.db');
+  const holding = files.filter(({ name }) =>
+    SECRET.test(readFileSync(join(folder, name), 'latin1')),
+  );
+  expect(holding).toEqual([]);
+}, 60_000);
+
+test('a view that has missed such a deletion carries it out at the next start', async () => {
+  const { close, folder, message, ref, root } = await leftAlone();
+  await close();
+  const { peer } = await startPeer(1, { data: folder });
+  valueOf(await peer.speech.deleteMessage({ message }));
+  await peer.close();
+  const view = (): string => readFileSync(join(folder, 'view.db'), 'latin1');
+  expect(view()).toMatch(SECRET);
+  const again = appAt(root);
+  await again.home.openAll();
+  await until(() => expect(again.home.get(ref)?.phase.kind).toBe('open'));
+  await again.close();
+  expect(view()).not.toMatch(SECRET);
+}, 60_000);
+
+test('a deletion takes the drafts that edit its message, in every topic', async () => {
+  const { groups, message, node, ref: group, settings, viewer } = await leftAlone();
+  const waiting = valueOf(await node.speech.sendMessage('not final'));
+  const edit = (of: string, typed: string) =>
+    ({ kind: 'edit', message: of, text: '', typed }) as const;
+  const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
+  viewer.saveAim({ group, aim: edit(message, 'under the quincetree!') });
+  viewer.saveAim({ group, aim: edit(message, 'under the quincebush!'), topic: trip });
+  viewer.saveAim({ group, aim: edit(waiting, 'still not final'), topic: food });
+  viewer.saveDraft({ group, text: 'a new message' });
+  groups.flush();
+  expect(settings()).toMatch(SECRET);
+  valueOf(await node.speech.deleteMessage({ message }));
+  await until(() => expect(settings()).not.toMatch(SECRET));
+  expect(settings()).toContain('still not final');
+  valueOf(await node.speech.deleteMessage({ message: waiting }));
+  await until(() => expect(settings()).not.toContain('still not final'));
+  // What a crash has left is gone before the window gets it.
+  groups.saveAim(group, edit(message, 'under the quincetree!'));
+  expect(await viewer.getSnapshot({ group })).toMatchObject({ aim: null, draft: 'a new message' });
+}, 60_000);
+
+test('a hiding that is not final leaves the text out of search and exports until it is taken back', async () => {
+  const { close, exported, folder, found, message, node, number } = await leftAlone();
+  for (const isHidden of [true, false, true]) {
+    valueOf(await node.speech.hideMessage({ message, isHidden }));
+    const shown = isHidden ? [] : ['under the quincebush'];
+    expect(await found('quince')).toEqual(['Which quince?', ...shown]);
+    expect(await found(number)).toEqual(isHidden ? ['hidden'] : shown);
+    expect(SECRET.test(await exported())).toBe(!isHidden);
+  }
+  await close();
+  const file = join(temporaryFolder(), 'Lab.html');
+  expect(await exportAs([file, '--data', folder])).toMatchObject({ code: 0 });
+  expect(readFileSync(file, 'utf8')).toContain('Which quince?');
+  expect(readFileSync(file, 'utf8')).not.toMatch(SECRET);
+}, 60_000);

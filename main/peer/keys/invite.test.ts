@@ -1,0 +1,152 @@
+/** Invite links as they are shared, and as they arrive. */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { onSite } from '../../../shared/invites/link.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { createIdentity } from './identity.ts';
+import {
+  type Invitation,
+  formatInvite,
+  INVITE_SEEDS_MAX,
+  parseInvite,
+  seedsFor,
+} from './invite.ts';
+import { founder, ticketBy } from './testing/groups.ts';
+
+const ticket = ticketBy(founder);
+const seeds = ['1:wifi.local:6001', '[::1]:6002'];
+const invitation: Invitation = { group: new Uint8Array(16).fill(1), ticket, name: '', seeds };
+const link = formatInvite(invitation);
+
+/** The same link as version 0.1 writes it. */
+const earlier = link.replace(/\?(.*)&(group=.*)/, '?$2&$1');
+
+test('a link is written so, and stays readable', () => {
+  expect(link).toMatch(
+    /^lockstep:\/\/join\?invite=[\w-]{184}&seed=1:wifi.local:6001&seed=%5B::1%5D:6002&group=AQEBAQEBAQEBAQEBAQEBAQ$/,
+  );
+  expect(parseInvite(link)).toEqual({ ok: true, value: invitation });
+});
+
+/** Breaks a text after so many characters. */
+function wrapped(text: string, length: number, lineBreak: string): string {
+  return text.match(new RegExp(`.{1,${length}}`, 'gs'))?.join(lineBreak) ?? '';
+}
+
+/** The source of a mail with this text in it. */
+function mailed(text: string): string {
+  return wrapped(text.replaceAll('=', '=3D'), 75, '=\r\n');
+}
+
+test.each<readonly [string, (link: string) => string]>([
+  ['with space around it', (it) => `  ${it}\n`],
+  ['in angle brackets', (it) => `<${it}>`],
+  ['in quotes', (it) => `“${it}”`],
+  ['in quotes, with more text', (it) => `„${it}“: use it to join!`],
+  ['in straight quotes', (it) => `"${it}"`],
+  ['at the end of a sentence', (it) => `${it}.`],
+  ['with a scheme that a phone has capitalised', (it) => it.replace('lockstep', 'Lockstep')],
+  ['after a word', (it) => `Join us: ${it}`],
+  ['in the middle of a sentence', (it) => `Use ${it} to join us, and bring 2 friends.`],
+  ['in brackets', (it) => `Our group (${it})!`],
+  ['with a part of a later version', (it) => `${it}&topic=Trip`],
+  ['with a mark of a later version', (it) => `${it}#top`],
+  ['broken by a mail', (it) => wrapped(it, 60, '\r\n ')],
+  ['broken in the middle of a text', (it) => `Hello,\n${wrapped(it, 76, '\n')}\nSee you!\nAda`],
+  ['quoted in a reply', (it) => `Ben wrote:\n> Join us:\n> ${wrapped(it, 70, '\n> ')}\n\nThanks!`],
+  ['quoted in a reply, from a field for one line', (it) => `> ${wrapped(it, 70, ' > ')}  See you!`],
+  ['from the source of a page', (it) => `<a href="${it.replaceAll('&', '&amp;')}">Join</a>`],
+  ['that was put into a page twice', (it) => it.replaceAll('&', '&amp;amp;')],
+  ['with characters that nobody sees', (it) => `\ufeff${wrapped(it, 30, '\u00ad\u200b\u2060')}`],
+  ['from the source of a mail', mailed],
+  ['from the source of a mail, with more text', (it) => mailed(`Käse? ${it} is the link`)],
+  ['in a service that counts clicks', (it) => `https://a.example/?u=${encodeURIComponent(it)}&s=1`],
+  [
+    'in two such services',
+    (it) =>
+      `https://a.example/?u=${encodeURIComponent(`https://b.example/?u=${encodeURIComponent(it)}`)}`,
+  ],
+  ['behind the address of a site', (it) => onSite('https://a.example/chat/', it)],
+  ['there, with its mark encoded', (it) => onSite('https://a.example', it).replace('#', '%23')],
+  ['in Markdown', (it) => `[${it}](${it})`],
+  ['with signs that a chat has escaped', (it) => it.replaceAll(/[_&-]/g, String.raw`\$&`)],
+  ['from a PDF that joins letters', (it) => it.replaceAll('fi', 'ﬁ')],
+])('a link is read %s', (_, handedOn) => {
+  expect(parseInvite(handedOn(link))).toEqual({ ok: true, value: invitation });
+  expect(parseInvite(handedOn(earlier))).toEqual({ ok: true, value: invitation });
+});
+
+test('what stands behind a link is no part of it, even if it could be', () => {
+  expect(parseInvite(`${link} 2`)).toEqual({ ok: true, value: invitation });
+});
+
+test('any group and seeds come back as they were', () => {
+  const seed = fc.tuple(fc.ipV4(), fc.integer({ min: 1, max: 65_535 })).map((p) => p.join(':'));
+  const list = fc.uniqueArray(seed, { minLength: 1, maxLength: INVITE_SEEDS_MAX });
+  fc.assert(
+    fc.property(list, (some) => {
+      const fresh = { ...invitation, ticket: ticketBy(createIdentity()), seeds: some };
+      expect(parseInvite(formatInvite(fresh))).toEqual({ ok: true, value: fresh });
+    }),
+  );
+});
+
+test('a link tells what the group is called, if that is a name', () => {
+  const nameIn = (name: string) => {
+    const parsed = parseInvite(formatInvite({ ...invitation, name }));
+    return parsed.ok ? parsed.value.name : parsed.error;
+  };
+  expect(nameIn('Käse & Wein, 2. Stock')).toBe('Käse & Wein, 2. Stock');
+  expect(nameIn("Ada's (old) *friends*!")).toBe("Ada's (old) *friends*!");
+  expect(nameIn('3D printing')).toBe('3D printing');
+  expect(nameIn('x'.repeat(65))).toBe('');
+  const by = { ...invitation, name: 'Choir', by: 'Zoë & Ada' };
+  expect(parseInvite(formatInvite(by))).toEqual({ ok: true, value: by });
+});
+
+test('repeats and too many seeds are left out', () => {
+  const many = Array.from({ length: 40 }, (_, i) => `host:${i + 1}`);
+  const parsed = parseInvite(formatInvite({ ...invitation, seeds: [...many, ...many] }));
+  expect(parsed.ok && parsed.value.seeds).toEqual(many.slice(0, INVITE_SEEDS_MAX));
+});
+
+test.each([
+  ['nothing', '', 'begins with'],
+  ['a link of the web', 'https://join?group=x', 'begins with'],
+  ['a link for something else', 'lockstep://leave?group=x', 'begins with'],
+  ['a link that was cut', link.slice(0, -1), 'the group in the invite link'],
+  ['a link without a group', link.replace('group=', 'grop='), 'the group in the invite link'],
+  ['a short group', link.replace('group=AQ', 'group='), 'the group in the invite link'],
+  ['a mistyped group', link.replace('AQEBAQEB', 'AQEB*QEB'), 'the group in the invite link'],
+  ['a group with another end', link.replace(/AQ$/, 'AR'), 'the group in the invite link'],
+  ['two groups', `${link}&group=AQEBAQEBAQEBAQEBAQEBAQ`, 'the group in the invite link'],
+  ['a damaged secret', link.replace('invite=', 'invite=A'), 'the secret in the invite link'],
+  ['a link without addresses', link.replaceAll('seed=', 'sed='), 'names nobody'],
+  ['too many addresses', `${link}${'&seed=a%3A1'.repeat(15)}`, 'too many peers'],
+  ['endless addresses', `${link}${'&seed=a%3A1'.repeat(50_000)}`, 'too many peers'],
+  ['an address that is none', `${link}&seed=nowhere`, 'bad address: "nowhere"'],
+])('%s is refused with the reason', (_, text, reason) => {
+  const parsed = parseInvite(text);
+  expect(parsed.ok ? 'read' : parsed.error).toContain(reason);
+});
+
+test('a link leads to its maker and to others, first to those who are there', () => {
+  const own = { id: 1, address: '10.0.0.1:1,[fd00::1]:1,10.1.0.1:1,[fd01::1]:1', up: true };
+  const others = [2, 3, 4, 5, 6].map((id) => ({ id, address: `10.0.0.${id}:1`, up: id === 2 }));
+  expect(seedsFor(own, [])).toEqual(own.address.split(',').map((each) => `1:${each}`));
+  expect(seedsFor(own, [...others, { id: 7, address: '', up: false }])).toEqual([
+    '1:10.0.0.1:1',
+    '2:10.0.0.2:1',
+    '6:10.0.0.6:1',
+    '5:10.0.0.5:1',
+    '1:[fd00::1]:1',
+    '1:10.1.0.1:1',
+  ]);
+  const far = `${keyOf(1)}.dht.alt:1`;
+  const elsewhere = { ...own, address: `${own.address},${far}` };
+  expect(seedsFor(elsewhere, []).slice(0, 2)).toEqual(['1:10.0.0.1:1', `1:${far}`]);
+  const closed = { id: 9, address: '127.0.0.1:1', up: true };
+  expect(seedsFor(own, [closed]).at(-1)).toBe('9:127.0.0.1:1');
+  const wide = others.map((one) => ({ ...one, address: own.address }));
+  expect(seedsFor(own, wide)).toHaveLength(6);
+});

@@ -1,0 +1,23 @@
+/**
+ * One code for a whole group that people compare: by phone, or side by side. It covers who is called what and by which
+ * key. So if two screens show the same code, nobody in between has put another key behind somebody's name.
+ */
+import { wordlist } from '@scure/bip39/wordlists/english.js';
+import type { GroupCode, MemberView } from '../../../shared/model.ts';
+import { sha256 } from './identity.ts';
+
+/** 99 bits each: nobody finds another group with the same code. */
+const DIGITS = 30;
+const WORDS = 9;
+
+/** The code of these members, in digits and in words. The words are English everywhere, so that everybody can compare them. */
+export function groupCodeOf(members: readonly Pick<MemberView, 'key' | 'name'>[]): GroupCode {
+  const lines = members.map(({ key, name }) => `${key} ${name}`).toSorted();
+  const digest = sha256(Buffer.from(['lockstep people', ...lines].join('\n')));
+  const number = BigInt(`0x${Buffer.from(digest).toString('hex')}`);
+  const digits = (number % 10n ** BigInt(DIGITS)).toString().padStart(DIGITS, '0');
+  const words = Array.from({ length: WORDS }, (_, i) => {
+    return wordlist[Number((number >> BigInt(11 * i)) & 2_047n)] ?? '';
+  });
+  return { digits: digits.match(/\d{5}/g) ?? [], words };
+}

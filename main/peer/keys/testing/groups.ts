@@ -1,0 +1,25 @@
+/** Groups and invites for tests. */
+import type { StoredGroup } from '../../storage/log-store.ts';
+import { encodeRoots, type Group, groupOf } from '../group-id.ts';
+import { type Identity, identityWith } from '../identity.ts';
+import { createInvite, type Ticket, ticketOf } from '../invite.ts';
+
+/** The founder of {@link testGroup}. */
+export const founder: Identity = identityWith(new Uint8Array(32).fill(9));
+
+/** The same group each time. */
+export const testGroup: Group = groupOf({
+  founder: founder.publicKey,
+  salt: new Uint8Array(16).fill(8),
+  branch: null,
+});
+
+/** A group as its founder stores it. */
+export function stored({ origin, roots }: Group): StoredGroup {
+  return { id: origin, roots: encodeRoots(roots), credentials: new Uint8Array(0) };
+}
+
+/** An invite for anybody and for ever. */
+export function ticketBy(maker: Identity): Ticket {
+  return ticketOf(maker, createInvite(maker, { until: 0, uses: 0 }));
+}

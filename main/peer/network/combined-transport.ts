@@ -1,0 +1,29 @@
+/** One carrier made of two: TCP for machines, and the public network for keys. */
+import { ok } from '../../../shared/result.ts';
+import { dhtKeyOf, joinAddresses } from './addresses.ts';
+import type { Carrier } from './transport.ts';
+
+/** Listens on both. What others are told has the places of `near` first. */
+export function joinCarriers(near: Carrier, far: Carrier): Carrier {
+  return {
+    listen: async (at, owner) => {
+      let farAddress = '';
+      const listening = await near.listen(at, {
+        ...owner,
+        moved: (address) => owner.moved(joinAddresses(address, farAddress)),
+      });
+      if (!listening.ok) return listening;
+      const also = await far.listen(at, owner);
+      if (!also.ok) return also;
+      farAddress = also.value.address;
+      return ok({
+        ...listening.value,
+        address: joinAddresses(listening.value.address, farAddress),
+      });
+    },
+    dial: (to, linked) => (dhtKeyOf(to) === null ? near : far).dial(to, linked),
+    close: async () => {
+      await Promise.all([near.close(), far.close()]);
+    },
+  };
+}

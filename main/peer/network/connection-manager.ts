@@ -1,0 +1,604 @@
+/**
+ * Decides which peers are linked. It listens and dials through a carrier, and keeps one link per pair. Of two
+ * connections between the same processes the peer with the higher id chooses, because it says WELCOME last. The first
+ * that it chose stays for as long as it answers. It never judges what a message says.
+ */
+import { assert } from '../../../shared/assert.ts';
+import { hasFeature } from '../../../shared/features.ts';
+import { type FarLink, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
+import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
+import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import { encodePresence, type Presence } from '../../../shared/protocol/presence.ts';
+import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import {
+  bytesEqual,
+  type Member,
+  type PeerId,
+  type PeerKey,
+} from '../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { type Address, bareHost, dhtKeyOf, formatAddress, parseAddressList } from './addresses.ts';
+import { Calls, type Link, QUIET } from './outgoing-calls.ts';
+import type { Carrier, Channel, Listening, Way } from './transport.ts';
+import { Connection, type ConnectionOwner, type Ending } from './connection/connection.ts';
+import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
+import { Gate, type Guest } from './connection-limiter.ts';
+import { type Traffic, Part } from './read-budget.ts';
+import {
+  badFrame,
+  featureFrame,
+  type Hello,
+  joining,
+  type Side,
+  VERSIONS,
+  type Versions,
+  versionsApart,
+} from './connection/handshake.ts';
+import {
+  FAR_PROBE_MS,
+  FAR_QUIET_MS,
+  FAR_SILENT_MS,
+  PASSING_BUFFER_BYTES_MAX,
+  PROBE_MS,
+  QUIET_MS,
+  SILENT_MS,
+} from './limits.ts';
+import { type Group, groupOf } from '../keys/group-id.ts';
+import type { Arrival, Links, LinksOptions, Refusal } from './connections.ts';
+import { Passing } from './relay.ts';
+import { createTlsCarrier } from '../../platform/network/tls-transport.ts';
+import { SharedTimer } from './shared-timer.ts';
+
+/** How often links are looked at for silence, milliseconds. */
+const WATCH_MS = 1_000;
+const watches = new SharedTimer(WATCH_MS);
+/** Messages remembered with their frames. */
+const ENCODED_KEPT = 4;
+
+/** Makes links. Nothing is opened before `listen`. `versions`: those of this program, unless a test has others. */
+export function createLinks(
+  options: LinksOptions,
+  carrier: Carrier = createTlsCarrier(),
+  versions: Versions = VERSIONS,
+): Links {
+  return new Linker(options, carrier, versions);
+}
+
+interface PacedLink extends Link {
+  /** Counts if the peer is a newcomer. */
+  readonly part: Part;
+}
+
+class Linker implements Links {
+  readonly #options: LinksOptions;
+  readonly #carrier: Carrier;
+  readonly #versions: Versions;
+  readonly #calls: Calls;
+  readonly #passing: Passing;
+  readonly #gate = new Gate(() => performance.now());
+  readonly #startedAt = performance.now();
+  readonly #connections = new Set<Connection>();
+  /** Of connections from others that have not proven who they are. */
+  readonly #guests = new Map<Connection, Guest>();
+  /** Connections whose other end belongs to the group, or may join it. */
+  readonly #judged = new WeakSet<Connection>();
+  readonly #links = new Map<PeerId, PacedLink>();
+  readonly #owner: ConnectionOwner;
+  #group: Group | null;
+  #listening: Listening | null = null;
+  #stopWatching: () => void = () => undefined;
+  #watchedAt = 0;
+  #closing: Promise<void> | null = null;
+  readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
+  #encodedNext = 0;
+
+  constructor(options: LinksOptions, carrier: Carrier, versions: Versions) {
+    const nameBytes = encodeUtf8(options.self.name).length;
+    assert(nameBytes <= NAME_BYTES_MAX, 'the name is longer than a HELLO carries');
+    this.#options = options;
+    this.#carrier = carrier;
+    this.#versions = versions;
+    this.#group = options.group;
+    this.#passing = new Passing({
+      enter: (from, close) => this.#enter(from, close),
+      accepted: (channel, guest) => this.#accept(channel, guest),
+      send: (to, frame) => this.#links.get(to)?.connection.send(frame),
+      hasRoom: (to) => this.#links.has(to) && this.waitingBytes(to) < PASSING_BUFFER_BYTES_MAX,
+    });
+    this.#calls = new Calls({
+      options,
+      carrier,
+      passing: this.#passing,
+      links: this.#links,
+      connect: (channel) => this.#connect(channel, 'dialler'),
+      isClosing: () => this.#closing !== null,
+      isJoining: () => this.#group === null,
+      listening: () => this.#listening,
+    });
+    this.#owner = {
+      identity: options.self.identity,
+      hello: () => this.#hello(),
+      keys: (side) => this.#keys(side),
+      secret: () => options.secret(),
+      credentials: (knock) => options.credentials(knock),
+      greeted: (connection, hello) => this.#greeted(connection, hello),
+      proven: (connection) => void this.#look(connection),
+      welcomed: (connection) => this.#welcomed(connection),
+      bytes: ({ hello }) => {
+        if (hello !== null) options.handlers.bytes(hello.id);
+      },
+      message: ({ hello }, message) => {
+        if (hello !== null) options.handlers.message(hello.id, message, hello.key);
+      },
+      presence: ({ hello }, presence) => {
+        if (hello !== null) options.handlers.presence(hello.key, presence);
+      },
+      pass: ({ hello }, payload) => hello !== null && this.#passing.receive(hello.id, payload),
+      feature: ({ hello }, feature, content) => {
+        const take = options.frames.get(feature);
+        return hello === null || take === undefined || take(hello.id, content);
+      },
+      read: (connection, traffic) => this.#pace(connection, traffic),
+      ended: (connection, ending) => this.#ended(connection, ending),
+    };
+  }
+
+  async listen(): Promise<Result<Listening, NodeError>> {
+    const host = bareHost(this.#options.host);
+    const at = { host, port: this.#options.port };
+    const { hostMissing } = this.#options.handlers;
+    const listening = await this.#carrier.listen(at, {
+      enter: (from, close) => this.#enter(from, close),
+      accepted: (channel, guest) => this.#accept(channel, guest),
+      found: (isFound, missing) => this.#found(isFound, missing),
+      moved: (address) => this.#moved(address),
+      failed: (why) => this.#options.log.error('listener-failed', { why }),
+      ...(hostMissing && { missing: hostMissing }),
+    });
+    if (!listening.ok) return err(listenError(listening.error, at));
+    this.#listening = listening.value;
+    this.#watchedAt = performance.now();
+    this.#stopWatching = watches.add(() => this.#lookForSilence());
+    this.#calls.start();
+    return ok(this.#listening);
+  }
+
+  send(to: PeerId, message: ProtocolMessage): void {
+    this.#links.get(to)?.connection.send(this.#frameOf(message));
+  }
+
+  sendFrame(to: PeerId, feature: number, content: Uint8Array): void {
+    this.#linkWith(feature, to)?.send(featureFrame(feature, content));
+  }
+
+  handOver(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
+    return this.#linkWith(feature, to)?.handOver(feature, content) ?? Promise.resolve(false);
+  }
+
+  #linkWith(feature: number, peer: PeerId): Connection | null {
+    const connection = this.#links.get(peer)?.connection;
+    return hasFeature(connection?.hello?.features ?? 0, feature) ? (connection ?? null) : null;
+  }
+
+  async ping(to: PeerId): Promise<number | null> {
+    return (await this.#links.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
+  }
+
+  show(presence: Presence, to?: PeerId): void {
+    const frame = sealFrame(encodePresence(presence, HEADER_BYTES));
+    for (const [id, { connection }] of this.#links) {
+      if (to === undefined || id === to) connection.send(frame);
+    }
+  }
+
+  waitingBytes(to: PeerId): number {
+    const connection = this.#links.get(to)?.connection;
+    if (connection === undefined) return 0;
+    const way = connection.way();
+    // Bytes that a member passes on wait on the link with that member.
+    const passer = way.kind === 'passed' ? this.#links.get(way.by)?.connection : undefined;
+    return connection.waitingBytes + (passer?.waitingBytes ?? 0);
+  }
+
+  #found(isFound: boolean, missing?: string): void {
+    this.#options.log.info('found-elsewhere', { isFound, missing });
+    if (this.#closing === null) this.#options.handlers.found(isFound, missing);
+  }
+
+  /** Links through the internet may have lost their way. Those that do not answer are closed, and the peers dial anew. */
+  #moved(address: string): void {
+    if (this.#listening === null || this.#closing !== null) return;
+    this.#options.log.info('other-network', { address });
+    this.#listening = { ...this.#listening, address };
+    this.#options.handlers.moved(address);
+    this.#calls.moved();
+    for (const { connection } of this.#links.values()) {
+      if (connection.way().kind === 'direct') continue;
+      void connection.probe(FAR_PROBE_MS).then((answeredMs) => {
+        if (answeredMs === null) connection.destroy('lost in another network');
+      });
+    }
+  }
+
+  farLinks(): readonly FarLink[] {
+    return [...this.#links.values()].flatMap(({ connection, peer }) => {
+      const way = connection.way();
+      return way.kind === 'direct' ? [] : { to: peer.id, through: this.#passerOn(way) };
+    });
+  }
+
+  /** The linked peer that passes bytes on; null if none does. In the public network it is known by its key. */
+  #passerOn(way: Way): PeerId | null {
+    if (way.kind === 'passed') return way.by;
+    if (way.kind !== 'relayed') return null;
+    const holds = (address: Address): boolean => dhtKeyOf(address) === way.key;
+    const links = [...this.#links.values()];
+    return links.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null;
+  }
+
+  /** Encodes once what goes to several peers: a few batches in turn to one, then to the next. */
+  #frameOf(message: ProtocolMessage): Uint8Array {
+    for (const each of this.#encoded) if (each.message === message) return each.frame;
+    const frame = sealFrame(encodeMessage(message, HEADER_BYTES));
+    this.#encoded[this.#encodedNext] = { message, frame };
+    this.#encodedNext = (this.#encodedNext + 1) % ENCODED_KEPT;
+    return frame;
+  }
+
+  setAddresses(members: readonly Member[]): void {
+    this.#calls.setPeers(members);
+  }
+
+  expect(ids: readonly PeerId[]): void {
+    this.#calls.expect(ids);
+  }
+
+  addSeed(address: string): void {
+    this.#calls.addSeed(address);
+  }
+
+  disconnect(peer: PeerId, refusal: Refusal): void {
+    this.#links.get(peer)?.connection.refuse(refusal);
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.#calls.stop();
+    this.#stopWatching();
+    const carrier = this.#carrier.close();
+    // Their last words need the other links.
+    await this.#endAll(({ isPassed }) => isPassed);
+    for (const id of this.#links.keys()) this.#passing.lost(id);
+    await Promise.all([carrier, this.#endAll(() => true)]);
+  }
+
+  async #endAll(which: (connection: Connection) => boolean): Promise<void> {
+    const ending = [...this.#connections].filter(which);
+    const gone = ending.map((connection) => connection.gone());
+    for (const connection of ending) connection.end('this peer closes');
+    await Promise.all(gone);
+  }
+
+  #hello(): Hello {
+    const { features, self, nonce, promised } = this.#options;
+    return {
+      versions: this.#versions,
+      features,
+      group: this.#group?.id ?? null,
+      id: self.id,
+      name: self.name,
+      address: this.#listening?.address ?? '',
+      key: self.identity.publicKey,
+      promised: promised(),
+      nonce,
+      upMs: Math.round(performance.now() - this.#startedAt),
+    };
+  }
+
+  #keys(side: Side): Promise<readonly Uint8Array[]> {
+    const isJoining = this.#group === null && side === 'acceptor';
+    return isJoining ? Promise.resolve([]) : this.#options.keys();
+  }
+
+  #enter(from: string, close: () => void): Guest | null {
+    return this.#closing === null ? this.#gate.enter(from, close) : null;
+  }
+
+  #accept(channel: Channel, guest: Guest): void {
+    const connection = this.#connect(channel, 'acceptor');
+    if (connection !== null) this.#guests.set(connection, guest);
+  }
+
+  /** Null if it comes too late: then the channel is closed. */
+  #connect(channel: Channel, side: Side): Connection | null {
+    if (this.#closing !== null) {
+      channel.stream.destroy();
+      return null;
+    }
+    const connection = new Connection({ channel, side, owner: this.#owner });
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  /** The other end of this connection is no stranger any more. */
+  #letIn(connection: Connection): void {
+    this.#guests.get(connection)?.leave();
+    this.#guests.delete(connection);
+  }
+
+  /** Looks at a HELLO before anything is proven: is this a peer to go on with? */
+  #greeted(connection: Connection, hello: Hello): Refusal | null {
+    const { self, nonce } = this.#options;
+    const isSelf = hello.key === self.identity.publicKey && hello.nonce === nonce;
+    this.#calls.greetedBy(isSelf ? null : hello.id, connection);
+    if (isSelf) {
+      return { code: 'SELF', message: 'this peer dialled itself' };
+    }
+    const link = this.#links.get(hello.id);
+    const isUp =
+      link !== undefined && this.#calls.isWellLinked(hello.id) && sameProcess(link.peer, hello);
+    if (connection.side === 'dialler' && isUp) {
+      return { code: 'DUPLICATE', message: 'this pair is linked already' };
+    }
+    return this.#group === null && hello.group === null ? joining : null;
+  }
+
+  /** The proven identity at the other end, with its credentials; null before both have come. */
+  #arrivalOf({ credentials, hello, knock, peer }: Connection): Arrival | null {
+    const theirs = hello?.group ?? null;
+    const group = this.#group?.id ?? theirs;
+    if (credentials === null || group === null || knock === null || peer === null) return null;
+    return { peer, credentials, knock, group, theirs };
+  }
+
+  /**
+   * Asks whether somebody who has proven its identity belongs to the group. Only then does this side say who it is: whoever
+   * is sent away learns no more than why.
+   */
+  async #look(connection: Connection): Promise<void> {
+    const arrival = this.#arrivalOf(connection);
+    if (arrival === null) return;
+    const objection = await this.#options.judge(arrival);
+    if (connection.state !== 'proven') return;
+    if (objection !== null) {
+      connection.refuse(objection);
+      return;
+    }
+    connection.introduce();
+    const refusal = this.#reasonToPart(connection);
+    if (refusal !== null) {
+      connection.refuse(refusal);
+      return;
+    }
+    this.#letIn(connection);
+    this.#judged.add(connection);
+    await this.#judge(connection);
+  }
+
+  /** Two that belong together have no link if their programs can't talk, or if the group has gone on without one of them. */
+  #reasonToPart({ hello }: Connection): Refusal | null {
+    if (hello === null) return null;
+    const apart = versionsApart(this.#versions, hello.versions);
+    const [ours, theirs] = [this.#group?.id ?? null, hello.group];
+    if (apart !== null || ours === null || theirs === null || bytesEqual(ours, theirs)) {
+      return apart;
+    }
+    return this.#options.goneOnFrom(theirs);
+  }
+
+  /**
+   * Decides about a connection whose other side belongs to the group: refuses it, or says WELCOME. The
+   * higher peer of a pair waits for the other's WELCOME and then has the last word.
+   */
+  async #judge(connection: Connection): Promise<void> {
+    const { peer } = connection;
+    while (connection.state === 'proven' && peer !== null) {
+      const refusal = this.#reasonAgainst(connection, peer);
+      if (refusal !== null) {
+        if (refusal !== 'yield') connection.refuse(refusal);
+        return;
+      }
+      const last = this.#options.self.id > peer.id;
+      if (last && !connection.welcomed) return;
+      const older = this.#links.get(peer.id);
+      if (older === undefined || (!last && sameProcess(older.peer, peer))) {
+        connection.welcome();
+        if (last) this.#up(connection, peer);
+        return;
+      }
+      const isBetter =
+        sameProcess(older.peer, peer) && older.connection.isPassed && !connection.isPassed;
+      if (!isBetter && (await older.connection.probe(PROBE_MS)) !== null) {
+        const refusal = clash(older.peer, peer);
+        if (refusal.code === 'ID_CLASH' && this.#yieldsTo(older, peer, refusal)) {
+          await older.connection.gone();
+          continue;
+        }
+        connection.refuse(refusal);
+        return;
+      }
+      if (this.#links.get(peer.id) === older) this.#replace(older, 'a new link took its place');
+    }
+  }
+
+  /**
+   * Two people have one id. The one on the newest list of voters keeps it. If neither is, nobody here knows whose it is:
+   * both are told, and the one that has it for good comes back. True if the newcomer stays.
+   */
+  #yieldsTo(older: Link, newcomer: LinkedPeer, refusal: Refusal): boolean {
+    const { hasVote } = this.#options;
+    if (hasVote(older.peer.key)) return false;
+    older.connection.refuse(refusal);
+    return hasVote(newcomer.key);
+  }
+
+  /** `yield`: this side waits to be told why there is no link. */
+  #reasonAgainst(connection: Connection, peer: LinkedPeer): Refusal | 'yield' | null {
+    const { self } = this.#options;
+    const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
+    // The other side is about to tell that its group has gone on.
+    if (ours !== null && theirs !== null && !bytesEqual(ours, theirs)) return 'yield';
+    if (peer.id !== self.id) return this.#options.admit(peer);
+    const copy = self.identity.publicKey === peer.key;
+    const stays = copy ? connection.older : connection.side === 'acceptor';
+    return stays ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
+  }
+
+  #welcomed(connection: Connection): void {
+    const { peer } = connection;
+    if (peer === null) return;
+    if (this.#options.self.id > peer.id) {
+      if (this.#judged.has(connection)) void this.#judge(connection);
+      return;
+    }
+    if (!connection.agreed) {
+      connection.refuse(badFrame('WELCOME out of turn'));
+      return;
+    }
+    const older = this.#links.get(peer.id);
+    if (older !== undefined && !sameProcess(older.peer, peer)) {
+      // The older link came up while both sides agreed on this one, so its peer was just heard.
+      connection.refuse(clash(older.peer, peer));
+      return;
+    }
+    this.#up(connection, peer);
+  }
+
+  #up(connection: Connection, peer: LinkedPeer): void {
+    const older = this.#links.get(peer.id);
+    if (older !== undefined) this.#replace(older, 'the other side chose another link');
+    this.#calls.linked(peer.id, connection);
+    connection.open();
+    this.#links.set(peer.id, { connection, peer, upAt: performance.now(), part: new Part() });
+    const { credentials } = connection;
+    if (this.#group === null && credentials?.kind === 'member') {
+      this.#group = groupOf(credentials.roots);
+      this.#options.handlers.groupLearned(this.#group);
+    }
+    this.#options.log.info('link-up', { peer: peer.id, address: connection.address });
+    this.#options.handlers.linkUp(peer, connection.hello?.features ?? 0);
+  }
+
+  /** How long a newcomer that sends much has to rest, milliseconds, so that there is time for the others. */
+  #pace(connection: Connection, traffic: Traffic): number {
+    const { isNewcomer } = this.#options;
+    const link = this.#links.get(connection.hello?.id ?? 0);
+    if (link?.connection !== connection || !isNewcomer(link.peer.key)) return 0;
+    let newcomers = 0;
+    for (const { peer } of this.#links.values()) if (isNewcomer(peer.key)) newcomers++;
+    return link.part.use(traffic, newcomers, performance.now());
+  }
+
+  #replace(link: Link, why: string): void {
+    this.#links.delete(link.peer.id);
+    this.#passing.lost(link.peer.id);
+    link.connection.destroy(why);
+    this.#options.log.info('link-replaced', { peer: link.peer.id, why });
+    this.#options.handlers.linkDown(link.peer.id, false);
+  }
+
+  #ended(connection: Connection, ending: Ending): void {
+    this.#connections.delete(connection);
+    this.#letIn(connection);
+    if (this.#closing !== null) return;
+    this.#report(connection, ending);
+    const link = connection.peer === null ? undefined : this.#links.get(connection.peer.id);
+    if (link?.connection === connection) this.#lost(link, ending);
+    else this.#calls.failed(connection, ending);
+  }
+
+  #report(connection: Connection, ending: Ending): void {
+    const { refusal, by } = ending;
+    const { address, hello } = connection;
+    const peer = hello?.id ?? null;
+    this.#options.log.debug('connection-ended', { peer, address, why: ending.why });
+    if (refusal === null || (QUIET.has(refusal.code) && refusal.code !== 'WAIT')) return;
+    const { code, evidence, message } = refusal;
+    const level = code === 'WAIT' ? 'debug' : 'warn';
+    this.#options.log[level]('connection-refused', { code, message, by, peer, address });
+    const isCaller = by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
+    if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
+    const { key = null, name = '', promised = null } = hello ?? {};
+    const arrival = ending.proven ? this.#arrivalOf(connection) : null;
+    const proven = arrival !== null && this.#options.belongs(arrival);
+    const seed = this.#calls.isToSeed(connection);
+    const about = { by, peer, key, name, promised, address, seed, proven };
+    this.#options.handlers.linkRefused({ code, message, ...about, ...(evidence && { evidence }) });
+  }
+
+  #lost(link: Link, ending: Ending): void {
+    const { id } = link.peer;
+    this.#links.delete(id);
+    this.#passing.lost(id);
+    this.#options.log.info('link-down', { peer: id, why: ending.why });
+    this.#calls.lost(link, ending);
+  }
+
+  #lookForSilence(): void {
+    const now = performance.now();
+    const late = now - this.#watchedAt > 2 * WATCH_MS;
+    this.#watchedAt = now;
+    // After a pause of this process everything looks silent until what has arrived is read.
+    if (late) return;
+    for (const { connection } of this.#links.values()) {
+      const silence = now - connection.lastReadAt;
+      const isNear = connection.way().kind === 'direct';
+      if (silence > (isNear ? SILENT_MS : FAR_SILENT_MS)) connection.destroy('silent');
+      else if (silence > (isNear ? QUIET_MS : FAR_QUIET_MS)) connection.ping();
+    }
+  }
+}
+
+interface Process {
+  readonly key: PeerKey;
+  readonly nonce: number;
+}
+
+function sameProcess(a: Process, b: Process): boolean {
+  return a.nonce === b.nonce && a.key === b.key;
+}
+
+/** Why a second peer with the id of one that is there is turned away. */
+function clash(
+  there: { readonly id: PeerId; readonly key: PeerKey; readonly nonce?: number },
+  newcomer: LinkedPeer,
+): Refusal {
+  const { id } = there;
+  if (there.key !== newcomer.key) {
+    return { code: 'ID_CLASH', message: `somebody else has id ${id}` };
+  }
+  if (there.nonce === newcomer.nonce) {
+    return { code: 'DUPLICATE', message: 'this pair is linked already' };
+  }
+  const message = `another process runs peer ${id}`;
+  return { code: 'ID_IN_USE', message };
+}
+
+/** The system's codes in words. */
+const LISTEN_ERRORS: Readonly<Record<string, string>> = {
+  EADDRNOTAVAIL: 'this machine does not have that address',
+  ENOTFOUND: 'no such host',
+  EACCES: 'a port below 1024 needs more rights',
+};
+
+/** Below it Unix asks for more rights. */
+const FIRST_FREE_PORT = 1024;
+
+function listenError(error: NodeJS.ErrnoException, at: Address): NodeError {
+  const address = formatAddress(at);
+  if (error.code === 'EADDRINUSE') {
+    return { code: 'PORT_IN_USE', message: `${address} is in use already`, fatal: true };
+  }
+  if (error.code === 'EACCES' && at.port >= FIRST_FREE_PORT) {
+    const message = `the system keeps port ${at.port} for itself, as Windows does for Hyper-V, WSL, and Docker`;
+    return { code: 'PORT_IN_USE', message, fatal: true };
+  }
+  const why = LISTEN_ERRORS[error.code ?? ''] ?? error.message;
+  const message = `cannot listen on ${address}, as host and port ask: ${why} (${error.code ?? 'no code'})`;
+  return { code: 'BAD_OPTION', message, fatal: true };
+}

@@ -1,0 +1,523 @@
+/**
+ * One channel: KNOCK, HELLO, PROOF and CREDENTIALS, then frames both ways, within the limits. The side that dialled says
+ * who it is first; the other side does so when its owner wants it. A connection knows whether the other side has proven its
+ * identity; whether that peer is let in, and which of two connections of a pair lives, its owner decides. Whatever goes
+ * wrong here ends this connection and nothing else.
+ */
+import type { Duplex } from 'node:stream';
+import { FEATURE, hasFeature } from '../../../../shared/features.ts';
+import { LINK_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
+import {
+  decodePresence,
+  type Presence,
+  PRESENCE_KINDS_FROM,
+} from '../../../../shared/protocol/presence.ts';
+import type { LinkedPeer } from '../../../../shared/protocol/ready.ts';
+import type { Channel } from '../transport.ts';
+import { type Credentials, decodeCredentials } from './credentials.ts';
+import { HEADER_BYTES } from './frame-codec.ts';
+import { FrameReader } from './frame-reader.ts';
+import { FrameWriter } from './frame-writer.ts';
+import {
+  badFrame,
+  credentialsFrame,
+  decodeHello,
+  decodeRefuse,
+  featureFrame,
+  FRAME,
+  type Hello,
+  helloFrame,
+  joining,
+  knockFrame,
+  knownKey,
+  PING_FRAME,
+  PONG_FRAME,
+  proofFrame,
+  refuseFrame,
+  type Side,
+  verifyProof,
+  WELCOME_FRAME,
+} from './handshake.ts';
+import type { Identity } from '../../keys/identity.ts';
+import {
+  CLOSE_MS,
+  CREDENTIALS_BYTES_MAX,
+  HANDSHAKE_MS,
+  PRESENCES_A_SECOND,
+  SEND_BUFFER_BYTES_MAX,
+  UNPROVEN_FRAME_BYTES_MAX,
+} from '../limits.ts';
+import type { Refusal } from '../connections.ts';
+import type { Traffic } from '../read-budget.ts';
+import { paddedFrame } from './padding.ts';
+import { Probes } from './pings.ts';
+
+/**
+ * `knock`, `hello`, `proof` and `credentials` until the other side has sent these; `proven` until both have said WELCOME;
+ * `up`; `closing` while the last words leave; `closed`.
+ */
+export type ConnectionState =
+  | 'knock'
+  | 'hello'
+  | 'proof'
+  | 'credentials'
+  | 'proven'
+  | 'up'
+  | 'closing'
+  | 'closed';
+
+/** How a connection ended. */
+export interface Ending {
+  /** Where it had got to. */
+  readonly stage: ConnectionState;
+  /** The reason that one side gave, if one did. */
+  readonly refusal: Refusal | null;
+  readonly by: 'them' | 'us';
+  /** The other side had proven its keys. */
+  readonly proven: boolean;
+  /** What the system or a limit said, for logs. */
+  readonly why: string;
+}
+
+/** What a connection asks and tells its owner. Told from events of the stream only, never from inside a call. */
+export interface ConnectionOwner {
+  readonly identity: Identity;
+  /** The own HELLO of a new connection. */
+  readonly hello: () => Hello;
+  /** The keys with which this side knocks, or lets others in. */
+  readonly keys: (side: Side) => Promise<readonly Uint8Array[]>;
+  /** The hash that proves to know the group's history; null while this side has none. */
+  readonly secret: () => Uint8Array | null;
+  /** The credentials of this side for somebody who has knocked with this key. */
+  readonly credentials: (knock: Uint8Array) => Credentials;
+  /** A HELLO arrived: a reason to refuse it, or null to go on. */
+  readonly greeted: (connection: Connection, hello: Hello) => Refusal | null;
+  /**
+   * The other side has proven its identity and shown its credentials. The owner decides whether this side introduces itself
+   * and says WELCOME.
+   */
+  readonly proven: (connection: Connection) => void;
+  /** The other side has said WELCOME. */
+  readonly welcomed: (connection: Connection) => void;
+  /** Bytes arrive on an up connection; told every `BYTES_TOLD_MS` at most. */
+  readonly bytes: (connection: Connection) => void;
+  readonly message: (connection: Connection, message: ProtocolMessage) => void;
+  readonly presence: (connection: Connection, presence: Presence) => void;
+  /** A part of a stream that a member passes on. False if it does not decode. */
+  readonly pass: (connection: Connection, payload: Uint8Array) => boolean;
+  /** A frame of a feature. False if it does not decode. The content is valid during the call only. */
+  readonly feature: (connection: Connection, feature: number, content: Uint8Array) => boolean;
+  /** A link has brought this traffic. Returns how long the link has to rest, milliseconds. */
+  readonly read: (connection: Connection, traffic: Traffic) => number;
+  /** Exactly once; nothing comes after it. */
+  readonly ended: (connection: Connection, ending: Ending) => void;
+}
+
+/** A channel and whom it belongs to. */
+export interface ConnectionOptions {
+  readonly channel: Channel;
+  readonly side: Side;
+  readonly owner: ConnectionOwner;
+}
+
+/** One connection to one peer. */
+export class Connection {
+  readonly side: Side;
+  /** Where it was dialled, or where it came from. */
+  readonly address: string;
+  readonly way: Channel['way'];
+  readonly #stream: Duplex;
+  readonly #binding: Uint8Array;
+  readonly #owner: ConnectionOwner;
+  readonly #reader: FrameReader;
+  readonly #writer: FrameWriter;
+  #state: ConnectionState = 'knock';
+  #timer: NodeJS.Timeout | null = null;
+  #keys: readonly Uint8Array[] = [];
+  #secret: Uint8Array | null = null;
+  /** The key with which both sides have knocked. */
+  #knock: Uint8Array | null = null;
+  #credentials: Credentials | null = null;
+  #own: Hello | null = null;
+  #hello: Hello | null = null;
+  /** The payload of the other side's HELLO as it came. */
+  #helloBytes: Uint8Array = new Uint8Array(0);
+  #provenOnce = false;
+  #welcomed = false;
+  #agreed = false;
+  /** Frames of presence in the present second, and its beginning. */
+  #presences = { count: 0, since: 0 };
+  /** The last frame of a feature that the system has taken. */
+  #takenFrame: Uint8Array | null = null;
+  readonly #probes = new Probes(() => this.#write(PING_FRAME));
+
+  constructor({ channel, side, owner }: ConnectionOptions) {
+    this.side = side;
+    this.address = channel.address;
+    this.way = channel.way;
+    this.#stream = channel.stream;
+    this.#binding = channel.binding;
+    this.#owner = owner;
+    this.#writer = new FrameWriter(channel.stream);
+    this.#reader = new FrameReader(channel.stream, {
+      frame: (payload) => {
+        this.#receive(payload);
+        return payload[0] === FRAME.feature;
+      },
+      bytes: () => owner.bytes(this),
+      pause: (traffic) => {
+        return owner.read(this, { ...traffic, sentBytes: this.#writer.takeSentBytes() });
+      },
+      damaged: (why) => this.refuse(badFrame(why)),
+      flooded: () => this.destroy('too many small pieces'),
+    });
+    this.#stream.on('error', (error: NodeJS.ErrnoException) => {
+      this.#finish({ why: error.code ?? error.message });
+    });
+    this.#stream.on('end', () => this.#finish({ why: 'closed by the other side' }));
+    this.#stream.on('close', () => this.#finish({ why: 'closed' }));
+    // The acceptor may refuse with a long reason before anything else.
+    if (side === 'dialler') this.#reader.setLimit(CREDENTIALS_BYTES_MAX);
+    this.#setTimer(HANDSHAKE_MS);
+    void owner.keys(side).then((keys) => {
+      if (this.#over()) return;
+      this.#keys = keys;
+      this.#secret = owner.secret();
+      const known = this.#secret === null ? keys : [this.#secret, ...keys];
+      if (side === 'dialler') this.#write(knockFrame(known, side, this.#binding));
+      this.#reader.begin();
+    });
+  }
+
+  get state(): ConnectionState {
+    return this.#state;
+  }
+
+  /** What the other side said about itself; proven from state `proven` on. */
+  get hello(): Hello | null {
+    return this.#hello;
+  }
+
+  /** Of two processes with one identity: this one has been up for longer. */
+  get older(): boolean {
+    const [own, theirs] = [this.#own?.upMs ?? 0, this.#hello?.upMs ?? 0];
+    return own > theirs || (own === theirs && this.side === 'acceptor');
+  }
+
+  /** The key with which both sides have knocked. */
+  get knock(): Uint8Array | null {
+    return this.#knock;
+  }
+
+  /** What the other side has shown; there from state `proven` on. */
+  get credentials(): Credentials | null {
+    return this.#credentials;
+  }
+
+  /** This side has said WELCOME. */
+  get agreed(): boolean {
+    return this.#agreed;
+  }
+
+  /** The other side has said WELCOME. */
+  get welcomed(): boolean {
+    return this.#welcomed;
+  }
+
+  /** A member passes its bytes on. */
+  get isPassed(): boolean {
+    return this.way().kind === 'passed';
+  }
+
+  /** Bytes that wait until the other side reads. */
+  get waitingBytes(): number {
+    return this.#writer.waitingBytes;
+  }
+
+  /** Resolves once the system has taken what was sent before; false if the link has ended. */
+  taken(): Promise<boolean> {
+    return this.#writer.taken();
+  }
+
+  /** When bytes came last, or could come last, milliseconds of `performance.now()`. */
+  get lastReadAt(): number {
+    return this.#reader.lastReadAt;
+  }
+
+  /** The peer at the other end. Only from state `proven` on. */
+  get peer(): LinkedPeer | null {
+    if (this.#hello === null) return null;
+    const { id, key, name, address, promised, nonce } = this.#hello;
+    return { id, key, name, address, promised, nonce };
+  }
+
+  /** Says who this side is, and proves it, once. */
+  introduce(): void {
+    if (this.#own !== null || this.#knock === null || this.#over()) return;
+    this.#own = this.#owner.hello();
+    const frame = helloFrame(this.#own);
+    const proven = {
+      side: this.side,
+      binding: this.#binding,
+      hello: frame.subarray(HEADER_BYTES),
+    };
+    this.#write(frame);
+    this.#write(proofFrame(this.#owner.identity, proven));
+    this.#write(credentialsFrame(this.#owner.credentials(this.#knock)));
+  }
+
+  /** Says WELCOME, once; the connection stays as it is until both have. */
+  welcome(): void {
+    if (this.#agreed || this.#state !== 'proven') return;
+    this.#agreed = true;
+    this.#write(WELCOME_FRAME);
+  }
+
+  /** Both sides agree and the owner keeps this connection: frames may flow. */
+  open(): void {
+    if (this.#state !== 'proven') return;
+    this.#state = 'up';
+    this.#reader.open();
+    if (this.#knows(FEATURE.padding)) this.#writer.pad();
+    this.#setTimer(null);
+  }
+
+  /** Whether the program at the other end has a feature. */
+  #knows(feature: number): boolean {
+    return hasFeature(this.#hello?.features ?? 0, feature);
+  }
+
+  /** Queues a sealed frame; all of one tick leave together. Dropped unless up. */
+  send(frame: Uint8Array): void {
+    if (this.#state === 'up') this.#write(frame);
+  }
+
+  /**
+   * Sends a frame of a feature, and resolves once the system has taken it; false if the link has ended. A file has thousands
+   * of frames, so their memory is used again: the more of it there is, the more often a peer stops to look for free memory.
+   */
+  async handOver(feature: number, content: Uint8Array): Promise<boolean> {
+    const frame = this.#knows(FEATURE.padding)
+      ? paddedFrame(feature, content, this.#takenFrame)
+      : featureFrame(feature, content);
+    this.#takenFrame = null;
+    this.send(frame);
+    const isTaken = await this.taken();
+    if (isTaken) this.#takenFrame = frame;
+    return isTaken;
+  }
+
+  /** See {@link Probes.probe}; null on a connection that is not up. */
+  probe(limitMs: number): Promise<number | null> {
+    if (this.#state !== 'up') return Promise.resolve(null);
+    return this.#probes.probe(limitMs, () => this.lastReadAt);
+  }
+
+  /** Asks the other side for bytes; see {@link lastReadAt}. */
+  ping(): void {
+    if (this.#state === 'up') this.#probes.ask();
+  }
+
+  /** Tells the other side why, and closes. A stranger that has not even knocked is told nothing. */
+  refuse(refusal: Refusal): void {
+    if (this.#over()) return;
+    const hasKnocked = this.side === 'dialler' || this.#state !== 'knock';
+    if (hasKnocked || refusal.code !== 'BAD_FRAME') this.#write(this.#refuseFrame(refusal));
+    this.#finish({ refusal, by: 'us', why: refusal.message });
+  }
+
+  /** An older program that has not heard who this is would take a long reason for damage. */
+  #refuseFrame(refusal: Refusal): Uint8Array {
+    const frame = refuseFrame(refusal);
+    const takesAll = this.#own !== null || this.#knows(FEATURE.longRefusals);
+    if (takesAll || frame.length <= HEADER_BYTES + UNPROVEN_FRAME_BYTES_MAX) return frame;
+    const { code, message } = refusal;
+    return refuseFrame({ code, message });
+  }
+
+  /** Sends what is queued and closes. */
+  end(why: string): void {
+    this.#finish({ why });
+  }
+
+  /** Closes without another word. */
+  destroy(why: string): void {
+    this.#finish({ why });
+    this.#stream.destroy();
+  }
+
+  /** Resolves once the channel is gone, within {@link CLOSE_MS} of its end. */
+  gone(): Promise<void> {
+    if (this.#stream.closed) return Promise.resolve();
+    return new Promise((resolve) => this.#stream.once('close', () => resolve()));
+  }
+
+  #over(): boolean {
+    return this.#state === 'closing' || this.#state === 'closed';
+  }
+
+  #setTimer(ms: number | null): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = ms === null ? null : setTimeout(() => this.destroy('no answer'), ms);
+  }
+
+  #receive(payload: Uint8Array): void {
+    const kind = payload[0] as number;
+    if (kind === FRAME.refuse) {
+      this.#refused(payload);
+    } else if (this.#state === 'up') {
+      if (kind < PRESENCE_KINDS_FROM) this.#receiveMessage(payload);
+      else if (kind < LINK_KINDS_FROM) this.#receivePresence(payload);
+      else this.#receiveUp(kind, payload);
+    } else if (this.#state === 'knock' && kind === FRAME.knock) {
+      this.#receiveKnock(payload);
+    } else if (this.#state === 'hello' && kind === FRAME.hello) {
+      this.#receiveHello(payload);
+    } else if (this.#state === 'proof' && kind === FRAME.proof) {
+      this.#receiveProof(payload);
+    } else if (this.#state === 'credentials' && kind === FRAME.credentials) {
+      this.#receiveCredentials(payload);
+    } else if (this.#state === 'proven' && kind === FRAME.welcome && !this.#welcomed) {
+      this.#welcomed = true;
+      this.#owner.welcomed(this);
+    } else {
+      this.refuse(badFrame(`frame ${kind} in state ${this.#state}`));
+    }
+  }
+
+  #receiveMessage(payload: Uint8Array): void {
+    const decoded = decodeMessage(payload);
+    if (decoded.ok) this.#owner.message(this, decoded.value);
+    else this.refuse(badFrame(decoded.error));
+  }
+
+  #receivePresence(payload: Uint8Array): void {
+    const now = this.lastReadAt;
+    if (now - this.#presences.since > 1_000) this.#presences = { count: 0, since: now };
+    this.#presences.count += 1;
+    const presence = decodePresence(payload);
+    if (presence === null || this.#presences.count > PRESENCES_A_SECOND) return;
+    this.#owner.presence(this, presence);
+  }
+
+  #receiveUp(kind: number, payload: Uint8Array): void {
+    if (kind === FRAME.ping) {
+      this.#write(PONG_FRAME);
+    } else if (kind === FRAME.pass || kind === FRAME.passed) {
+      if (!this.#owner.pass(this, payload)) this.refuse(badFrame('a part of no stream'));
+    } else if (kind === FRAME.feature) {
+      const feature = payload[1] ?? 0;
+      if (this.#owner.feature(this, feature, payload.subarray(2))) return;
+      this.refuse(badFrame(`a damaged frame of feature ${feature}`));
+    } else if (kind === FRAME.pong) {
+      this.#probes.answer();
+    } else {
+      this.refuse(badFrame(`frame ${kind} on an up link`));
+    }
+  }
+
+  #refused(payload: Uint8Array): void {
+    const decoded = decodeRefuse(payload);
+    if (!decoded.ok) this.refuse(badFrame(decoded.error));
+    else this.#finish({ refusal: decoded.value, by: 'them', why: decoded.value.message });
+  }
+
+  get #otherSide(): Side {
+    return this.side === 'dialler' ? 'acceptor' : 'dialler';
+  }
+
+  #receiveKnock(payload: Uint8Array): void {
+    if (this.side === 'acceptor' && this.#keys.length === 0) {
+      this.refuse(joining);
+      return;
+    }
+    const key = this.#shownIn(payload, this.#keys);
+    if (key === null) {
+      this.refuse({ code: 'NOT_INVITED', message: 'the two peers know no group in common' });
+      return;
+    }
+    this.#knock = key;
+    this.#state = 'hello';
+    const shared = this.#secret === null ? null : this.#shownIn(payload, [this.#secret]);
+    if (this.side === 'acceptor') {
+      const known = shared === null ? [key] : [shared, key];
+      this.#write(knockFrame(known, this.side, this.#binding));
+    }
+    // A peer with a history is the first to say who it is only where the other one has that history, too. One side always
+    // begins: of two with a history the caller, else whoever has none yet.
+    if (this.#secret === null || (shared !== null && this.side === 'dialler')) this.introduce();
+  }
+
+  #shownIn(knock: Uint8Array, keys: readonly Uint8Array[]): Uint8Array | null {
+    return knownKey(knock, keys, this.#otherSide, this.#binding);
+  }
+
+  #receiveHello(payload: Uint8Array): void {
+    const decoded = decodeHello(payload);
+    if (!decoded.ok) {
+      this.refuse(badFrame(decoded.error));
+      return;
+    }
+    this.#hello = decoded.value;
+    this.#helloBytes = payload.slice();
+    const refusal = this.#owner.greeted(this, decoded.value);
+    if (refusal === null) this.#state = 'proof';
+    else this.refuse(refusal);
+  }
+
+  #receiveProof(payload: Uint8Array): void {
+    const { key } = this.#hello as Hello;
+    const proven = { side: this.#otherSide, binding: this.#binding, hello: this.#helloBytes };
+    if (!verifyProof(payload, key, proven)) {
+      this.refuse({ code: 'NOT_INVITED', message: 'the signature does not fit the identity key' });
+      return;
+    }
+    this.#provenOnce = true;
+    this.#reader.setLimit(CREDENTIALS_BYTES_MAX);
+    this.#state = 'credentials';
+  }
+
+  #receiveCredentials(payload: Uint8Array): void {
+    const decoded = decodeCredentials(payload);
+    if (!decoded.ok) {
+      this.refuse(badFrame(decoded.error));
+      return;
+    }
+    this.#credentials = decoded.value;
+    this.#state = 'proven';
+    this.#owner.proven(this);
+  }
+
+  #write(frame: Uint8Array): void {
+    this.#writer.write(frame);
+    if (this.waitingBytes > SEND_BUFFER_BYTES_MAX) this.destroy('the peer reads too slowly');
+  }
+
+  /** Ends this connection, once. The owner hears of it later, so that no call of its own re-enters it. */
+  #finish(how: { refusal?: Refusal; by?: 'them' | 'us'; why: string }): void {
+    if (this.#over()) return;
+    const stage = this.#state;
+    this.#state = 'closing';
+    this.#setTimer(null);
+    this.#probes.end();
+    this.#reader.end();
+    const ending: Ending = {
+      stage,
+      refusal: how.refusal ?? null,
+      by: how.by ?? 'us',
+      proven: this.#provenOnce,
+      why: how.why,
+    };
+    process.nextTick(() => {
+      this.#writer.flush();
+      this.#stream.end();
+      // Reads and drops the bytes that still arrive: unread ones would turn our last words into a reset.
+      this.#stream.resume();
+      this.#state = 'closed';
+      this.#owner.ended(this, ending);
+    });
+    const cut = setTimeout(() => this.#stream.destroy(), CLOSE_MS).unref();
+    this.#stream.once('close', () => clearTimeout(cut));
+  }
+}

@@ -1,0 +1,175 @@
+/** What the first words on a channel must and must not let through. */
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { HEADER_BYTES } from './frame-codec.ts';
+import {
+  decodeHello,
+  decodeRefuse,
+  type Hello,
+  helloFrame,
+  KNOCK_KEYS_MAX,
+  knockFrame,
+  knownKey,
+  type Proven,
+  proofFrame,
+  refuseFrame,
+  VERSIONS,
+  verifyProof,
+  versionsApart,
+} from './handshake.ts';
+import { createIdentity, identityWith, random, sha256 } from '../../keys/identity.ts';
+import { UNPROVEN_FRAME_BYTES_MAX } from '../limits.ts';
+
+const identity = createIdentity();
+const binding = random(32);
+
+function hello(change: Partial<Hello> = {}): Hello {
+  return {
+    versions: VERSIONS,
+    features: 5,
+    group: random(16),
+    id: 2,
+    name: 'Zoë',
+    address: '127.0.0.1:6002',
+    key: identity.publicKey,
+    promised: { number: 4, leader: 3 },
+    nonce: 0xdead_beef,
+    upMs: 12,
+    ...change,
+  };
+}
+
+const payloadOf = (frame: Uint8Array): Uint8Array => frame.slice(HEADER_BYTES);
+
+describe('HELLO', () => {
+  test.each([
+    ['of a member', hello()],
+    ['of a fresh joiner', hello({ group: null, promised: { number: 0, leader: 0 } })],
+    ['of the greatest size', hello({ name: '€'.repeat(21), address: 'a'.repeat(400) })],
+  ])('%s comes back as it was', (_what, sent) => {
+    const payload = payloadOf(helloFrame(sent));
+    expect(payload.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
+    expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
+  });
+
+  test('of a later version, with more at its end, is read all the same', () => {
+    const sent = hello({ versions: { lowest: 3, highest: 9 } });
+    const payload = Buffer.concat([payloadOf(helloFrame(sent)), random(20)]);
+    expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
+  });
+
+  test('is as long for a long name as for a short one', () => {
+    const [short, long] = ['Jo', 'Maximiliane Oberhuber'].map((name) =>
+      helloFrame(hello({ name })),
+    );
+    expect(long?.length).toBe(short?.length);
+  });
+
+  const byte = fc.integer({ min: 1, max: 255 });
+
+  test('damaged anywhere is refused or says something else, and never throws', () => {
+    const filled = payloadOf(helloFrame(hello({ upMs: 77 })));
+    const payload = filled.slice(0, filled.findLastIndex((one) => one !== 0) + 1);
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: payload.length - 1 }), byte, (at, flip) => {
+        const damaged = payload.slice();
+        damaged[at] = (damaged[at] as number) ^ flip;
+        const decoded = decodeHello(damaged);
+        if (!decoded.ok) return;
+        const again = payloadOf(helloFrame(decoded.value));
+        expect(again.subarray(0, payload.length)).toEqual(damaged);
+      }),
+      { numRuns: 2_000 },
+    );
+    for (let cut = 0; cut < payload.length; cut++) {
+      expect(decodeHello(payload.slice(0, cut)).ok).toBe(false);
+    }
+  });
+});
+
+test.each([
+  [{ lowest: 3, highest: 3 }, null],
+  [{ lowest: 5, highest: 9 }, null],
+  [{ lowest: 1, highest: 2 }, 'TOO_OLD'],
+  [{ lowest: 6, highest: 6 }, 'TOO_NEW'],
+])('versions 3 to 5 meet %j: %s', (them, code) => {
+  expect(versionsApart({ lowest: 3, highest: 5 }, them)?.code ?? null).toBe(code);
+});
+
+describe('KNOCK', () => {
+  const [key, other] = [random(32), random(32)];
+
+  test('with many keys opens the door that one of them fits', () => {
+    const keys = Array.from({ length: KNOCK_KEYS_MAX }, () => random(32));
+    const knock = payloadOf(knockFrame([...keys.slice(1), key], 'dialler', binding));
+    expect(knock.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
+    expect(knownKey(knock, [other, key], 'dialler', binding)).toBe(key);
+  });
+
+  test.each([
+    ['another key', [other], 'dialler', binding],
+    ['no key', [], 'dialler', binding],
+    ['the other side (a reflection)', [key], 'acceptor', binding],
+    ['another channel (somebody in between)', [key], 'dialler', random(32)],
+  ] as const)('does not open it for %s', (_what, keys, side, channel) => {
+    const knock = payloadOf(knockFrame([key], 'dialler', binding));
+    expect(knownKey(knock, keys, side, channel)).toBeNull();
+  });
+});
+
+describe('PROOF', () => {
+  const proven: Proven = { side: 'dialler', binding, hello: payloadOf(helloFrame(hello())) };
+  const proof = payloadOf(proofFrame(identity, proven));
+
+  test('holds for what was proven', () => {
+    expect(verifyProof(proof, identity.publicKey, proven)).toBe(true);
+  });
+
+  test.each<[string, Partial<Proven>]>([
+    ['the other side (a reflection)', { side: 'acceptor' }],
+    ['another channel (a replay, or somebody in between)', { binding: random(32) }],
+    ['another HELLO', { hello: payloadOf(helloFrame(hello({ id: 3 }))) }],
+  ])('does not hold for %s', (_what, change) => {
+    expect(verifyProof(proof, identity.publicKey, { ...proven, ...change })).toBe(false);
+  });
+
+  test('does not hold for another identity', () => {
+    expect(verifyProof(proof, createIdentity().publicKey, proven)).toBe(false);
+    expect(verifyProof(proof, 'ff'.repeat(32), proven)).toBe(false);
+  });
+
+  test('does not hold when any bit is changed, or cut', () => {
+    for (let at = 1; at < proof.length; at++) {
+      const damaged = proof.slice();
+      damaged[at] = (damaged[at] as number) ^ 1;
+      expect(verifyProof(damaged, identity.publicKey, proven)).toBe(false);
+    }
+    expect(verifyProof(proof.slice(0, -1), identity.publicKey, proven)).toBe(false);
+    expect(verifyProof(new Uint8Array(0), identity.publicKey, proven)).toBe(false);
+  });
+});
+
+test('SHA-256 is the standard one', () => {
+  const hex = (text: string): string => Buffer.from(sha256(Buffer.from(text))).toString('hex');
+  expect([hex(''), hex('abc')]).toEqual([
+    'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855',
+    'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad',
+  ]);
+});
+
+test('an identity is the same again from its private key', () => {
+  const again = identityWith(identity.privateKey);
+  expect(again.publicKey).toEqual(identity.publicKey);
+  expect(again.sign(Buffer.of(1))).toEqual(identity.sign(Buffer.of(1)));
+  expect(() => identityWith(new Uint8Array(31))).toThrow('32 bytes');
+});
+
+test('REFUSE carries its code and as much of its message as fits', () => {
+  const refusal = { code: 'ID_TAKEN', message: 'id 2 belongs to someone else' } as const;
+  expect(decodeRefuse(payloadOf(refuseFrame(refusal)))).toEqual({ ok: true, value: refusal });
+  const long = decodeRefuse(payloadOf(refuseFrame({ code: 'DIVERGED', message: '€'.repeat(999) })));
+  expect(long.ok && long.value.message).toMatch(/^€{100,}$/);
+  const later = { ok: true, value: { code: 'BAD_FRAME', message: '' } };
+  expect(decodeRefuse(Buffer.of(0xf3, 99, 0, 0))).toEqual(later);
+  expect(decodeRefuse(Buffer.of(0xf3, 0, 0, 5)).ok).toBe(false);
+});

@@ -1,0 +1,302 @@
+/**
+ * The first words on every channel, as bytes and checks, without a socket. The dialler KNOCKs with the id of its group,
+ * and the acceptor answers with a KNOCK of its own. Then one side says HELLO, PROOF and CREDENTIALS. The other one says
+ * them only to somebody who belongs to the group, or whose invite counts now. Both say WELCOME when they agree to a link.
+ * REFUSE at any time ends it with a reason.
+ *
+ * A KNOCK proves that a side knows the group's id, its first entry, or a code for joining. Everybody who was ever given an
+ * invite knows the id; only those who were let in know the entry. A newcomer is the first to say who it is, and of two
+ * members the one that dialled. So nobody learns who a member is by taking another one's address.
+ *
+ * A PROOF signs the HELLO with the identity key. CREDENTIALS show that this identity belongs to the group, or may join it.
+ * KNOCK and PROOF cover the binding of the channel, so neither is worth anything elsewhere, and somebody in between can
+ * pass neither on.
+ */
+import type { Features } from '../../../../shared/features.ts';
+import { NAME_BYTES_MAX, type PeerId, type PeerKey } from '../../../../shared/model.ts';
+import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
+import { ADDRESS_BYTES_MAX } from '../../../../shared/protocol/wire/codec.ts';
+import { readEpoch, readText, writeEpoch } from '../../../../shared/protocol/wire/entry-codec.ts';
+import type { Epoch } from '../../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { fitBytes } from '../../../../shared/markup/truncate.ts';
+import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import {
+  DIGEST_BYTES,
+  GROUP_ID_BYTES,
+  hmac,
+  type Identity,
+  secretsEqual,
+  SIGNATURE_BYTES,
+  verifySignature,
+} from '../../keys/identity.ts';
+import { type Credentials, writeCredentials } from './credentials.ts';
+import type { Refusal, RefusalCode } from '../connections.ts';
+
+/** What a frame of a feature has before its content, bytes. */
+export const FEATURE_HEADER_BYTES = HEADER_BYTES + 2;
+
+/** First bytes of the links' own frames; protocol messages stay below 0xf0. */
+export const FRAME = {
+  hello: 0xf0,
+  proof: 0xf1,
+  welcome: 0xf2,
+  refuse: 0xf3,
+  ping: 0xf4,
+  pong: 0xf5,
+  knock: 0xf6,
+  credentials: 0xf7,
+  pass: 0xf8,
+  passed: 0xf9,
+  /** A frame of a feature: behind this byte stands the number of the feature (shared/features.ts). */
+  feature: 0xfa,
+} as const;
+
+/** Keys that one KNOCK may try: the groups of one user on one machine, or a group, its history, its codes and former ids. */
+export const KNOCK_KEYS_MAX = 60;
+/** The length of a HELLO is a multiple of this. */
+const HELLO_STEP_BYTES = 256;
+/** UTF-8 bytes of the message in a REFUSE. */
+const REASON_BYTES_MAX = 500;
+
+/** The side that dialled, or the one that accepted. They prove different bytes. */
+export type Side = 'dialler' | 'acceptor';
+
+/** The versions of the protocol that a program speaks, both included. */
+export interface Versions {
+  readonly lowest: number;
+  readonly highest: number;
+}
+
+/** The versions that this program speaks; they cover everything behind a KNOCK. */
+export const VERSIONS: Versions = { lowest: 4, highest: 4 };
+
+/** What a side says about itself. Later versions add fields at the end only, for which 0 means that they are missing. */
+export interface Hello {
+  readonly versions: Versions;
+  readonly features: Features;
+  /** Null: a fresh joiner that learns its group from the other side. */
+  readonly group: Uint8Array | null;
+  readonly id: PeerId;
+  readonly name: string;
+  readonly address: string;
+  readonly key: PeerKey;
+  readonly promised: Epoch;
+  /** Identifies the process. */
+  readonly nonce: number;
+  /** How long the process has been up, milliseconds: of two with one identity the younger yields. */
+  readonly upMs: number;
+}
+
+/** Makes a frame of the links' own: its kind and fields. */
+function frame(kind: number, write: (writer: ByteWriter) => void): Uint8Array {
+  const writer = new ByteWriter();
+  writer.reset(HEADER_BYTES);
+  writer.u8(kind);
+  write(writer);
+  return sealFrame(writer.take());
+}
+
+const nothing = (): void => undefined;
+
+/** The frame that agrees to a link. */
+export const WELCOME_FRAME = frame(FRAME.welcome, nothing);
+/** The frame that asks an up link for a {@link PONG_FRAME}. */
+export const PING_FRAME = frame(FRAME.ping, nothing);
+/** The answer to a {@link PING_FRAME}. */
+export const PONG_FRAME = frame(FRAME.pong, nothing);
+
+/** A frame of a feature. It is for peers only whose HELLO has the feature: others would close the link. */
+export function featureFrame(feature: number, content: Uint8Array): Uint8Array {
+  const frame = Buffer.allocUnsafe(FEATURE_HEADER_BYTES + content.length);
+  fillFeatureFrame(frame, feature, content);
+  return frame;
+}
+
+/** Makes one in memory that is there. It is as long as that: what lies behind the content stays as it was. */
+export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Uint8Array): void {
+  frame[HEADER_BYTES] = FRAME.feature;
+  frame[HEADER_BYTES + 1] = feature;
+  frame.set(content, FEATURE_HEADER_BYTES);
+  sealFrame(frame);
+}
+
+function knockOf(key: Uint8Array, side: Side, binding: Uint8Array): Uint8Array {
+  return hmac(key, Buffer.concat([Buffer.from(`lockstep knock ${side}\0`), binding]));
+}
+
+/** KNOCK as a frame, with up to {@link KNOCK_KEYS_MAX} ids of groups. */
+export function knockFrame(
+  keys: readonly Uint8Array[],
+  side: Side,
+  binding: Uint8Array,
+): Uint8Array {
+  return frame(FRAME.knock, (w) => {
+    for (const key of keys.slice(0, KNOCK_KEYS_MAX)) w.bytes(knockOf(key, side, binding));
+  });
+}
+
+/** Which of the `keys` the payload of a KNOCK frame proves; null for none. */
+export function knownKey(
+  payload: Uint8Array,
+  keys: readonly Uint8Array[],
+  side: Side,
+  binding: Uint8Array,
+): Uint8Array | null {
+  const macs: Uint8Array[] = [];
+  for (let at = 1; at + DIGEST_BYTES <= payload.length; at += DIGEST_BYTES) {
+    macs.push(payload.subarray(at, at + DIGEST_BYTES));
+  }
+  for (const key of keys) {
+    const right = knockOf(key, side, binding);
+    if (macs.some((mac) => secretsEqual(mac, right))) return key;
+  }
+  return null;
+}
+
+/** HELLO as a frame. Zeros fill it up, so that its length does not tell how long the name is. */
+export function helloFrame(hello: Hello): Uint8Array {
+  const { length } = helloWith(hello, 0);
+  return helloWith(hello, -length & (HELLO_STEP_BYTES - 1));
+}
+
+function helloWith(hello: Hello, zeros: number): Uint8Array {
+  return frame(FRAME.hello, (w) => {
+    w.u16(hello.versions.lowest);
+    w.u16(hello.versions.highest);
+    w.u32(hello.features);
+    w.u8(hello.group === null ? 0 : 1);
+    if (hello.group !== null) w.bytes(hello.group);
+    w.peer(hello.id);
+    const name = encodeUtf8(hello.name);
+    w.u8(name.length);
+    w.bytes(name);
+    const address = encodeUtf8(hello.address);
+    w.u16(address.length);
+    w.bytes(address);
+    w.key(hello.key);
+    writeEpoch(w, hello.promised);
+    w.u32(hello.nonce);
+    w.u53(hello.upMs);
+    w.bytes(new Uint8Array(zeros));
+  });
+}
+
+/** Reads the payload of a HELLO frame; the error says what is wrong with it. */
+export function decodeHello(payload: Uint8Array): Result<Hello, string> {
+  const r = new ByteReader(payload);
+  r.u8();
+  const hello: Hello = {
+    versions: { lowest: r.u16(), highest: r.u16() },
+    features: r.u32(),
+    group: r.flag() ? r.bytes(GROUP_ID_BYTES) : null,
+    id: r.peer(),
+    name: readText(r, r.u8(), NAME_BYTES_MAX),
+    address: readText(r, r.u16(), ADDRESS_BYTES_MAX),
+    key: r.key(),
+    promised: readEpoch(r),
+    nonce: r.u32(),
+    upMs: r.u53(),
+  };
+  return r.error === null ? ok(hello) : err(r.error);
+}
+
+/**
+ * Why another program is refused for its versions; null if the two can talk, in the highest version that both
+ * speak.
+ */
+export function versionsApart(us: Versions, them: Versions): Refusal | null {
+  const isTooOld = them.highest < us.lowest;
+  if (!isTooOld && us.highest >= them.lowest) return null;
+  const message = `protocol ${rangeOf(them)} does not meet ${rangeOf(us)}`;
+  return { code: isTooOld ? 'TOO_OLD' : 'TOO_NEW', message };
+}
+
+function rangeOf({ lowest, highest }: Versions): string {
+  return lowest === highest ? `${highest}` : `${lowest}–${highest}`;
+}
+
+/** The refusal of bytes that are none of this protocol. */
+export function badFrame(what: string): Refusal {
+  return { code: 'BAD_FRAME', message: what };
+}
+
+/** Why a peer without a group turns a caller away. The caller tries again later. */
+export const joining: Refusal = {
+  code: 'JOINING',
+  message: 'this peer has not joined a group yet',
+};
+
+/** What a PROOF covers. */
+export interface Proven {
+  readonly side: Side;
+  readonly binding: Uint8Array;
+  /** The payload of this side's HELLO as it was sent. */
+  readonly hello: Uint8Array;
+}
+
+function provenBytes({ side, binding, hello }: Proven): Uint8Array {
+  return Buffer.concat([Buffer.from(`lockstep proof ${side}\0`), binding, hello]);
+}
+
+/** PROOF as a frame. */
+export function proofFrame(identity: Identity, proven: Proven): Uint8Array {
+  return frame(FRAME.proof, (w) => w.bytes(identity.sign(provenBytes(proven))));
+}
+
+/** Whether the payload of a PROOF frame proves that the holder of `key` said this HELLO on this channel. */
+export function verifyProof(payload: Uint8Array, key: PeerKey, proven: Proven): boolean {
+  const signature = payload.subarray(1, 1 + SIGNATURE_BYTES);
+  return verifySignature(key, provenBytes(proven), signature);
+}
+
+/** CREDENTIALS as a frame. */
+export function credentialsFrame(credentials: Credentials): Uint8Array {
+  return frame(FRAME.credentials, (w) => writeCredentials(w, credentials));
+}
+
+/** Codes by byte; a byte never changes its meaning. */
+const CODES: readonly RefusalCode[] = [
+  'TOO_OLD',
+  'TOO_NEW',
+  'NOT_INVITED',
+  'ID_TAKEN',
+  'ID_CLASH',
+  'ID_IN_USE',
+  'ROLLED_BACK',
+  'DIVERGED',
+  'JOINING',
+  'SELF',
+  'DUPLICATE',
+  'BAD_FRAME',
+  'CROWDED',
+  'INVITE_EXPIRED',
+  'INVITE_REVOKED',
+  'INVITE_USED',
+  'REMOVED',
+  'WAIT',
+  'GONE_ON',
+];
+
+/** REFUSE as a frame; a message that is too long is cut. */
+export function refuseFrame({ code, evidence, message }: Refusal): Uint8Array {
+  return frame(FRAME.refuse, (w) => {
+    w.u8(CODES.indexOf(code));
+    const reason = encodeUtf8(fitBytes(message, REASON_BYTES_MAX));
+    w.u16(reason.length);
+    w.bytes(reason);
+    if (evidence !== undefined) w.bytes(evidence);
+  });
+}
+
+/** Reads the payload of a REFUSE frame. A later version may know codes that this one does not. */
+export function decodeRefuse(payload: Uint8Array): Result<Refusal, string> {
+  const r = new ByteReader(payload);
+  r.u8();
+  const code = CODES[r.u8()] ?? 'BAD_FRAME';
+  const message = readText(r, r.u16(), REASON_BYTES_MAX);
+  const evidence = r.remaining === 0 ? null : r.bytes(r.remaining);
+  return r.error === null ? ok({ code, message, ...(evidence && { evidence }) }) : err(r.error);
+}

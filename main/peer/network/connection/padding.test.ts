@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { FEATURE } from '../../../../shared/features.ts';
+import { FrameDecoder } from './frame-codec.ts';
+import { FRAME_BYTES_MAX } from '../limits.ts';
+import { paddedFrame, paddingFor } from './padding.ts';
+
+const padded = (bytes: number): number => bytes + (paddingFor(bytes)?.length ?? 0);
+
+test('writes of all lengths become writes of few lengths', () => {
+  const lengths = Array.from({ length: 100_000 }, (_, i) => padded(i + 1));
+  expect(new Set(lengths).size).toBeLessThan(120);
+  expect(Math.min(...lengths)).toBe(128);
+});
+
+test('padding adds an eighth at most to a long text, and a thirtieth to a piece of a file', () => {
+  for (let bytes = 1_024; bytes <= 16_384; bytes++) {
+    expect(padded(bytes)).toBeLessThanOrEqual(bytes * 1.125 + 6);
+  }
+  expect(padded(65_550)).toBeLessThan(65_550 * 1.034);
+});
+
+test('a frame that brings its padding needs no other, also in memory that was used before', () => {
+  let memory: Uint8Array | null = null;
+  for (const length of [1, 118, 121, 122, 123, 40_000, 65_000, 65_001]) {
+    memory = paddedFrame(FEATURE.files, new Uint8Array(length).fill(length), memory);
+    expect(paddingFor(memory.length)).toBe(null);
+    const decoder = new FrameDecoder(FRAME_BYTES_MAX);
+    decoder.push(memory);
+    const frames = [decoder.next(), decoder.next()];
+    expect(frames[0]?.subarray(1)).toEqual(
+      Uint8Array.of(FEATURE.files, ...new Uint8Array(length).fill(length)),
+    );
+    expect(frames[1]?.[1] ?? FEATURE.padding).toBe(FEATURE.padding);
+    expect(decoder.next()).toBe(null);
+  }
+});

@@ -1,0 +1,94 @@
+/** What comes in pieces, or never ends, costs the process little, and nobody else anything. */
+import { PassThrough } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { afterEach, expect, test } from 'vitest';
+import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import { createGroup } from '../../keys/group-id.ts';
+import { founder } from '../../keys/testing/groups.ts';
+import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import {
+  FRAME_BYTES_MAX,
+  HALF_FRAMES_BYTES_MAX,
+  UNPACED_READS_MAX,
+  WORK_AT_ONCE,
+} from '../limits.ts';
+import { FrameReader } from './frame-reader.ts';
+import { createLinks } from '../connection-manager.ts';
+import { numbered, TestPeer } from '../connections.acceptance.ts';
+import { RawPeer } from '../testing/raw-peer.ts';
+
+const group = createGroup(founder.publicKey);
+const opened: { close: () => unknown }[] = [];
+
+afterEach(async () => {
+  await Promise.all(opened.splice(0).map((each) => each.close()));
+});
+
+async function listening(): Promise<TestPeer> {
+  const peer = new TestPeer(createLinks, { id: 1, group });
+  opened.push({ close: () => peer.links.close() });
+  return peer.listen();
+}
+
+async function dial(peer: TestPeer, id: number): Promise<RawPeer> {
+  const one = await RawPeer.dial({ id, group: group.id, port: peer.port });
+  opened.push({ close: () => one.destroy() });
+  return one;
+}
+
+async function link(peer: TestPeer, id: number): Promise<RawPeer> {
+  const one = await dial(peer, id);
+  expect(await one.join()).toBe('up');
+  return one;
+}
+
+test('where too many frames on all links have no end, the link that began first goes', async () => {
+  const half = sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX)).subarray(0, -1);
+  const links: PassThrough[] = [];
+  const gone: PassThrough[] = [];
+  while (links.length * half.length <= HALF_FRAMES_BYTES_MAX) {
+    const stream = new PassThrough({ highWaterMark: half.length });
+    opened.push({ close: () => stream.destroy() });
+    links.push(stream);
+    stream.on('error', () => gone.push(stream));
+    const reader = new FrameReader(stream, {
+      frame: () => false,
+      bytes: () => undefined,
+      pause: () => 0,
+      damaged: expect.unreachable,
+      flooded: expect.unreachable,
+    });
+    reader.open();
+    reader.begin();
+  }
+  for (const stream of links) stream.write(half);
+  await expect.poll(() => gone, { timeout: 10_000 }).toEqual([links[0]]);
+});
+
+test('a stranger whose words come in pieces without end is cut', async () => {
+  const peer = await listening();
+  const stranger = await dial(peer, 2);
+  let isCut = false;
+  void stranger.closed().then(() => (isCut = true));
+  stranger.write(Uint8Array.of(0, 0, 7));
+  let pieces = 0;
+  for (; !isCut && pieces < 2 * UNPACED_READS_MAX; pieces++) {
+    stranger.write(Uint8Array.of(1));
+    await nextTurn();
+  }
+  expect(isCut).toBe(true);
+  expect(peer.logged.join('')).toContain('too many small pieces');
+});
+
+test('a member that sends thousands of frames at once lets others have their turn', async () => {
+  const peer = await listening();
+  const [busy, other] = [await link(peer, 2), await link(peer, 3)];
+  const frame = sealFrame(encodeMessage({ kind: 'leave' }, HEADER_BYTES));
+  const frames = Array.from({ length: 20 * WORK_AT_ONCE }, () => frame);
+  busy.write(Buffer.concat(frames));
+  await peer.until(() => peer.count('message') > 0, 'the first');
+  await nextTurn();
+  expect(peer.count('message')).toBeLessThanOrEqual(2 * WORK_AT_ONCE);
+  other.send(numbered(1));
+  await peer.until(() => peer.count('message') === frames.length + 1, 'all of them');
+});

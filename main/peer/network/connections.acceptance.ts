@@ -1,0 +1,487 @@
+/**
+ * What links must do, whatever carries them. Each peer writes down what it
+ * is told; the tests wait for a condition on these notes, never for a time.
+ */
+import { afterEach, describe, expect, test } from 'vitest';
+import { OWN_FEATURES } from '../../../shared/features.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { Presence } from '../../../shared/protocol/presence.ts';
+import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { createGroup, type Group } from '../keys/group-id.ts';
+import { createIdentity, createNonce, type Identity, random } from '../keys/identity.ts';
+import { founder } from '../keys/testing/groups.ts';
+import type { LinkRefused, Links, LinksOptions, Refusal } from './connections.ts';
+
+/** Makes links that can reach each other. */
+export type CreateLinks = (options: LinksOptions) => Links;
+
+/** What a test peer was told, one line for each call of a handler. */
+export type Note =
+  | { readonly kind: 'group'; readonly group: Group }
+  | { readonly kind: 'up'; readonly peer: LinkedPeer }
+  | { readonly kind: 'down'; readonly peer: PeerId; readonly refused: boolean }
+  | { readonly kind: 'bytes'; readonly from: PeerId }
+  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
+  | { readonly kind: 'presence'; readonly from: PeerKey; readonly presence: Presence }
+  | { readonly kind: 'refused'; readonly refused: LinkRefused }
+  | { readonly kind: 'unreachable'; readonly address: string };
+
+/** How a test peer differs from the usual one. */
+export interface TestPeerOptions {
+  readonly id: PeerId;
+  readonly group?: Group | null;
+  readonly identity?: Identity;
+  readonly nonce?: number;
+  readonly port?: number;
+  readonly keys?: LinksOptions['keys'];
+  readonly admit?: LinksOptions['admit'];
+  readonly judge?: LinksOptions['judge'];
+  readonly hasVote?: LinksOptions['hasVote'];
+  /** Everybody else is a newcomer to it. */
+  readonly isNewcomer?: boolean;
+  readonly mayReach?: boolean;
+  readonly secret?: Uint8Array;
+  readonly features?: LinksOptions['features'];
+  readonly frames?: LinksOptions['frames'];
+  readonly dialOverrides?: ReadonlyMap<PeerId, string>;
+}
+
+/** The links of one peer, with its notes. */
+export class TestPeer {
+  readonly notes: Note[] = [];
+  readonly identity: Identity;
+  readonly id: PeerId;
+  readonly nonce: number;
+  readonly logged: string[] = [];
+  readonly links: Links;
+  address = '';
+  port = 0;
+  #waiting: (() => void)[] = [];
+
+  constructor(create: CreateLinks, options: TestPeerOptions) {
+    this.id = options.id;
+    this.identity = options.identity ?? createIdentity();
+    this.nonce = options.nonce ?? createNonce();
+    const note = (one: Note): void => {
+      this.notes.push(one);
+      for (const check of this.#waiting) check();
+    };
+    this.links = create({
+      self: { id: options.id, name: `peer_${options.id}`, identity: this.identity },
+      nonce: this.nonce,
+      group: options.group ?? null,
+      keys: options.keys ?? (() => Promise.resolve(options.group ? [options.group.id] : [])),
+      secret: () => options.secret ?? null,
+      credentials: () => {
+        const roots = options.group?.roots;
+        if (roots === undefined) return { kind: 'caller', signature: new Uint8Array(64) };
+        return { kind: 'member', roots, seq: 0, way: [] };
+      },
+      goneOnFrom: () => ({ code: 'NOT_INVITED', message: 'another group' }),
+      judge: options.judge ?? (() => Promise.resolve(null)),
+      belongs: () => true,
+      promised: () => ({ number: options.id, leader: options.id }),
+      admit: options.admit ?? (() => null),
+      hasVote: options.hasVote ?? (() => false),
+      isNewcomer: () => options.isNewcomer === true,
+      mayReach: () => options.mayReach !== false,
+      host: '127.0.0.1',
+      port: options.port ?? 0,
+      dialOverrides: options.dialOverrides ?? new Map(),
+      handlers: {
+        groupLearned: (group) => note({ kind: 'group', group }),
+        linkUp: (peer) => note({ kind: 'up', peer }),
+        linkDown: (peer, refused) => note({ kind: 'down', peer, refused }),
+        bytes: (from) => note({ kind: 'bytes', from }),
+        message: (from, message) => note({ kind: 'message', from, message }),
+        presence: (from, presence) => note({ kind: 'presence', from, presence }),
+        linkRefused: (refused) => note({ kind: 'refused', refused }),
+        seedUnreachable: (address) => note({ kind: 'unreachable', address }),
+        moved: () => undefined,
+        found: () => undefined,
+      },
+      features: options.features ?? OWN_FEATURES,
+      frames: options.frames ?? new Map(),
+      log: createLogger({ level: 'debug', write: (line) => this.logged.push(line) }),
+    });
+  }
+
+  get member(): Member {
+    const { id, address } = this;
+    return { id, key: this.identity.publicKey, name: `peer_${id}`, address };
+  }
+
+  async listen(): Promise<this> {
+    const listening = await this.links.listen();
+    if (!listening.ok) throw new Error(listening.error.message);
+    this.address = listening.value.address;
+    this.port = listening.value.port;
+    return this;
+  }
+
+  /** Links that are up by the notes, and a check that none goes up or down twice in a row. */
+  get up(): PeerId[] {
+    const up = new Set<PeerId>();
+    for (const note of this.notes) {
+      if (note.kind === 'up') {
+        expect(up, 'link up twice').not.toContain(note.peer.id);
+        up.add(note.peer.id);
+      } else if (note.kind === 'down') {
+        expect(up, 'link down twice').toContain(note.peer);
+        up.delete(note.peer);
+      }
+    }
+    return [...up].sort((a, b) => a - b);
+  }
+
+  get received(): ProtocolMessage[] {
+    return this.notes.flatMap((note) => (note.kind === 'message' ? [note.message] : []));
+  }
+
+  count(kind: Note['kind']): number {
+    return this.notes.filter((note) => note.kind === kind).length;
+  }
+
+  refusal(): Extract<Note, { kind: 'refused' }>['refused'] | undefined {
+    return this.notes.find((note) => note.kind === 'refused')?.refused;
+  }
+
+  /** Resolves as soon as the condition holds; rejects with the notes when it has not in time. */
+  until(condition: () => boolean, what: string, limitMs = 20_000): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const done = (): void => {
+        clearTimeout(timer);
+        clearInterval(poll);
+        this.#waiting = this.#waiting.filter((each) => each !== check);
+      };
+      const check = (): void => {
+        if (!condition()) return;
+        done();
+        resolve();
+      };
+      const timer = setTimeout(() => {
+        done();
+        const notes = this.notes.map((note) => JSON.stringify(note)).join('\n');
+        reject(new Error(`not ${what} in time: ${notes}\n${this.logged.join('')}`));
+      }, limitMs);
+      // Conditions may look at other peers' notes too.
+      const poll = setInterval(check, 5);
+      this.#waiting.push(check);
+      check();
+    });
+  }
+
+  untilUp(...peers: readonly TestPeer[]): Promise<void> {
+    return this.until(() => peers.every((peer) => this.up.includes(peer.id)), 'linked');
+  }
+}
+
+/** A message with a number in it. */
+export function numbered(round: number): ProtocolMessage {
+  return { kind: 'answer', round };
+}
+
+/** A message that fills a frame with this byte, 192 KiB. */
+export function fullMessage(byte: number): ProtocolMessage {
+  const body = new Uint8Array(64 * 1024).fill(byte);
+  const id = '01890a5d-ac96-774b-bcce-b302099a8057';
+  const one = { id, author: keyOf(1), after: null, sentAt: 0, body };
+  return { kind: 'submit', messages: [one, one, one] };
+}
+
+/** Runs the contract of connections.ts. `isRefused`: where nobody listens any more, a call is refused at once. */
+export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused: boolean }): void {
+  const group = createGroup(founder.publicKey);
+  const open: TestPeer[] = [];
+  const make = (options: TestPeerOptions): TestPeer => {
+    const peer = new TestPeer(create, { group, ...options });
+    open.push(peer);
+    return peer;
+  };
+  const listening = (options: TestPeerOptions): Promise<TestPeer> => make(options).listen();
+
+  afterEach(async () => {
+    await Promise.all(open.splice(0).map((peer) => peer.links.close()));
+  });
+
+  async function linked(): Promise<[TestPeer, TestPeer]> {
+    const [a, b] = await Promise.all([listening({ id: 1 }), listening({ id: 2 })]);
+    a.links.setAddresses([b.member]);
+    b.links.setAddresses([a.member]);
+    await Promise.all([a.untilUp(b), b.untilUp(a)]);
+    return [a, b];
+  }
+
+  describe('a link', () => {
+    test('tells each side who is at the other end', async () => {
+      const [a, b] = await linked();
+      const expected = (peer: TestPeer): Note => ({
+        kind: 'up',
+        peer: {
+          ...peer.member,
+          promised: { number: peer.id, leader: peer.id },
+          nonce: peer.nonce,
+        },
+      });
+      expect(a.notes).toEqual([expected(b)]);
+      expect(b.notes).toEqual([expected(a)]);
+    });
+
+    test('carries messages both ways, in order, after a sign of life', async () => {
+      const [a, b] = await linked();
+      for (let i = 0; i < 1_000; i++) a.links.send(2, numbered(i));
+      b.links.send(1, numbered(7));
+      await b.until(() => b.received.length === 1_000, 'received');
+      await a.until(() => a.received.length === 1, 'received');
+      expect(b.received).toEqual(Array.from({ length: 1_000 }, (_, i) => numbered(i)));
+      expect(a.received).toEqual([numbered(7)]);
+      expect(b.notes[1]).toEqual({ kind: 'bytes', from: 1 });
+    });
+
+    test('carries a full frame', async () => {
+      const [a, b] = await linked();
+      const message = fullMessage(0x61);
+      a.links.send(2, message);
+      await b.until(() => b.received.length === 1, 'received');
+      expect(b.received).toEqual([message]);
+    });
+
+    test('is the only one of its pair though both sides dial', async () => {
+      const peers = await Promise.all([1, 2, 3, 4].map((id) => listening({ id })));
+      for (const peer of peers) peer.links.setAddresses(peers.map((each) => each.member));
+      await Promise.all(
+        peers.map((peer) => peer.untilUp(...peers.filter((each) => each !== peer))),
+      );
+      for (const from of peers) {
+        for (const to of peers) if (to !== from) from.links.send(to.id, numbered(from.id));
+      }
+      for (const peer of peers) {
+        await peer.until(() => peer.received.length === 3, 'heard by all');
+        expect(peer.count('up')).toBe(3);
+        expect(peer.count('down')).toBe(0);
+        expect(peer.count('refused')).toBe(0);
+      }
+    });
+
+    test('drops what is sent to nobody', async () => {
+      const [a, b] = await linked();
+      a.links.send(9, numbered(1));
+      a.links.send(2, numbered(2));
+      await b.until(() => b.received.length === 1, 'received');
+      expect(b.received).toEqual([numbered(2)]);
+    });
+
+    test('to a peer that closes ends at once, and once', async () => {
+      const [a, b] = await linked();
+      await b.links.close();
+      await a.until(() => a.count('down') > 0, 'down');
+      expect(a.notes.filter((note) => note.kind === 'down')).toEqual([
+        { kind: 'down', peer: 2, refused: isRefused },
+      ]);
+      expect(a.up).toEqual([]);
+    });
+
+    test('comes back when the peer comes back at the same place', async () => {
+      const [a, b] = await linked();
+      await b.links.close();
+      await a.until(() => a.count('down') > 0, 'down');
+      const again = await listening({ id: 2, identity: b.identity, port: b.port });
+      await a.untilUp(again);
+      const ups = a.notes.flatMap((note) => (note.kind === 'up' ? [note.peer.nonce] : []));
+      expect(ups).toEqual([b.nonce, again.nonce]);
+    });
+
+    test('delivers what was sent just before a close', async () => {
+      const [a, b] = await linked();
+      a.links.send(2, numbered(5));
+      await Promise.all([a.links.close(), b.until(() => b.received.length === 1, 'received')]);
+      expect(b.received).toEqual([numbered(5)]);
+    });
+
+    test('that the host disconnects ends at both sides, with the reason at the other', async () => {
+      let refusal: Refusal | null = null;
+      const a = await listening({ id: 1, admit: () => refusal });
+      const b = await listening({ id: 2 });
+      b.links.setAddresses([a.member]);
+      await Promise.all([a.untilUp(b), b.untilUp(a)]);
+      refusal = { code: 'ROLLED_BACK', message: 'an old copy' };
+      a.links.disconnect(2, refusal);
+      await a.until(() => a.count('down') > 0, 'down');
+      await b.until(() => b.count('down') > 0, 'down');
+      expect(b.refusal()).toMatchObject({
+        code: 'ROLLED_BACK',
+        message: 'an old copy',
+        by: 'them',
+        peer: 1,
+        proven: true,
+      });
+      expect([a.up, b.up]).toEqual([[], []]);
+    });
+
+    test('hands the frames of a feature to its handler, and sends none to a peer without it', async () => {
+      const taken: unknown[] = [];
+      const take = (from: PeerId, content: Uint8Array): boolean => {
+        taken.push([from, Buffer.from(content).toString()]);
+        return content.length > 0;
+      };
+      // The second peer has feature 7 without frames of its own: it ignores them.
+      const features = (1 << 7) | (1 << 8);
+      const a = await listening({ id: 1, features });
+      const b = await listening({ id: 2, features, frames: new Map([[8, take]]) });
+      const older = await listening({ id: 3, frames: new Map([[8, take]]) });
+      a.links.setAddresses([b.member, older.member]);
+      await Promise.all([a.untilUp(b, older), b.untilUp(a), older.untilUp(a)]);
+      const sends = (to: PeerId, feature: number, text: string): Promise<boolean> =>
+        a.links.handOver(to, feature, Buffer.from(text));
+      expect(await sends(2, 7, 'ignored')).toBe(true);
+      expect(await sends(2, 8, 'for the handler')).toBe(true);
+      expect(await sends(3, 8, 'for nobody')).toBe(false);
+      expect(await sends(4, 8, 'for nobody')).toBe(false);
+      a.links.sendFrame(2, 8, Buffer.from('and one more'));
+      expect(await a.links.ping(2)).toBeGreaterThan(0);
+      expect(await a.links.ping(4)).toBeNull();
+      expect(taken).toEqual([
+        [1, 'for the handler'],
+        [1, 'and one more'],
+      ]);
+      expect([a.up, b.up, older.up]).toEqual([[2, 3], [1], [1]]);
+      void sends(2, 8, '');
+      await a.until(() => a.count('down') > 0, 'down');
+      expect(a.refusal()).toMatchObject({ code: 'BAD_FRAME', by: 'them', peer: 2 });
+    });
+
+    test('tells nothing more once they are closed', async () => {
+      const [a, b] = await linked();
+      for (let i = 0; i < 10; i++) b.links.send(1, numbered(i));
+      const before = a.notes.length;
+      await a.links.close();
+      await b.until(() => b.count('down') > 0, 'down');
+      expect(a.notes.length).toBe(before);
+    });
+  });
+
+  describe('a fresh joiner', () => {
+    test('learns the group from a seed before the link is up', async () => {
+      const seed = await listening({ id: 1 });
+      const keys = (): Promise<Uint8Array[]> => Promise.resolve([random(32), group.id]);
+      const joiner = await listening({ id: 2, group: null, keys });
+      joiner.links.addSeed(`1:${seed.address}`);
+      await Promise.all([joiner.untilUp(seed), seed.untilUp(joiner)]);
+      expect(joiner.notes[0]).toEqual({ kind: 'group', group });
+      expect(joiner.notes[1]?.kind).toBe('up');
+    });
+
+    test('is told when it has no key for the seed’s group', async () => {
+      const seed = await listening({ id: 1 });
+      const joiner = await listening({ id: 2, group: null });
+      joiner.links.addSeed(seed.address);
+      await joiner.until(() => joiner.count('refused') > 0, 'refused');
+      expect(joiner.refusal()).toMatchObject({ code: 'NOT_INVITED', seed: true, peer: null });
+      expect(seed.up).toEqual([]);
+    });
+
+    test('is told about a seed that does not answer, and finds it later', async () => {
+      const seed = await listening({ id: 1 });
+      const { address, port, identity } = seed;
+      await seed.links.close();
+      const joiner = await listening({ id: 2 });
+      joiner.links.addSeed(address);
+      await joiner.until(() => joiner.count('unreachable') > 0, 'told');
+      const again = await listening({ id: 1, identity, port });
+      await joiner.untilUp(again);
+      expect(joiner.count('unreachable')).toBe(1);
+    });
+
+    test('does not join through another that has not joined itself', async () => {
+      const other = await listening({ id: 1, group: null });
+      const seed = await listening({ id: 3 });
+      const keys = (): Promise<Uint8Array[]> => Promise.resolve([group.id]);
+      const joiner = await listening({ id: 2, group: null, keys });
+      joiner.links.addSeed(other.address);
+      joiner.links.addSeed(seed.address);
+      await joiner.untilUp(seed);
+      expect(joiner.up).toEqual([3]);
+      expect(other.notes).toEqual([]);
+    });
+
+    test('ignores itself as a seed', async () => {
+      const seed = await listening({ id: 1 });
+      const joiner = make({ id: 2 });
+      joiner.links.addSeed(seed.address);
+      await joiner.listen();
+      joiner.links.addSeed(joiner.address);
+      await joiner.untilUp(seed);
+      expect(joiner.notes.map((note) => note.kind)).toEqual(['up']);
+    });
+  });
+
+  describe('a peer is refused with a reason', () => {
+    test.each<[string, Partial<TestPeerOptions>, Partial<Refusal>]>([
+      ['of another group', { group: createGroup(founder.publicKey) }, { code: 'NOT_INVITED' }],
+      ['with the id of the seed', { id: 1 }, { code: 'ID_CLASH' }],
+    ])('%s', async (_what, options, expected) => {
+      const seed = await listening({ id: 1 });
+      const newcomer = await listening({ id: 2, ...options });
+      newcomer.links.addSeed(seed.address);
+      await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
+      expect(newcomer.refusal()).toMatchObject({ ...expected, seed: true });
+      expect([seed.up, newcomer.up]).toEqual([[], []]);
+    });
+
+    test('that its id is another’s, who is told as well, because nobody knows whose it is', async () => {
+      const [a, b] = await linked();
+      const newcomer = await listening({ id: 2 });
+      newcomer.links.addSeed(a.address);
+      await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
+      await b.until(() => b.count('refused') > 0, 'refused');
+      for (const peer of [newcomer, b]) {
+        expect(peer.refusal()).toMatchObject({ code: 'ID_CLASH', by: 'them', proven: true });
+      }
+      expect([a.up, b.up, newcomer.up]).toEqual([[], [], []]);
+    });
+
+    test.each([
+      ['first', true],
+      ['second', false],
+    ])('that its id is another’s, who is on a list and came %s', async (_when, isFirst) => {
+      const identity = createIdentity();
+      const a = await listening({ id: 1, hasVote: (key) => key === identity.publicKey });
+      const voter = await listening({ id: 2, identity });
+      const newcomer = await listening({ id: 2 });
+      const [first, second] = isFirst ? [voter, newcomer] : [newcomer, voter];
+      first.links.addSeed(a.address);
+      await a.until(() => a.up.length === 1, 'linked');
+      second.links.addSeed(a.address);
+      await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
+      expect(newcomer.refusal()).toMatchObject({ code: 'ID_CLASH', by: 'them', proven: true });
+      await Promise.all([a.untilUp(voter), voter.untilUp(a)]);
+      expect([voter.count('refused'), a.up]).toEqual([0, [2]]);
+    });
+
+    test('that its identity is up elsewhere: a copied folder', async () => {
+      const [a, b] = await linked();
+      const copy = await listening({ id: 2, identity: b.identity });
+      copy.links.addSeed(a.address);
+      await copy.until(() => copy.count('refused') > 0, 'refused');
+      expect(copy.refusal()).toMatchObject({ code: 'ID_IN_USE', by: 'them', proven: true });
+      expect([a.up, b.up, copy.up]).toEqual([[2], [1], []]);
+      expect([a.count('down'), b.count('down')]).toEqual([0, 0]);
+    });
+
+    test.each([
+      ['lower', 1, 2],
+      ['higher', 2, 1],
+    ])('that the host of the %s peer names', async (_which, seedId, newcomerId) => {
+      const refusal: Refusal = { code: 'ROLLED_BACK', message: 'an old copy of the data' };
+      const seed = await listening({ id: seedId, admit: () => refusal });
+      const newcomer = await listening({ id: newcomerId });
+      newcomer.links.addSeed(seed.address);
+      await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
+      expect(newcomer.refusal()).toMatchObject({ ...refusal, by: 'them', proven: true });
+      expect([seed.up, newcomer.up]).toEqual([[], []]);
+    });
+  });
+}

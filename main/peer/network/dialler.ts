@@ -1,0 +1,296 @@
+/**
+ * When to dial whom: one target for each listed peer and each seed, attempts one after the other with
+ * waits that double and vary, and none while the peer is linked. The wait for a peer that stays away grows to minutes.
+ * It opens no socket and judges no peer; its owner reports how each attempt ended.
+ */
+import type { Member, PeerId } from '../../../shared/protocol/types.ts';
+import {
+  type Address,
+  dhtKeyOf,
+  formatAddress,
+  parseAddressList,
+  type SeedAddress,
+} from './addresses.ts';
+import {
+  REDIAL_AWAY_EACH_MS,
+  REDIAL_AWAY_MAX_MS,
+  REDIAL_AWAY_SHARE,
+  REDIAL_FAR_FIRST_MS,
+  REDIAL_FAR_MAX_MS,
+  REDIAL_FIRST_MS,
+  REDIAL_MAX_MS,
+  REDIAL_REFUSED_MS,
+} from './limits.ts';
+
+/** Somebody to dial until linked. */
+export interface Target {
+  /** The peer at this address; for a seed, as far as it is known. */
+  readonly id: PeerId | null;
+  readonly seed: boolean;
+}
+
+interface Row {
+  id: PeerId | null;
+  readonly seed: boolean;
+  addresses: readonly Address[];
+  /** Attempts since the last good link. */
+  attempts: number;
+  /** The sum of the waits since there was a reason to expect an answer, milliseconds. */
+  awayMs: number;
+  /** The present wait is a long one, for a peer that stays away. */
+  isResting: boolean;
+  /** An attempt is under way. */
+  busy: boolean;
+  timer: NodeJS.Timeout | null;
+}
+
+/** What the dialler asks of its owner. */
+export interface DiallerOwner {
+  /** No need to dial this peer now. */
+  readonly linked: (id: PeerId) => boolean;
+  /** Starts an attempt, which ends with {@link Dialler.failed} or {@link Dialler.linked}. */
+  readonly open: (target: Target, address: Address) => void;
+  /** A number in [0, 1) for the jitter. */
+  readonly random: () => number;
+}
+
+/** Dials the peers that this one wants links with. */
+export class Dialler {
+  readonly #owner: DiallerOwner;
+  readonly #overrides: ReadonlyMap<PeerId, readonly Address[]>;
+  readonly #peers = new Map<PeerId, Row>();
+  /** The same peers in the public network. It is tried beside their machines, which may take long not to answer. */
+  readonly #far = new Map<PeerId, Row>();
+  readonly #seeds = new Map<string, Row>();
+  /** The peers to dial, with an address or without. */
+  #listed: ReadonlySet<PeerId> = new Set();
+  #running = false;
+
+  /** `overrides`: where to dial a peer whatever address it tells. */
+  constructor(owner: DiallerOwner, overrides: ReadonlyMap<PeerId, string>) {
+    this.#owner = owner;
+    this.#overrides = new Map([...overrides].map(([id, text]) => [id, parseAddressList(text)]));
+  }
+
+  /** Attempts may begin. */
+  start(): void {
+    this.#running = true;
+    for (const row of this.#rows()) this.#schedule(row);
+  }
+
+  /** Ends all waits; attempts under way are the owner's to end. */
+  stop(): void {
+    this.#running = false;
+    for (const row of this.#rows()) clear(row);
+  }
+
+  /** Replaces the list of peers to dial; what is known of those that stay is kept. */
+  setPeers(members: readonly Member[]): void {
+    const listed = new Set(members.map((member) => member.id));
+    this.#listed = listed;
+    for (const rows of [this.#peers, this.#far]) {
+      for (const [id, row] of rows) {
+        if (listed.has(id)) continue;
+        clear(row);
+        rows.delete(id);
+      }
+    }
+    for (const { id, address } of members) {
+      const addresses = this.#addressesOf(id, parseAddressList(address));
+      this.#setPeer(
+        this.#peers,
+        id,
+        addresses.filter((each) => !isFar(each)),
+      );
+      this.#setPeer(this.#far, id, addresses.filter(isFar));
+    }
+  }
+
+  #setPeer(rows: Map<PeerId, Row>, id: PeerId, addresses: readonly Address[]): void {
+    const row = rows.get(id);
+    if (row === undefined && addresses.length === 0) return;
+    if (row === undefined) {
+      const added = newRow(id, addresses, false);
+      rows.set(id, added);
+      this.#schedule(added);
+    } else if (!sameAddresses(row.addresses, addresses)) {
+      row.addresses = addresses;
+      this.#restart(row);
+    }
+  }
+
+  #restart(row: Row): void {
+    row.attempts = 0;
+    row.awayMs = 0;
+    clear(row);
+    this.#schedule(row);
+  }
+
+  /** These peers are up or needed: their long waits end, and their absence counts from now. */
+  expect(ids: readonly PeerId[]): void {
+    for (const id of ids) {
+      this.#expect(this.#peers.get(id));
+      this.#expect(this.#far.get(id));
+    }
+  }
+
+  /** The same for everybody, seeds included. */
+  expectAll(): void {
+    for (const row of this.#rows()) this.#expect(row);
+  }
+
+  #expect(row: Row | undefined): void {
+    if (row === undefined) return;
+    row.awayMs = 0;
+    if (row.isResting) this.#restart(row);
+  }
+
+  /** Adds a seed. The same again is dialled anew: a peer that has moved on since may be back there. */
+  addSeed(seed: SeedAddress): void {
+    const name = formatAddress(seed);
+    const known = this.#seeds.get(name);
+    if (known !== undefined) {
+      known.id = null;
+      this.#restart(known);
+      return;
+    }
+    const addresses = seed.id === null ? [seed] : this.#addressesOf(seed.id, [seed]);
+    const row = newRow(null, addresses, true);
+    this.#seeds.set(name, row);
+    this.#schedule(row);
+  }
+
+  /** A target turned out to be somebody else, or this peer itself (`id` null): see what is left to dial. */
+  learned(target: Target, id: PeerId | null, address: Address): void {
+    const row = target as Row;
+    if (id === null) row.addresses = row.addresses.filter((each) => !sameAddress(each, address));
+    else if (row.seed) row.id = id;
+  }
+
+  /** An attempt ended without a link; `refused`: for a reason that only a person can change. */
+  failed(target: Target, refused: boolean): void {
+    const row = target as Row;
+    row.busy = false;
+    row.attempts++;
+    this.#schedule(row, refused ? REDIAL_REFUSED_MS : this.#wait(row));
+  }
+
+  /** A link with this peer is up; `target`: the attempt that made it, if this side dialled. */
+  linked(id: PeerId, target: Target | null): void {
+    for (const row of this.#rows()) if (row.id === id) clear(row);
+    if (target === null) return;
+    const row = target as Row;
+    row.busy = false;
+    if (row.id !== id) this.failed(target, true);
+  }
+
+  /** The link is gone. `good`: it lived long enough to start again with the shortest wait. */
+  lost(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
+    for (const row of this.#rows()) {
+      if (row.id !== id) continue;
+      row.awayMs = 0;
+      if (row.isResting) clear(row);
+      if (row.busy) continue;
+      row.attempts = how.good ? 0 : row.attempts + 1;
+      this.#schedule(row, how.refused ? REDIAL_REFUSED_MS : this.#wait(row));
+    }
+  }
+
+  /** Whether this attempt goes to the last of the places where a member may be reached. */
+  isLast(target: Target): boolean {
+    const { id, seed, addresses, attempts } = target as Row;
+    if (seed || id === null) return false;
+    const isLastWay = addresses.some(isFar) || !this.#far.has(id);
+    return isLastWay && (attempts + 1) % addresses.length === 0;
+  }
+
+  /** Where a peer is dialled first whatever it says; null without an override. */
+  overrideOf(id: PeerId): Address | null {
+    return this.#overrides.get(id)?.[0] ?? null;
+  }
+
+  #addressesOf(id: PeerId, told: readonly Address[]): readonly Address[] {
+    return this.#overrides.get(id) ?? told;
+  }
+
+  *#rows(): Iterable<Row> {
+    yield* this.#peers.values();
+    yield* this.#far.values();
+    yield* this.#seeds.values();
+  }
+
+  /** Doubles with each round through the addresses; half of it is left to chance. */
+  #wait(row: Row): number {
+    const count = Math.max(1, row.addresses.length);
+    if (row.attempts % count !== 0) return 0;
+    const rounds = Math.max(0, Math.min(row.attempts / count, 16) - 1);
+    const [first, longest] = row.addresses.some(isFar)
+      ? [REDIAL_FAR_FIRST_MS, REDIAL_FAR_MAX_MS]
+      : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
+    const away = this.#awayWait(row);
+    row.isResting = away > longest;
+    const most = row.isResting ? away : Math.min(longest, first * 2 ** rounds);
+    const wait = most * (0.5 + this.#owner.random() / 2);
+    row.awayMs += wait;
+    return wait;
+  }
+
+  /** Grows with the absence of this peer, and with the number of those who are away. */
+  #awayWait(row: Row): number {
+    // A peer that knows nobody yet is called by nobody.
+    if (this.#listed.size === 0) return 0;
+    const away = [...this.#listed].filter((id) => !this.#owner.linked(id)).length;
+    const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, away) * REDIAL_AWAY_EACH_MS);
+    return Math.min(longest, row.awayMs * REDIAL_AWAY_SHARE);
+  }
+
+  #schedule(row: Row, waitMs = row.addresses.some(isFar) ? REDIAL_FAR_FIRST_MS : 0): void {
+    if (!this.#running || row.busy || row.timer !== null) return;
+    row.timer = setTimeout(() => {
+      clear(row);
+      this.#dial(row);
+    }, waitMs);
+  }
+
+  #dial(row: Row): void {
+    const address = row.addresses[row.attempts % Math.max(1, row.addresses.length)];
+    const listed =
+      row.seed && row.id !== null && (this.#peers.has(row.id) || this.#far.has(row.id));
+    if (address === undefined || listed || (row.id !== null && this.#owner.linked(row.id))) return;
+    const id = row.id as PeerId;
+    if (!row.seed && this.#peers.get(id) !== row && this.#far.get(id) !== row) return;
+    row.busy = true;
+    this.#owner.open(row, address);
+  }
+}
+
+function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean): Row {
+  return {
+    id,
+    seed,
+    addresses,
+    attempts: 0,
+    awayMs: 0,
+    isResting: false,
+    busy: false,
+    timer: null,
+  };
+}
+
+function clear(row: Row): void {
+  if (row.timer !== null) clearTimeout(row.timer);
+  row.timer = null;
+  row.isResting = false;
+}
+
+function isFar(address: Address): boolean {
+  return dhtKeyOf(address) !== null;
+}
+
+function sameAddress(a: Address, b: Address): boolean {
+  return a.host === b.host && a.port === b.port;
+}
+
+function sameAddresses(a: readonly Address[], b: readonly Address[]): boolean {
+  return a.map(formatAddress).join() === b.map(formatAddress).join();
+}

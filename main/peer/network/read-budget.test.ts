@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { NEWCOMERS_BYTES_A_SECOND } from './limits.ts';
+import { Part } from './read-budget.ts';
+
+const second = NEWCOMERS_BYTES_A_SECOND;
+const nothing = { reads: 0, bytes: 0, frames: 0, sentBytes: 0 };
+
+test('a newcomer that sends little never waits', () => {
+  const part = new Part();
+  for (let now = 0; now < 10_000; now += 250) {
+    expect(part.use({ reads: 2, bytes: 300, frames: 2, sentBytes: 1_000 }, 9, now)).toBe(0);
+  }
+});
+
+test.each([
+  ['many bytes', { ...nothing, bytes: second }],
+  ['many small pieces', { ...nothing, reads: second / 512 }],
+  ['many frames', { ...nothing, frames: second / 1_024 }],
+  ['questions with long answers', { ...nothing, sentBytes: 32 * second }],
+])('one that sends %s waits, the longer the more there are', (_what, traffic) => {
+  expect(new Part().use(traffic, 1, 0)).toBe(1_000);
+  expect(new Part().use(traffic, 5, 0)).toBe(5_000);
+});

@@ -1,0 +1,235 @@
+/** Two peers that do not reach each other, and a member that is linked with both. */
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { afterEach, expect, test, vi } from 'vitest';
+import { createGroup } from '../keys/group-id.ts';
+import { founder } from '../keys/testing/groups.ts';
+import type { PeerId } from '../../../shared/protocol/types.ts';
+import { HEADER_BYTES } from './connection/frame-codec.ts';
+import { Gate, type Guest } from './connection-limiter.ts';
+import { FRAME } from './connection/handshake.ts';
+import { createLinks } from './connection-manager.ts';
+import { fullMessage, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
+import { passFrame, Passing, type PassingOwner } from './relay.ts';
+
+const group = createGroup(founder.publicKey);
+const opened: TestPeer[] = [];
+
+async function listening(options: TestPeerOptions): Promise<TestPeer> {
+  const peer = new TestPeer(createLinks, { group, ...options });
+  opened.push(peer);
+  return peer.listen();
+}
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await Promise.all(opened.splice(0).map(({ links }) => links.close()));
+});
+
+/** Peers 1 and 3 have no way to each other. Nobody listens at `nowhere`. */
+async function apart(
+  nowhere = '127.0.0.1:9',
+  options: Partial<TestPeerOptions> = {},
+): Promise<readonly [TestPeer, TestPeer, TestPeer]> {
+  const one = await listening({ ...options, id: 1, dialOverrides: new Map([[3, nowhere]]) });
+  const three = await listening({ ...options, id: 3, dialOverrides: new Map([[1, nowhere]]) });
+  const middle = await listening({ id: 2 });
+  for (const peer of [one, three, middle]) {
+    peer.links.setAddresses([one.member, middle.member, three.member]);
+  }
+  return [one, middle, three];
+}
+
+test('are linked through it, and proven to each other', async () => {
+  const [one, middle, three] = await apart();
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  expect(one.links.farLinks()).toEqual([{ to: 3, through: 2 }]);
+  expect(three.links.farLinks()).toEqual([{ to: 1, through: 2 }]);
+  expect(middle.links.farLinks()).toEqual([]);
+  const up = one.notes.find((note) => note.kind === 'up' && note.peer.id === 3);
+  expect(up).toMatchObject({ peer: { key: three.identity.publicKey } });
+});
+
+test('send each other more than may be on the way at once, in order', async () => {
+  const [one, middle, three] = await apart();
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  const messages = Array.from({ length: 20 }, (_, i) => fullMessage(i));
+  for (const message of messages) one.links.send(3, message);
+  for (const message of messages) three.links.send(1, message);
+  await Promise.all(
+    // These are 8 MB through two sessions of TLS, one in the other.
+    [one, three].map((peer) =>
+      peer.until(() => peer.received.length === 20, 'all received', 25_000),
+    ),
+  );
+  expect(one.received).toEqual(messages);
+  expect(three.received).toEqual(messages);
+  expect(middle.received).toEqual([]);
+});
+
+test('lose each other with it, and are linked again when it is back', async () => {
+  const [one, middle, three] = await apart();
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  await middle.links.close();
+  await Promise.all([one, three].map((peer) => peer.until(() => peer.up.length === 0, 'alone')));
+  await listening({ id: 2, identity: middle.identity, port: middle.port });
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+});
+
+test('take a better way as soon as there is one', async () => {
+  let isOpen = false;
+  const way = createServer((from) => {
+    if (!isOpen) {
+      from.destroy();
+      return;
+    }
+    const to = connect({ host: '127.0.0.1', port: three.port });
+    for (const socket of [from, to]) socket.on('error', () => undefined);
+    from.pipe(to).pipe(from);
+  });
+  await new Promise<void>((resolve) => way.listen(0, '127.0.0.1', resolve));
+  const { port } = way.address() as AddressInfo;
+  const [one, , three] = await apart(`127.0.0.1:${port}`);
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  isOpen = true;
+  await one.until(() => one.links.farLinks().length === 0 && one.up.includes(3), 'a better way');
+  await three.until(() => three.links.farLinks().length === 0 && three.up.includes(1), 'too');
+  await Promise.all([one, three].map(({ links }) => links.close()));
+  way.close();
+});
+
+test('keep their link when a copy of one of them comes by a better way', async () => {
+  const [one, , three] = await apart();
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  const copy = await listening({ id: 3, identity: three.identity });
+  copy.links.setAddresses([one.member]);
+  await copy.until(() => copy.refusal() !== undefined || copy.up.length > 0, 'answered');
+  expect(copy.refusal()).toMatchObject({ code: 'ID_IN_USE', by: 'them' });
+  expect(one.links.farLinks()).toEqual([{ to: 3, through: 2 }]);
+});
+
+test('send each other no more history than the link with the member carries', async () => {
+  const [one, , three] = await apart();
+  await Promise.all([one.untilUp(three), three.untilUp(one)]);
+  for (let i = 0; i < 8; i++) one.links.send(2, fullMessage(i));
+  expect(one.links.waitingBytes(2)).toBeGreaterThan(8 * 192 * 1024);
+  expect(one.links.waitingBytes(3)).toBeGreaterThanOrEqual(one.links.waitingBytes(2));
+});
+
+test.each([
+  ['has never had a vote', { isNewcomer: true }],
+  ['says that it does not hear the other one', { mayReach: false }],
+])('do not ask somebody who %s', async (_why, options) => {
+  const [one, , three] = await apart('127.0.0.1:9', options);
+  const tries = ({ logged }: TestPeer): number =>
+    logged.filter((line) => line.includes('not-reached')).length;
+  await Promise.all([one, three].map((peer) => peer.until(() => tries(peer) > 4, 'tried')));
+  expect([one.up, three.up]).toEqual([[2], [2]]);
+});
+
+test('do not ask the same member first each time: it may answer, and pass on nothing more', async () => {
+  const first = new Set<PeerId | undefined>();
+  vi.spyOn(Passing.prototype, 'dial').mockImplementation((to, members) => {
+    const [asked] = members;
+    if (to === 3) first.add(asked);
+    return Promise.resolve(null);
+  });
+  const [one, middle, three] = await apart();
+  const other = await listening({ id: 4 });
+  for (const peer of [one, three, other]) {
+    peer.links.setAddresses([one.member, middle.member, three.member, other.member]);
+  }
+  await one.untilUp(middle, other);
+  first.clear();
+  await one.until(() => first.size === 2, 'asked both', 20_000);
+}, 25_000);
+
+test('wait for no answer any more when they close', async () => {
+  const dial = vi.spyOn(Passing.prototype, 'dial');
+  // The member takes what it is to pass on, and keeps it.
+  const receive = vi.spyOn(Passing.prototype, 'receive').mockReturnValue(true);
+  const [one] = await apart();
+  await one.until(() => receive.mock.calls.some(([from]) => from === 1), 'asked');
+  const asked = dial.mock.calls.findLastIndex(([to]) => to === 3);
+  await one.links.close();
+  expect(await dial.mock.results[asked]?.value).toBeNull();
+}, 2_500);
+
+/** One end of passed streams, with an owner that does nothing. */
+function end(owner: Partial<PassingOwner>): Passing {
+  return new Passing({
+    enter: () => null,
+    accepted: () => undefined,
+    send: () => undefined,
+    hasRoom: () => true,
+    ...owner,
+  });
+}
+
+/** A member tells that this peer calls, or answers a call. */
+function call(peer: PeerId, number = 1, isCaller = true): Uint8Array {
+  const frame = passFrame(FRAME.passed, { peer, number, isCaller }, { kind: 'call' });
+  return frame.subarray(HEADER_BYTES);
+}
+
+/** The number of a call: it stands behind the kind and the receiver. */
+function numberIn(frame: Uint8Array = new Uint8Array(0)): number {
+  return Buffer.from(frame).readUInt32BE(HEADER_BYTES + 5);
+}
+
+test('leave the door open for others, also behind other members, however many a member says are calling', () => {
+  const gate = new Gate(() => 0);
+  const entered: (Guest | null)[] = [];
+  const enter = (from: string, close: () => void): Guest | null => {
+    const guest = gate.enter(from, close);
+    entered.push(guest);
+    return guest;
+  };
+  const called = end({ enter });
+  for (let peer = 1; peer <= 1_000; peer++) called.receive(2, call(peer));
+  expect(gate.enter('10.0.0.1', () => undefined)).not.toBeNull();
+  called.receive(3, call(1));
+  expect(entered.at(-1)).not.toBeNull();
+  called.lost(2);
+  called.lost(3);
+});
+
+test('are called through a member also while somebody else calls through it without end', () => {
+  const called: number[] = [];
+  const middle = end({
+    send: (to, frame) => {
+      // Behind the kind stands who calls.
+      if (to === 3) called.push(Buffer.from(frame).readUInt32BE(HEADER_BYTES + 1));
+    },
+  });
+  const callOf = (number: number): Uint8Array =>
+    passFrame(FRAME.pass, { peer: 3, number, isCaller: true }, { kind: 'call' }).subarray(
+      HEADER_BYTES,
+    );
+  for (let number = 1; number <= 1_000; number++) middle.receive(9, callOf(number));
+  middle.receive(1, callOf(1));
+  expect(called.filter((peer) => peer === 9).length).toBeLessThan(10);
+  expect(called.at(-1)).toBe(1);
+});
+
+test('are called anew by a process that has just started', async () => {
+  const numbers = [1, 2].map(() => {
+    const sent: Uint8Array[] = [];
+    const caller = end({ send: (_to, frame) => sent.push(frame) });
+    void caller.dial(3, [2]);
+    caller.lost(2);
+    return numberIn(sent[0]);
+  });
+  expect(numbers[0]).not.toBe(numbers[1]);
+});
+
+test('give up their link where the one with the member is full', async () => {
+  const sent: Uint8Array[] = [];
+  const caller = end({ hasRoom: () => false, send: (_to, frame) => sent.push(frame) });
+  const dialled = caller.dial(3, [2]);
+  caller.receive(2, call(3, numberIn(sent[0]), false));
+  await vi.waitFor(() => expect(sent.length).toBeGreaterThan(1));
+  // Only that it calls, and that it has given up.
+  expect(new Set(sent.map(({ length }) => length)).size).toBe(1);
+  caller.lost(2);
+  expect(await dialled).toBeNull();
+});

@@ -1,0 +1,229 @@
+/**
+ * Streams between two peers that do not reach each other, through a member that is linked with both. The member keeps
+ * nothing of them: it sends each part on, with the name of its sender. The two ends talk TLS with each other and prove
+ * who they are, as on any other channel, so the member in between can read and change nothing.
+ */
+import { createServer, type TLSSocket } from 'node:tls';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import type { PeerId } from '../../../shared/protocol/types.ts';
+import type { CarrierOwner, Channel } from './transport.ts';
+import { type Certificate, createCertificate } from '../../platform/network/certificate.ts';
+import { createNonce } from '../keys/identity.ts';
+import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
+import { Pace } from './connection-limiter.ts';
+import { FRAME } from './connection/handshake.ts';
+import { PASSED_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
+import { type Part, PassedStream } from './relayed-stream.ts';
+import {
+  beginTls,
+  readingLittleAhead,
+  TLS,
+  tlsChannel,
+} from '../../platform/network/tls-transport.ts';
+
+/**
+ * For the gate all callers through one member come from one place. Only this member says who calls, and it could make up
+ * any number of names until nobody else gets in.
+ */
+function placeBehind(through: PeerId): string {
+  return `behind peer ${through}`;
+}
+
+const PARTS = ['call', 'data', 'more', 'end', 'cut'] as const;
+
+/** What passing needs of the links. */
+export interface PassingOwner extends Pick<CarrierOwner, 'enter' | 'accepted'> {
+  /** Sends a frame on the link with this peer, if there is one. */
+  readonly send: (to: PeerId, frame: Uint8Array) => void;
+  /** Whether the link with this peer can take frames of others, too. */
+  readonly hasRoom: (to: PeerId) => boolean;
+}
+
+/** Which stream a part belongs to. */
+interface Call {
+  /** The peer at the other end. */
+  readonly peer: PeerId;
+  /** Chosen by the caller, at random: a process that has just started must not take up a stream of the one before. */
+  readonly number: number;
+  /** The part comes from the end that has called. */
+  readonly isCaller: boolean;
+}
+
+interface End {
+  readonly stream: PassedStream;
+  readonly through: PeerId;
+}
+
+/** The streams of one peer, and what it passes on for others. */
+export class Passing {
+  readonly #owner: PassingOwner;
+  readonly #ends = new Map<string, End>();
+  /** Who calls whom through this peer. */
+  readonly #callers = new Map<PeerId, Map<PeerId, Pace>>();
+  #certificate: Certificate | null = null;
+
+  constructor(owner: PassingOwner) {
+    this.#owner = owner;
+  }
+
+  /** Asks these members one after the other to pass bytes on to a peer. Null if none of them reaches it. */
+  async dial(to: PeerId, members: Iterable<PeerId>): Promise<Channel | null> {
+    for (const through of members) {
+      const channel = await this.#dial(to, through);
+      if (channel !== null) return channel;
+    }
+    return null;
+  }
+
+  /** Takes the payload of a PASS or PASSED frame from a linked peer. False if it does not decode. */
+  receive(from: PeerId, payload: Uint8Array): boolean {
+    const r = new ByteReader(payload);
+    const kind = r.u8();
+    const call = { peer: r.peer(), number: r.u32(), isCaller: r.flag() };
+    const part = readPart(r);
+    if (part === null || r.error !== null) return false;
+    if (kind === FRAME.passed) this.#take(from, call, part);
+    else this.#passOn(from, call, part);
+    return true;
+  }
+
+  /** The link with this peer is gone, and with it all that it has passed on. */
+  lost(through: PeerId): void {
+    for (const end of this.#ends.values()) if (end.through === through) end.stream.destroy();
+    this.#callers.delete(through);
+    for (const called of this.#callers.values()) called.delete(through);
+  }
+
+  #dial(to: PeerId, through: PeerId): Promise<Channel | null> {
+    const call = { peer: to, number: createNonce(), isCaller: true };
+    const stream = this.#open(through, call);
+    this.#send(through, call, { kind: 'call' });
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => stream.destroy(), SECURE_MS);
+      const settle = (channel: Channel | null): void => {
+        clearTimeout(timer);
+        resolve(channel);
+      };
+      stream.once('close', () => settle(null));
+      // Most peers that are called are away, and a handshake takes a thousand times as long as the question.
+      stream.once('answered', () => {
+        const socket = beginTls(stream);
+        socket.on('error', () => stream.destroy());
+        socket.once('secureConnect', () => settle(passedChannel(socket, to, through)));
+      });
+    });
+  }
+
+  #take(through: PeerId, call: Call, part: Part): void {
+    const own = otherWay(call);
+    const end = this.#ends.get(nameOf(through, own));
+    if (end !== undefined) end.stream.receive(part);
+    else if (part.kind === 'call' && call.isCaller) this.#answer(through, own);
+    else if (part.kind !== 'cut') this.#send(through, own, { kind: 'cut' });
+  }
+
+  #answer(through: PeerId, call: Call): void {
+    const stream = this.#open(through, call);
+    const guest = this.#owner.enter(placeBehind(through), () => stream.destroy());
+    if (guest === null) {
+      stream.destroy();
+      return;
+    }
+    stream.once('close', () => guest.leave());
+    this.#certificate ??= createCertificate();
+    const secure = createServer({ ...TLS, ...this.#certificate, handshakeTimeout: SECURE_MS });
+    secure.once('secureConnection', (socket) => {
+      socket.on('error', () => undefined);
+      this.#owner.accepted(passedChannel(socket, call.peer, through), guest);
+    });
+    secure.once('tlsClientError', () => stream.destroy());
+    readingLittleAhead(() => secure.emit('connection', stream));
+    this.#send(through, call, { kind: 'call' });
+  }
+
+  /** An end of a stream here; `call` is as this end writes it. */
+  #open(through: PeerId, call: Call): PassedStream {
+    const name = nameOf(through, call);
+    const stream = new PassedStream((part) => {
+      // The other end may have said that it has read what has not even left.
+      if (part.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
+      else this.#send(through, call, part);
+    });
+    stream.on('error', () => undefined);
+    stream.once('close', () => this.#ends.delete(name));
+    this.#ends.set(name, { stream, through });
+    return stream;
+  }
+
+  #send(through: PeerId, call: Call, part: Part): void {
+    this.#owner.send(through, passFrame(FRAME.pass, call, part));
+  }
+
+  #passOn(from: PeerId, call: Call, part: Part): void {
+    const isCall = part.kind === 'call' && call.isCaller;
+    const isWelcome = (): boolean => !isCall || this.#mayCall(from, call.peer);
+    if (this.#owner.hasRoom(call.peer) && isWelcome()) {
+      this.#owner.send(call.peer, passFrame(FRAME.passed, { ...call, peer: from }, part));
+    } else if (part.kind !== 'cut') {
+      this.#owner.send(from, passFrame(FRAME.passed, otherWay(call), { kind: 'cut' }));
+    }
+  }
+
+  #mayCall(from: PeerId, to: PeerId): boolean {
+    const now = performance.now();
+    const called = this.#callers.get(from) ?? new Map<PeerId, Pace>();
+    this.#callers.set(from, called);
+    const pace = called.get(to) ?? new Pace(PASSED_CALLS_A_SECOND, now);
+    called.set(to, pace);
+    return pace.take(now);
+  }
+}
+
+/** The same call as the other end writes it. */
+function otherWay(call: Call): Call {
+  return { ...call, isCaller: !call.isCaller };
+}
+
+function nameOf(through: PeerId, { peer, number, isCaller }: Call): string {
+  return [through, peer, number, isCaller].join(' ');
+}
+
+/** PASS or PASSED as a frame. */
+export function passFrame(
+  kind: typeof FRAME.pass | typeof FRAME.passed,
+  { peer, number, isCaller }: Call,
+  part: Part,
+): Uint8Array {
+  const w = new ByteWriter();
+  w.reset(HEADER_BYTES);
+  w.u8(kind);
+  w.peer(peer);
+  w.u32(number);
+  w.u8(isCaller ? 1 : 0);
+  w.u8(PARTS.indexOf(part.kind));
+  if (part.kind === 'data') w.bytes(part.bytes);
+  if (part.kind === 'more') w.u32(part.count);
+  return sealFrame(w.take());
+}
+
+/** Null for a kind that is not known. */
+function readPart(r: ByteReader): Part | null {
+  const kind = PARTS[r.u8()];
+  switch (kind) {
+    case 'data':
+      return { kind, bytes: r.bytes(r.remaining) };
+    case 'more':
+      return { kind, count: r.u32() };
+    case 'call':
+    case 'end':
+    case 'cut':
+      return { kind };
+    default:
+      return null;
+  }
+}
+
+function passedChannel(socket: TLSSocket, peer: PeerId, by: PeerId): Channel {
+  return tlsChannel(socket, `peer ${peer}`, () => ({ kind: 'passed', by }));
+}

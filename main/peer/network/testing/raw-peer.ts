@@ -1,0 +1,223 @@
+/**
+ * A peer at the level of frames, for tests of what links do with others that are silent, broken
+ * or hostile: it knows the handshake but does nothing by itself.
+ */
+import type { Duplex } from 'node:stream';
+import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
+import type { PeerKey } from '../../../../shared/model.ts';
+import type { Channel } from '../transport.ts';
+import type { Credentials } from '../connection/credentials.ts';
+import { FrameDecoder, HEADER_BYTES, sealFrame } from '../connection/frame-codec.ts';
+import {
+  credentialsFrame,
+  decodeHello,
+  decodeRefuse,
+  FRAME,
+  type Hello,
+  helloFrame,
+  knockFrame,
+  PONG_FRAME,
+  type Proven,
+  proofFrame,
+  refuseFrame,
+  VERSIONS,
+  verifyProof,
+  WELCOME_FRAME,
+} from '../connection/handshake.ts';
+import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
+import { FRAME_BYTES_MAX } from '../limits.ts';
+import type { Refusal } from '../connections.ts';
+import { createTlsCarrier } from '../../../platform/network/tls-transport.ts';
+
+/** How a raw peer differs from an honest one. */
+export interface RawPeerOptions {
+  readonly id: number;
+  /** The id of the group. */
+  readonly group: Uint8Array;
+  readonly port: number;
+  /** What it shows for its identity; nothing of use unless said otherwise. */
+  readonly credentials?: (who: PeerKey) => Credentials;
+  readonly identity?: Identity;
+  readonly nonce?: number;
+  readonly hello?: Partial<Hello>;
+  /** Whether it answers pings: with a PONG unless said otherwise, with this frame, or not at all. */
+  readonly answer?: Uint8Array | null;
+}
+
+const useless: Credentials = { kind: 'caller', signature: new Uint8Array(64) };
+
+/** One connection to links under test, as its dialler. */
+export class RawPeer {
+  readonly hello: Hello;
+  readonly #stream: Duplex;
+  readonly #binding: Uint8Array;
+  readonly #options: RawPeerOptions;
+  readonly #identity: Identity;
+  readonly #decoder = new FrameDecoder(FRAME_BYTES_MAX);
+  readonly #frames: Uint8Array[] = [];
+  readonly #waiting: (() => void)[] = [];
+  #closed = false;
+  #theirId = 0;
+
+  /** Opens the channel, and says nothing yet. */
+  static async dial(options: RawPeerOptions): Promise<RawPeer> {
+    const channel = await createTlsCarrier().dial({ host: '127.0.0.1', port: options.port });
+    if (!channel.ok) throw new Error(channel.error.why);
+    return new RawPeer(options, channel.value);
+  }
+
+  private constructor(options: RawPeerOptions, { stream, binding }: Channel) {
+    this.#options = options;
+    this.#stream = stream;
+    this.#binding = binding;
+    this.#identity = options.identity ?? createIdentity();
+    this.hello = {
+      versions: VERSIONS,
+      features: 0,
+      group: options.group,
+      id: options.id,
+      name: 'raw',
+      address: '',
+      key: this.#identity.publicKey,
+      promised: { number: 0, leader: 0 },
+      nonce: options.nonce ?? createNonce(),
+      upMs: 0,
+      ...options.hello,
+    };
+    stream.on('data', (chunk: Uint8Array) => this.#read(chunk));
+    stream.on('close', () => {
+      this.#closed = true;
+      this.#wake();
+    });
+  }
+
+  #read(chunk: Uint8Array): void {
+    this.#decoder.push(chunk);
+    for (let p = this.#decoder.next(); p !== null; p = this.#decoder.next()) {
+      if (p[0] !== FRAME.ping) this.#frames.push(p);
+      else if (this.#options.answer !== null) this.write(this.#options.answer ?? PONG_FRAME);
+    }
+    this.#wake();
+  }
+
+  #wake(): void {
+    for (const check of this.#waiting.splice(0)) check();
+  }
+
+  /** The payload of the next frame; null once the connection is closed. */
+  async next(): Promise<Uint8Array | null> {
+    for (;;) {
+      const frame = this.#frames.shift();
+      if (frame !== undefined) return frame;
+      if (this.#closed) return null;
+      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    }
+  }
+
+  /** Sends any bytes. */
+  write(bytes: Uint8Array): void {
+    this.#stream.write(bytes);
+  }
+
+  /** Sends any bytes as the payload of one frame. */
+  sendPayload(payload: Uint8Array): void {
+    const frame = new Uint8Array(HEADER_BYTES + payload.length);
+    frame.set(payload, HEADER_BYTES);
+    this.write(sealFrame(frame));
+  }
+
+  send(message: ProtocolMessage): void {
+    this.write(sealFrame(encodeMessage(message, HEADER_BYTES)));
+  }
+
+  /** Bytes that the other side has not taken yet. */
+  get waitingBytes(): number {
+    return this.#stream.writableLength;
+  }
+
+  /** Ends the link with a reason. */
+  refuse(refusal: Refusal): void {
+    this.write(refuseFrame(refusal));
+  }
+
+  /** Reads nothing any more. */
+  pause(): void {
+    this.#stream.pause();
+  }
+
+  /** KNOCK with the id of the group; resolves with whether the door opened. */
+  async knock(key = this.#options.group): Promise<boolean> {
+    this.write(knockFrame([key], 'dialler', this.#binding));
+    const answer = await this.next();
+    if (answer?.[0] === FRAME.knock) return true;
+    if (answer !== null) this.#frames.unshift(answer);
+    return false;
+  }
+
+  /** KNOCK, HELLO, PROOF and CREDENTIALS; `change` spoils what is proven. Resolves with whether the door opened. */
+  async introduce(change: Partial<Proven> = {}): Promise<boolean> {
+    if (!(await this.knock())) return false;
+    const own = helloFrame(this.hello);
+    const proven: Proven = {
+      side: 'dialler',
+      binding: this.#binding,
+      hello: own.subarray(HEADER_BYTES),
+      ...change,
+    };
+    this.write(own);
+    this.write(proofFrame(this.#identity, proven));
+    const { credentials = () => useless } = this.#options;
+    this.write(credentialsFrame(credentials(this.#identity.publicKey)));
+    return true;
+  }
+
+  /** The same; resolves with whether the other side has said who it is, and proven it. */
+  async prove(change: Partial<Proven> = {}): Promise<boolean> {
+    if (!(await this.introduce(change))) return false;
+    const hello = await this.next();
+    if (hello?.[0] !== FRAME.hello) {
+      if (hello !== null) this.#frames.unshift(hello);
+      return false;
+    }
+    const proof = await this.next();
+    const theirs = decodeHello(hello);
+    if (proof === null || !theirs.ok) return false;
+    await this.next();
+    this.#theirId = theirs.value.id;
+    return verifyProof(proof, theirs.value.key, {
+      side: 'acceptor',
+      binding: this.#binding,
+      hello,
+    });
+  }
+
+  /** The whole handshake; resolves with `up`, the code of a refusal, or `closed`. */
+  async join(): Promise<string> {
+    if (!(await this.prove())) return this.outcome();
+    const last = this.#options.id > this.#theirId;
+    if (!last) this.write(WELCOME_FRAME);
+    const outcome = await this.outcome();
+    if (last && outcome === 'up') this.write(WELCOME_FRAME);
+    return outcome;
+  }
+
+  /** What the next frame says about the link. */
+  async outcome(): Promise<string> {
+    const frame = await this.next();
+    if (frame === null) return 'closed';
+    if (frame[0] === FRAME.welcome) return 'up';
+    if (frame[0] !== FRAME.refuse) return `frame ${frame[0]}`;
+    const refusal = decodeRefuse(frame);
+    return refusal.ok ? refusal.value.code : refusal.error;
+  }
+
+  /** Resolves when the other side has closed. */
+  async closed(): Promise<void> {
+    while ((await this.next()) !== null);
+  }
+
+  destroy(): void {
+    this.#stream.destroy();
+  }
+}

@@ -1,0 +1,148 @@
+/** What the user of a peer does with topics: writes in them, opens, renames and closes them, and moves messages. */
+import {
+  type MessageId,
+  type NodeError,
+  type SendOutcome,
+  type TopicId,
+  type TopicView,
+} from '../../../../shared/model.ts';
+import { ADMIN_MOVE, FILING, MOVE, TOPIC } from '../../../../shared/record/record.ts';
+import {
+  encodeFiling,
+  encodeMove,
+  encodeTopicAct,
+  type TopicAct,
+  topicIdIn,
+} from '../../../../shared/record/topic.ts';
+import { plainTopicName, topicCalled, TOPICS_MAX } from '../../../../shared/record/topics.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { sha256 } from '../../keys/identity.ts';
+import { badCommand, refused } from './outbox.ts';
+import type { Parts } from '../parts.ts';
+import { wrongName } from '../peer-options.ts';
+
+type Needs = Pick<Parts, 'history' | 'isAdmin' | 'isSelf' | 'own' | 'people'>;
+
+/** A topic by its id, or by its name. A name that no topic has opens one. */
+export type WantedTopic = TopicId | { readonly name: string };
+
+export const NO_TOPIC = 'the group has no such topic';
+
+export class OwnTopics {
+  readonly #peer: Needs;
+  /** Topics that this user opens, until the disk has their acts. */
+  readonly #opening = new Map<TopicId, Promise<SendOutcome>>();
+
+  constructor(peer: Needs) {
+    this.#peer = peer;
+  }
+
+  /** The id of the topic with this name. If the group has none, this opens it. */
+  #idFor(name: string): Result<TopicId, NodeError> {
+    const wrong = wrongTopicName(name);
+    if (wrong !== null) return refused(wrong);
+    const { topics } = this.#peer.people;
+    const known = topicCalled(topics, name);
+    if (known !== undefined) return ok(known.id);
+    if (topics.length + this.#opening.size >= TOPICS_MAX)
+      return refused(`a group has at most ${TOPICS_MAX} topics`);
+    const topic = this.#freeId(name);
+    if (!this.#opening.has(topic)) {
+      const opened = this.#say({ topic, verb: 'open', name });
+      this.#opening.set(topic, opened);
+      void opened.then(() => this.#opening.delete(topic));
+    }
+    return ok(topic);
+  }
+
+  /** The same; resolves once the disk has the topic. */
+  async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, NodeError>> {
+    const topic = this.#idFor(name);
+    const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;
+    return opened?.ok === false ? opened : topic;
+  }
+
+  /**
+   * The id follows from the name, so two people who open the same name at the same time get one topic. A topic that was renamed
+   * keeps its id, and then the name gets the next one.
+   */
+  #freeId(name: string): TopicId {
+    for (let attempt = 0; ; attempt++) {
+      const id = topicIdIn(sha256(Buffer.from(`${attempt} ${plainTopicName(name)}`)));
+      if (this.#find(id) === undefined) return id;
+    }
+  }
+
+  /** Puts this user's next record into a topic. The caller has to say that record at once. */
+  file(wanted: WantedTopic | undefined): Result<unknown, NodeError> {
+    if (wanted === undefined) return ok(null);
+    const topic = this.#target(wanted);
+    if (topic.ok) void this.#peer.own.act(FILING, encodeFiling({ topic: topic.value }));
+    return topic;
+  }
+
+  /** Gives a topic another name; whoever has opened it and admins can. Resolves once the disk has it. */
+  renameTopic(
+    { name, topic }: { readonly topic: TopicId; readonly name: string },
+    ref?: unknown,
+  ): Promise<SendOutcome> {
+    const other = topicCalled(this.#peer.people.topics, name);
+    const taken = other !== undefined && other.id !== topic ? 'another topic has this name' : null;
+    const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
+    return wrong === null ? this.#say({ topic, verb: 'rename', name }, ref) : badCommand(wrong);
+  }
+
+  /** Closes a topic, or opens it again. Like {@link renameTopic}. */
+  closeTopic(
+    { isClosed, topic }: { readonly topic: TopicId; readonly isClosed: boolean },
+    ref?: unknown,
+  ): Promise<SendOutcome> {
+    const wrong = this.#wrongChange(topic);
+    return wrong === null
+      ? this.#say({ topic, verb: isClosed ? 'close' : 'reopen' }, ref)
+      : badCommand(wrong);
+  }
+
+  /** Moves a message to another topic, or out of all; its author and admins can. Resolves once the disk has it. */
+  async moveMessage(
+    move: { readonly message: MessageId; readonly topic: WantedTopic | null },
+    ref?: unknown,
+  ): Promise<SendOutcome> {
+    const { history, isAdmin, isSelf, own } = this.#peer;
+    const message = await history.find(move.message);
+    if (message === null) return badCommand('this peer has no message with that id');
+    const isOwn = isSelf(message.author);
+    if (!isOwn && !isAdmin()) return badCommand('only its author and admins can move a message');
+    const topic = move.topic === null ? ok(null) : this.#target(move.topic);
+    if (!topic.ok) return topic;
+    return own.act(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
+  }
+
+  /** The id of a topic that a message can go into. */
+  #target(wanted: WantedTopic): Result<TopicId, NodeError> {
+    const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
+    if (!topic.ok || this.#opening.has(topic.value)) return topic;
+    const known = this.#find(topic.value);
+    if (known === undefined) return refused(NO_TOPIC);
+    return known.isClosed ? refused('that topic is closed') : topic;
+  }
+
+  #wrongChange(topic: TopicId): string | null {
+    const known = this.#find(topic);
+    if (known === undefined) return NO_TOPIC;
+    const may = this.#peer.isSelf(known.by) || this.#peer.isAdmin();
+    return may ? null : 'only admins and the member who has opened a topic can change it';
+  }
+
+  #find(topic: TopicId): TopicView | undefined {
+    return this.#peer.people.topics.find(({ id }) => id === topic);
+  }
+
+  #say(act: TopicAct, ref?: unknown): Promise<SendOutcome> {
+    return this.#peer.own.act(TOPIC, encodeTopicAct(act), ref);
+  }
+}
+
+function wrongTopicName(name: string): string | null {
+  return wrongName(name) ?? (plainTopicName(name) === '' ? 'the name is empty' : null);
+}

@@ -1,0 +1,99 @@
+/**
+ * The facts about the peer of a data folder. They come from the folder, from the options of this start, or are new. An id that a final list has bound
+ * to a key stays for good; everything else may change with a start.
+ */
+import type { NodeError, PeerId } from '../../../shared/model.ts';
+import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { isElsewhere } from '../network/addresses.ts';
+import { createIdentity, identityWith } from '../keys/identity.ts';
+import type { FolderFacts, LogStore, Stored } from '../storage/log-store.ts';
+import { wallNow } from '../clock.ts';
+import { entriesOf } from './membership/fork.ts';
+import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from './peer-options.ts';
+
+/** In a folder whose peer has never listened. */
+export const NO_PORT = 0;
+
+/** The facts with which this peer starts. `seeds`: what it will dial. */
+export function factsFor(
+  { id, host, port, name, anywhere = null }: PeerOptions,
+  seeds: readonly string[],
+  folder: Stored,
+): Result<FolderFacts, NodeError> {
+  const stored = folder.facts;
+  if (stored !== null && id !== null && id !== stored.selfId && !mayChangeId(folder)) {
+    const message = `the data folder belongs to peer ${stored.selfId}, not to peer ${id}`;
+    return err({ code: 'ID_MISMATCH', message, fatal: true });
+  }
+  const selfId = id ?? stored?.selfId ?? null;
+  if (selfId === null) return badOption('a new data folder needs an id: start it once with --id N');
+  const keptPort = stored === null || stored.port === NO_PORT ? null : stored.port;
+  return ok({
+    selfId,
+    privateKey: stored?.privateKey ?? createIdentity().privateKey,
+    name: name ?? stored?.name ?? `peer_${selfId}`,
+    host: host ?? stored?.host ?? DEFAULT_HOST,
+    port: port === 0 ? (keptPort ?? 0) : (port ?? keptPort ?? DEFAULT_PORT),
+    anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(isElsewhere)),
+    createdAt: stored?.createdAt ?? wallNow(),
+    // A folder without a group has no vote that could be stale.
+    stale: folder.durable === null ? null : (stored?.stale ?? null),
+  });
+}
+
+/**
+ * The id to start with. Under an earlier id a peer has no vote any more (rejoin.ts), and must not get it back. But a
+ * service goes on being started with it.
+ */
+export async function presentId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
+  const { durable, facts } = store.stored;
+  if (asked === null || facts === null || durable === null || asked === facts.selfId) return asked;
+  const { publicKey } = identityWith(facts.privateKey);
+  const lists = await entriesOf(store, { from: 1, to: Infinity, only: 'voters' });
+  const wasAsked = lists.some(({ body }) => {
+    const voters = decodeVoters(body);
+    return voters.ok && voters.value.some(({ id, key }) => id === asked && key === publicKey);
+  });
+  return wasAsked ? facts.selfId : asked;
+}
+
+/** No final list has bound this peer to its id: what it wrote is known by its key, and it may take another. */
+function mayChangeId({ facts, durable }: Stored): boolean {
+  if (facts === null || durable === null) return true;
+  const key = identityWith(facts.privateKey).publicKey;
+  // The list of a founder is its own, final or not.
+  const isFounder = durable.lists.some(({ seq, voters }) => seq === 1 && voters[0]?.key === key);
+  return !isFounder && !durable.known.some(({ member, bound }) => bound && member.key === key);
+}
+
+/** The facts of a running peer. The next start has them from the folder. */
+export class OwnFacts {
+  readonly #store: Pick<LogStore, 'saveFacts' | 'stored'>;
+  #stored: FolderFacts | null;
+  #now: FolderFacts;
+
+  constructor(facts: FolderFacts, store: Pick<LogStore, 'saveFacts' | 'stored'>) {
+    this.#now = facts;
+    this.#store = store;
+    this.#stored = store.stored.facts;
+  }
+
+  get now(): FolderFacts {
+    return this.#now;
+  }
+
+  /** Changes some of them, and stores them all if the folder has others; resolves when the disk has them. */
+  async keep(change: Partial<FolderFacts>): Promise<void> {
+    this.#now = { ...this.#now, ...change };
+    if (isSame(this.#now, this.#stored)) return;
+    this.#stored = this.#now;
+    await this.#store.saveFacts(this.#now);
+  }
+}
+
+function isSame(a: FolderFacts, b: FolderFacts | null): boolean {
+  if (b === null || a.selfId !== b.selfId) return false;
+  if (a.anywhere !== b.anywhere || (a.stale ?? null) !== (b.stale ?? null)) return false;
+  return a.name === b.name && a.host === b.host && a.port === b.port;
+}

@@ -1,0 +1,159 @@
+import { expect, test } from 'vitest';
+import { messageOf } from '../../../../shared/protocol/testing/entries.ts';
+import { EPOCH_ZERO, type Message } from '../../../../shared/protocol/types.ts';
+import {
+  type Admission,
+  encodeAdmission,
+  encodeKey,
+} from '../../../../shared/record/membership.ts';
+import { ADMISSION, REVOCATION } from '../../../../shared/record/record.ts';
+import { unsigned } from '../../../../shared/record/testing/unsigned.ts';
+import { encodeRoots } from '../../keys/group-id.ts';
+import { createIdentity, type Identity } from '../../keys/identity.ts';
+import { createInvite, type Ticket, ticketOf, useTicket } from '../../keys/invite.ts';
+import { founder, testGroup, ticketBy } from '../../keys/testing/groups.ts';
+import { encodeCredentials } from '../../network/connection/credentials.ts';
+import type { Refusal } from '../../network/connections.ts';
+import { Door } from './admission.ts';
+
+/** What a door asks its peer, in a test that changes it. */
+interface Situation {
+  hasQuorum: boolean;
+  isCatchingUp: boolean;
+}
+
+function doorIn(now: Situation): Door {
+  return new Door(testGroup, {
+    isProven: () => true,
+    mark: () => 1,
+    hasQuorum: () => now.hasQuorum,
+    isCatchingUp: () => now.isCatchingUp,
+    isRefused: () => false,
+    say: () => Promise.resolve(false),
+  });
+}
+
+/** Somebody comes who says that a member has let them in with this invite. */
+async function comes(
+  door: Door,
+  { ticket, voucher, theirs = testGroup.id }: Coming,
+): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
+  const key = createIdentity().publicKey;
+  const admission = useTicket(ticket, key);
+  const { id: group, roots } = testGroup;
+  const message = voucher?.(admission);
+  const credentials = {
+    ...({ kind: 'member', roots, seq: 0, way: [admission] } as const),
+    ...(message && { voucher: message }),
+  };
+  const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
+  const refusal = await door.judge({ peer, credentials, knock: group, group, theirs });
+  return { admission, refusal };
+}
+
+interface Coming {
+  readonly ticket: Ticket;
+  /** The message of the member who has let them in. */
+  readonly voucher?: (admission: Admission) => Message;
+  readonly theirs?: Uint8Array;
+}
+
+/** The founder has let somebody in at this time. */
+function letsIn(admission: Admission, sentAt: number): Message {
+  const body = unsigned(ADMISSION, encodeAdmission(admission));
+  return { ...messageOf(2, 1), author: founder.publicKey, sentAt, body };
+}
+
+const over = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
+
+test('without a quorum an invite counts by what is known of it, until the log could have told of its owner', async () => {
+  const now = { hasQuorum: false, isCatchingUp: false };
+  const door = doorIn(now);
+  const [honest, late] = [
+    await comes(door, { ticket: ticketBy(founder) }),
+    await comes(door, { ticket: ticketBy(founder) }),
+  ];
+  expect([honest.refusal, late.refusal]).toEqual([null, null]);
+  expect(door.pretenders(0)).toEqual([]);
+  now.hasQuorum = true;
+  now.isCatchingUp = true;
+  expect(door.pretenders(60_000)).toEqual([]);
+  now.isCatchingUp = false;
+  expect(door.pretenders(60_000)).toEqual([]);
+  // A member brings what it has said.
+  door.noteFinal({ ...letsIn(honest.admission, 1), seq: 2 });
+  expect(door.pretenders(70_000)).toEqual([late.admission.who]);
+  expect(door.pretenders(80_000)).toEqual([]);
+  // He comes again and again, as somebody else each time.
+  now.hasQuorum = false;
+  const crowd = await Promise.all(
+    Array.from({ length: 300 }, () => comes(door, { ticket: ticketBy(founder) })),
+  );
+  expect(crowd.some(({ refusal }) => refusal?.code === 'WAIT')).toBe(true);
+});
+
+test('an invite that is over lets in only those of whom a member says that they came in time', async () => {
+  const door = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const codeOf = async (coming: Coming) => (await comes(door, coming)).refusal?.code ?? null;
+  expect(await codeOf({ ticket: over })).toBe('INVITE_EXPIRED');
+  expect(await codeOf({ ticket: over, voucher: (each) => letsIn(each, 999) })).toBeNull();
+  expect(await codeOf({ ticket: over, voucher: (each) => letsIn(each, 1_001) })).toBe(
+    'INVITE_EXPIRED',
+  );
+  const byNobody = (each: Admission): Message => {
+    return { ...letsIn(each, 999), author: createIdentity().publicKey };
+  };
+  expect(await codeOf({ ticket: over, voucher: byNobody })).toBe('INVITE_EXPIRED');
+  const ofAnother = (): Message => letsIn(useTicket(over, createIdentity().publicKey), 999);
+  expect(await codeOf({ ticket: over, voucher: ofAnother })).toBe('INVITE_EXPIRED');
+});
+
+test('somebody of the group before it went on is told so only if they were let in', async () => {
+  const door = doorIn({ hasQuorum: true, isCatchingUp: false });
+  const theirs = new Uint8Array(16).fill(3);
+  const inTime = await comes(door, { ticket: ticketBy(founder), theirs });
+  expect(inTime.refusal).toBeNull();
+  // Nobody has let them into this group by that.
+  expect(door.roster.isMember(inTime.admission.who)).toBe(false);
+  const stranger = createIdentity();
+  const { refusal } = await comes(door, { ticket: ticketBy(stranger), theirs });
+  expect(refusal?.code).toBe('NOT_INVITED');
+});
+
+test('whoever has gone on is believed by those who have never met them only if members have let them in', () => {
+  const door = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const { roots } = testGroup;
+  const newcomer = createIdentity().publicKey;
+  const isBelieved = (ticket: Ticket): boolean => {
+    const way = [useTicket(ticket, newcomer)];
+    const shown = encodeCredentials({ kind: 'member', roots, seq: 2, way });
+    return door.isBranchOfMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
+  };
+  const ticket = ticketBy(founder);
+  expect(isBelieved(ticket)).toBe(true);
+  expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
+  expect(door.isBranchOfMember(newcomer, encodeRoots(roots))).toBe(false);
+  // The group has taken the invite back after somebody had joined with it.
+  const other = createIdentity().publicKey;
+  door.noteFinal({ ...letsIn(useTicket(ticket, other), 1), seq: 2 });
+  const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
+  door.noteFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
+  expect(isBelieved(ticket)).toBe(false);
+});
+
+test('a long chain of invites is not looked at', async () => {
+  const door = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
+  const way = members
+    .slice(1)
+    .map((who, i) => useTicket(ticketBy(members[i] as Identity), who.publicKey));
+  const outcomeOf = async (length: number) => {
+    const key = members[length]?.publicKey as string;
+    const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
+    const { id: group, roots } = testGroup;
+    const credentials = { kind: 'member', roots, seq: 0, way: way.slice(0, length) } as const;
+    return door.judge({ peer, credentials, knock: group, group, theirs: group });
+  };
+  expect(await outcomeOf(16)).toBeNull();
+  expect((await outcomeOf(17))?.code).toBe('WAIT');
+});

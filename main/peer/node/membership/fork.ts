@@ -1,0 +1,170 @@
+/**
+ * How a group goes on without members who never come back. One member decides it. From then on the group has another id,
+ * and a list of voters with that member alone; whoever comes along is listed like a newcomer. The history stays as it is,
+ * and so do its numbers. Messages that had no final number wait for one in the new group.
+ *
+ * Nothing here is done while a peer runs: its data are changed between two openings.
+ */
+import type { Seq } from '../../../../shared/model.ts';
+import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
+import { knownInBranch } from '../../../../shared/protocol/membership/known-peers.ts';
+import { goOnAlone } from '../../../../shared/protocol/membership/membership.ts';
+import type { DurableState, WriteOp } from '../../../../shared/protocol/ready.ts';
+import { bytesEqual, type Entry, messageOf } from '../../../../shared/protocol/types.ts';
+import { recordId } from '../../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import {
+  branchBytes,
+  decodeRoots,
+  encodeRoots,
+  formerOf,
+  type Group,
+  groupOf,
+  readRoots,
+} from '../../keys/group-id.ts';
+import { identityWith, random, verifySignature } from '../../keys/identity.ts';
+import { chainHash } from '../../record/verification.ts';
+import type { EntryRange, LogStore } from '../../storage/log-store.ts';
+import { wallNow } from '../../clock.ts';
+
+/** How to go on. */
+export type GoingOn =
+  /** Without the others, as the first. */
+  | { readonly kind: 'alone' }
+  /** With a group that has gone on; `roots` are what it is made of, as one of its members has shown them. */
+  | { readonly kind: 'along'; readonly roots: Uint8Array };
+
+/** What somebody has decided; null if they want to come along, and no member has shown with what. */
+export function decisionOf(how: GoingOn['kind'], shown: Uint8Array | null): GoingOn | null {
+  if (how === 'alone') return { kind: how };
+  return shown === null ? null : { kind: how, roots: shown };
+}
+
+/** Entries that are read at once. */
+const READ_BYTES = 1024 * 1024;
+
+/** Changes the data of a peer that does not run yet; the error says in words why they stay as they are. */
+export async function goOn(store: LogStore, how: GoingOn): Promise<Result<null, string>> {
+  const { durable, facts, group } = store.stored;
+  const roots = group === null ? null : decodeRoots(group.roots);
+  if (group === null || durable === null || facts === null || roots === null) {
+    return err('this peer belongs to no group');
+  }
+  const present = groupOf(roots);
+  const next =
+    how.kind === 'alone'
+      ? branchAt(present, durable, facts.privateKey)
+      : alongWith(present, how.roots);
+  if (!next.ok) return next;
+  const { branch } = next.value.roots;
+  if (branch === null) return err('that group has not gone on');
+  const keep = Math.min(durable.mark, branch.from - 1, (roots.branch?.from ?? Infinity) - 1);
+  const hash = await hashAt(store, durable, keep);
+  if (keep === branch.from - 1 && (hash === null || !bytesEqual(hash, branch.hash))) {
+    return err('the history here is another one');
+  }
+  const self = identityWith(facts.privateKey).publicKey;
+  const first =
+    how.kind === 'alone' && hash !== null
+      ? [
+          firstList(
+            { id: facts.selfId, key: self, name: facts.name, address: '' },
+            branch.from,
+            durable,
+            hash,
+          ),
+        ]
+      : [];
+  const lists = await entriesOf(store, { from: 1, to: keep, only: 'voters' });
+  const later = await entriesOf(store, { from: keep + 1, to: Infinity });
+  const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
+  const ops: readonly WriteOp[] = [
+    { kind: 'add-pending', messages, at: 'front' },
+    { kind: 'cut', after: keep },
+    ...first.flatMap((entry): WriteOp[] => [
+      { kind: 'promise', epoch: entry.epoch },
+      { kind: 'append', entries: [entry] },
+      { kind: 'mark', seq: entry.seq },
+    ]),
+    ...knownInBranch(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
+  ];
+  await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
+  // The new group's history is this folder's by definition.
+  if (how.kind === 'alone' && facts.stale) await store.saveFacts({ ...facts, stale: null });
+  return ok(null);
+}
+
+function branchAt(
+  present: Group,
+  { mark, tail, tailPrev }: DurableState,
+  privateKey: Uint8Array,
+): Result<Group, string> {
+  const maker = identityWith(privateKey);
+  const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
+  const { roots } = present;
+  const former = [...(roots.branch?.former ?? []), formerOf(present)];
+  const branch = { from: mark + 1, hash, former, by: maker.publicKey };
+  const signature = maker.sign(branchBytes(branch));
+  return ok(groupOf({ ...roots, branch: { ...branch, signature } }));
+}
+
+function alongWith(present: Group, shown: Uint8Array): Result<Group, string> {
+  const next = branchIn(present, shown);
+  return next === null ? err('that is no group with the same history') : ok(next);
+}
+
+/**
+ * The group that a peer has shown when this one asked for it under an earlier id; null if it is none with this
+ * history.
+ */
+export function branchIn(present: Group, shown: Uint8Array): Group | null {
+  const r = new ByteReader(shown);
+  const roots = readRoots(r);
+  if (r.error !== null || roots.branch === null) return null;
+  const { branch } = roots;
+  const next = groupOf(roots);
+  const isSame = bytesEqual(next.origin, present.origin) && !bytesEqual(next.id, present.id);
+  return isSame && verifySignature(branch.by, branchBytes(branch), branch.signature) ? next : null;
+}
+
+function firstList(
+  self: Parameters<typeof goOnAlone>[0],
+  seq: Seq,
+  { promised }: DurableState,
+  before: Uint8Array,
+): Entry {
+  const [id, sentAt] = [recordId(wallNow(), random(32)), wallNow()];
+  return goOnAlone(self, {
+    id,
+    sentAt,
+    chainHash,
+    groupHash: before,
+    seq,
+    number: promised.number + 1,
+  });
+}
+
+async function hashAt(
+  store: LogStore,
+  durable: DurableState,
+  seq: Seq,
+): Promise<Uint8Array | null> {
+  if (seq === durable.tailPrev.position.seq) return durable.tailPrev.hash;
+  const [entry] = await store.readEntries({ from: seq, to: seq, bytesMax: READ_BYTES });
+  return entry?.hash ?? null;
+}
+
+/** All of these, however many they are. */
+export async function entriesOf(
+  store: LogStore,
+  range: Omit<EntryRange, 'bytesMax'>,
+): Promise<readonly Entry[]> {
+  const found: Entry[] = [];
+  for (let { from } = range; ;) {
+    const entries = await store.readEntries({ ...range, from, bytesMax: READ_BYTES });
+    const last = entries.at(-1);
+    if (last === undefined) return found;
+    for (const entry of entries) found.push(entry);
+    from = last.seq + 1;
+  }
+}

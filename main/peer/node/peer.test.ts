@@ -1,0 +1,477 @@
+/**
+ * The shell around the core: what a founder keeps first, the end of a disk, at the start and later, and
+ * what is told of old entries after a restart.
+ */
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { must } from '../../../shared/assert.ts';
+import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts';
+import { saidIn } from '../../../shared/record/payload.ts';
+import { ok } from '../../../shared/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
+import { memoryFolder, openMemoryLogStore } from '../storage/memory-log-store.ts';
+import type { InviteStore } from '../keys/invite-store.ts';
+import type { PeerOptions } from './peer-options.ts';
+import { openPeer, type Peer } from './peer.ts';
+
+const full: NodeError = { code: 'DISK', message: 'full', fatal: true };
+
+/** A store in memory, and what a test changes of it and of what it tells. */
+interface Disk {
+  readonly folder?: ReturnType<typeof memoryFolder>;
+  readonly change?: (store: LogStore, handlers: StoreHandlers) => Partial<LogStore>;
+  readonly persisted?: (upTo: number, handlers: StoreHandlers) => void;
+}
+
+/** A founder on a disk in memory. */
+function optionsOn({ folder = memoryFolder(), change, persisted }: Disk, port = 0): PeerOptions {
+  return {
+    data: '',
+    id: 1,
+    host: '127.0.0.1',
+    port,
+    seeds: [],
+    invite: null,
+    code: null,
+    name: null,
+    inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
+    openStore: ({ tail, handlers }) => {
+      const store = openMemoryLogStore(folder, tail, {
+        ...handlers,
+        persisted: (upTo) => (persisted ?? handlers.persisted)(upTo, handlers),
+      });
+      return Promise.resolve(ok({ ...store, ...change?.(store, handlers) }));
+    },
+    log: createLogger({ level: 'error', write: () => {} }),
+  };
+}
+
+/** The link of a new invite, for anybody. */
+async function inviteBy(peer: Peer): Promise<string> {
+  const made = await peer.belonging.makeInvite({ until: 0, uses: 0 });
+  return (made.ok ? made.value.link : null) ?? '';
+}
+
+/** Whether something listens there. */
+function answers(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host, port });
+    socket.once('error', () => resolve(false));
+    socket.once('connect', () => {
+      socket.destroy();
+      resolve(true);
+    });
+  });
+}
+
+/** The port on which this process can listen for a moment, `0` being any; null if it cannot. */
+function canListen(port: number): Promise<number | null> {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.once('error', () => resolve(null));
+    server.listen(port, '127.0.0.1', () => {
+      const address = server.address();
+      const bound = typeof address === 'object' ? (address?.port ?? null) : null;
+      server.close(() => resolve(bound));
+    });
+  });
+}
+
+test.runIf(process.platform === 'linux')(
+  'a peer that opens late listens for its own computer until somebody is invited',
+  async () => {
+    const folder = memoryFolder();
+    // On Linux every address that begins like this belongs to the computer itself.
+    const options = { ...optionsOn({ folder }), host: '127.0.0.2', opensLate: true };
+    const open = async (): Promise<{ peer: Peer; port: number; place: string }> => {
+      const events: NodeEvent[] = [];
+      const opened = await openPeer(options, (event) => void events.push(event));
+      const ready = await vi.waitFor(() => {
+        return must(
+          events.find((event) => event.kind === 'ready'),
+          'it is ready',
+        );
+      });
+      return {
+        peer: must(opened.ok ? opened.value : null, 'it opens'),
+        port: ready.port,
+        place: ready.host,
+      };
+    };
+    const first = await open();
+    expect(first.place).toBe('127.0.0.2');
+    expect(
+      await Promise.all([answers('127.0.0.1', first.port), answers('127.0.0.2', first.port)]),
+    ).toEqual([true, false]);
+    expect(await inviteBy(first.peer)).toContain(`127.0.0.2:${first.port}`);
+    expect(await answers('127.0.0.2', first.port)).toBe(true);
+    await first.peer.close();
+    const second = await open();
+    expect(await answers('127.0.0.2', second.port)).toBe(true);
+    await second.peer.close();
+  },
+);
+
+test('what the store has made durable is accepted, also when it fails right after', async () => {
+  const events: NodeEvent[] = [];
+  let peer: Peer | null = null;
+  let sent = false;
+  /** The write that stores the message; after it the disk fails. */
+  let last = Infinity;
+  const options = optionsOn({
+    change: (memory) => ({
+      write: (write) => {
+        if (write.ops.some(({ kind }) => kind === 'add-pending')) last = write.number;
+        memory.write(write);
+      },
+    }),
+    persisted: (upTo, handlers) => {
+      handlers.persisted(upTo);
+      if (upTo >= last) handlers.failed(full);
+    },
+  });
+  await new Promise<void>((resolve) => {
+    const onEvent = (event: NodeEvent): void => {
+      events.push(event);
+      if (event.kind === 'closed') resolve();
+      if (event.kind === 'status' && event.status.established && !sent) {
+        sent = true;
+        peer?.speech.send('the last words', 7);
+      }
+    };
+    void openPeer(options, onEvent).then((opened) => {
+      if (opened.ok) peer = opened.value;
+    });
+  });
+  const told = events.flatMap((event) => {
+    if (event.kind === 'accepted') return [`accepted ${String(event.ref)}`];
+    return event.kind === 'error' ? [`error ${event.error.code} ${String(event.ref)}`] : [];
+  });
+  expect(told).toEqual(['accepted 7', 'error DISK undefined']);
+});
+
+test.each(['its identity', 'its place', 'its group'])(
+  'a disk that refuses %s at the start leaves no peer behind',
+  async (what) => {
+    const port = (await canListen(0)) ?? 0;
+    let saves = 0;
+    const change: Disk['change'] = (memory, handlers) => ({
+      saveFacts: async (facts) => {
+        saves += 1;
+        if (what === (saves === 1 ? 'its identity' : 'its place')) handlers.failed(full);
+        else await memory.saveFacts(facts);
+      },
+      saveGroup: async (group, first) => {
+        if (what === 'its group') handlers.failed(full);
+        else await memory.saveGroup(group, first);
+      },
+    });
+    const events: NodeEvent[] = [];
+    const opened = await openPeer(optionsOn({ change }, port), (event) => events.push(event));
+    expect(opened).toEqual({ ok: false, error: full });
+    expect(events).toEqual([]);
+    expect(await canListen(port)).toBe(port);
+  },
+);
+
+test('who belongs to the group is read before anybody can come', async () => {
+  const port = (await canListen(0)) ?? 0;
+  const folder = memoryFolder();
+  const founder = await openPeer(optionsOn({ folder }, port), () => undefined);
+  if (founder.ok) await founder.value.close();
+  const free: (number | null)[] = [];
+  const change: Disk['change'] = (memory) => ({
+    readEntries: async (range) => {
+      free.push(await canListen(port));
+      return memory.readEntries(range);
+    },
+  });
+  const again = await openPeer(optionsOn({ folder, change }, port), () => undefined);
+  expect(new Set(free)).toEqual(new Set([port]));
+  if (again.ok) await again.value.close();
+});
+
+test('the key of a new group is kept before anybody can reach its founder and look for it', async () => {
+  const port = (await canListen(0)) ?? 0;
+  let free: number | null = null;
+  const inviteStore: InviteStore = {
+    put: async () => {
+      free = await canListen(port);
+      return ok(null);
+    },
+    newest: () => Promise.resolve([]),
+  };
+  const opened = await openPeer({ ...optionsOn({}, port), inviteStore }, () => {});
+  if (!opened.ok) throw new Error(opened.error.message);
+  expect(free).toBe(port);
+  await opened.value.close();
+});
+
+test('a group and its people have the names that they were given last, also after a restart', async () => {
+  const folders = [memoryFolder(), memoryFolder()] as const;
+  let told = (): void => {};
+  const open = async (at: 0 | 1, invite: string | null): Promise<Peer> => {
+    const options = {
+      ...optionsOn({ folder: folders[at] }),
+      id: at + 1,
+      invite,
+      groupName: 'Lake',
+    };
+    const opened = await openPeer(options, () => told());
+    if (!opened.ok) throw new Error(opened.error.message);
+    return opened.value;
+  };
+  const until = (peer: Peer, names: readonly string[]): Promise<void> =>
+    new Promise((resolve) => {
+      told = () => {
+        const { groupName, members } = peer.status();
+        if ([groupName, ...members.map(({ name }) => name)].join() === names.join()) resolve();
+      };
+      told();
+    });
+  const ada = await open(0, null);
+  await until(ada, ['Lake', 'peer_1']);
+  const ben = await open(1, await inviteBy(ada));
+  await until(ben, ['Lake', 'peer_1', 'peer_2']);
+  expect(await ada.speech.nameSelf({ name: 'Ada' })).toMatchObject({ ok: true });
+  await until(ben, ['Lake', 'Ada', 'peer_2']);
+  expect(await ben.speech.nameSelf({ name: '\n' })).toMatchObject({
+    ok: false,
+    error: { code: 'BAD_COMMAND' },
+  });
+  await ada.leave();
+  // Nothing becomes final with one of two.
+  void ben.speech.nameGroup({ name: 'Lake weekend' });
+  await until(ben, ['Lake weekend', 'Ada', 'peer_2']);
+  await ben.close();
+  const again = await open(1, null);
+  await until(again, ['Lake weekend', 'Ada', 'peer_2']);
+  await again.close();
+  expect(folders[0].facts?.name).toBe('Ada');
+  // Another name at a start is said at once, though no list with it can become final.
+  const bea = await openPeer({ ...optionsOn({ folder: folders[1] }), id: 2, name: 'Bea' }, () =>
+    told(),
+  );
+  if (!bea.ok) throw new Error(bea.error.message);
+  await until(bea.value, ['Lake weekend', 'Ada', 'Bea']);
+  await bea.value.close();
+});
+
+test('a message that is about to be deleted gets no other text', async () => {
+  const opened = await openPeer(optionsOn({}), () => undefined);
+  if (!opened.ok) throw new Error(opened.error.message);
+  const { speech } = opened.value;
+  const said = await speech.sendMessage('The pin is 1234');
+  const id = said.ok ? said.value : '';
+  const deletion = speech.deleteMessage({ message: id });
+  expect(await speech.editMessage({ message: id, text: 'The pin is 9876' })).toMatchObject({
+    ok: false,
+    error: { code: 'BAD_COMMAND' },
+  });
+  expect(await deletion).toMatchObject({ ok: true });
+  await opened.value.close();
+});
+
+test('whoever has left for good is back only in the app, and nobody sends a message without a text', async () => {
+  const folder = memoryFolder();
+  const opened = await openPeer(optionsOn({ folder }), () => undefined);
+  if (!opened.ok) throw new Error(opened.error.message);
+  const { speech } = opened.value;
+  expect(await speech.sendMessage('')).toMatchObject({ error: { code: 'BAD_COMMAND' } });
+  await opened.value.leave('for-good');
+  const again = await openPeer(optionsOn({ folder }), () => undefined);
+  expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
+  const inApp = await openPeer({ ...optionsOn({ folder }), readsOn: true }, () => undefined);
+  expect(inApp.ok).toBe(true);
+  if (inApp.ok) await inApp.value.close();
+});
+
+test('somebody who was removed can go on reading, and says nothing any more', async () => {
+  const ada = await openPeer({ ...optionsOn({}), id: 9 }, () => {});
+  if (!ada.ok) throw new Error(ada.error.message);
+  const invite = await inviteBy(ada.value);
+  let hears = (_event: NodeEvent): void => {};
+  const removed = new Promise<NodeEvent>((resolve) => {
+    hears = resolve;
+  });
+  const folder = memoryFolder();
+  const options = { ...optionsOn({ folder }), id: 2, readsOn: true };
+  const eve = await openPeer({ ...options, invite }, (event) => {
+    if (event.kind !== 'status') return;
+    const self = event.status.members.find(({ key }) => key === event.status.key);
+    if (self?.voter === true) void ada.value.belonging.removeMember({ who: self.key });
+    if (self?.removed === true) hears(event);
+  });
+  if (!eve.ok) throw new Error(eve.error.message);
+  expect(await removed).toMatchObject({
+    status: { leader: null, members: [{ removedBy: ada.value.status().key }, { id: 9 }] },
+  });
+  expect(await eve.value.speech.sendMessage('Why?')).toMatchObject({ ok: false });
+  expect(await eve.value.history.entries(1, 1)).toHaveLength(1);
+  await eve.value.leave();
+  await ada.value.close();
+  // It knows that also when nobody is there to say it.
+  const again = await openPeer(options, () => {});
+  const members = again.ok ? again.value.status().members : [];
+  expect(members[0]).toMatchObject({ id: 2, removed: true });
+  if (again.ok) await again.value.close();
+});
+
+test.each([false, true])(
+  'the link of somebody who is removed ends, and the other open ones if that is asked for: %s',
+  async (endsInvites) => {
+    let told = (_status: NodeStatus): void => {};
+    const ada = await openPeer({ ...optionsOn({}), id: 9 }, (event) => {
+      if (event.kind === 'status') told(event.status);
+    });
+    if (!ada.ok) throw new Error(ada.error.message);
+    const { belonging } = ada.value;
+    const invite = await inviteBy(ada.value);
+    await inviteBy(ada.value);
+    await belonging.makeInvite({ until: 1, uses: 0 });
+    const isOver = new Promise<void>((resolve) => {
+      let isAsked = false;
+      told = ({ members }) => {
+        const eve = members.find(({ id, voter }) => id === 2 && voter);
+        if (eve?.removed === true) resolve();
+        else if (eve !== undefined && !isAsked) {
+          isAsked = true;
+          void belonging.removeMember({ who: eve.key, endsInvites });
+        }
+      };
+    });
+    const eve = await openPeer({ ...optionsOn({}), id: 2, invite }, () => {});
+    if (!eve.ok) throw new Error(eve.error.message);
+    await isOver;
+    // The removal holds before it is stored, and the rest soon after it.
+    const areRevoked = () => belonging.invites().map(({ isRevoked }) => isRevoked);
+    await expect.poll(areRevoked).toEqual([true, endsInvites, false]);
+    await eve.value.close();
+    await ada.value.close();
+  },
+);
+
+test('what an app can read is known to the others, also while its user is away', async () => {
+  /** The first release says nothing of itself. */
+  const [old, polls] = [{ features: 0 }, 1 << 5];
+  const open = async (options: Partial<PeerOptions>, disk: Disk): Promise<Peer> => {
+    const opened = await openPeer({ ...optionsOn(disk), ...options }, () => {});
+    if (!opened.ok) throw new Error(opened.error.message);
+    return opened.value;
+  };
+  const [adas, bens] = [{ folder: memoryFolder() }, { folder: memoryFolder() }];
+  let ada = await open({ id: 9, ...old }, adas);
+  const bensInStatus = (): unknown => ada.status().members.find(({ id }) => id === 2)?.features;
+  const told = async (): Promise<readonly unknown[]> =>
+    (await ada.history.entries(1, 1_000)).flatMap(({ body, kind }) => {
+      const said = kind === 'message' ? saidIn(body) : null;
+      return said?.kind === 'features' ? [said.features] : [];
+    });
+  const later = { id: 2, features: polls };
+  let ben = await open({ ...later, invite: await inviteBy(ada) }, bens);
+  await expect.poll(told).toEqual([polls]);
+  expect(bensInStatus()).toBe(polls);
+  await ben.leave();
+  await ada.close();
+  ada = await open({ id: 9, ...old }, adas);
+  expect(bensInStatus()).toBe(polls);
+  // Ben goes back to an app that can't read them.
+  ben = await open({ id: 2, ...old }, bens);
+  await expect.poll(told).toEqual([polls, 0]);
+  expect(bensInStatus()).toBeUndefined();
+  await ben.leave();
+  ben = await open({ id: 2, ...old }, bens);
+  await expect.poll(() => ben.status().established).toBe(true);
+  const { commit } = ada.status();
+  await ben.speech.sendMessage('I am back');
+  await expect.poll(() => ada.status().commit).toBeGreaterThan(commit);
+  // Nothing has changed since, so nothing is said.
+  expect(await told()).toEqual([polls, 0]);
+  await ben.leave();
+  await ada.close();
+});
+
+test('an invite leads to others as well, also while they are away', async () => {
+  let told = (): void => {};
+  const founder = await openPeer(optionsOn({}), () => told());
+  if (!founder.ok) throw new Error(founder.error.message);
+  const until = (voters: number): Promise<void> =>
+    new Promise((resolve) => {
+      told = () => {
+        if (founder.value.status().voters.length === voters) resolve();
+      };
+      told();
+    });
+  await until(1);
+  const invite = await inviteBy(founder.value);
+  const joiner = await openPeer({ ...optionsOn({}), id: 2, invite }, () => {});
+  if (!joiner.ok) throw new Error(joiner.error.message);
+  await until(2);
+  await joiner.value.leave();
+  await until(1);
+  expect(founder.value.belonging.invites().at(-1)?.link).toMatch(/&seed=1:.*&seed=2:/);
+  await founder.value.close();
+});
+
+test('an address in an invite where another group answers is passed over', async () => {
+  const groups = [];
+  for (const name of ['another', 'the one']) {
+    const founder = await openPeer({ ...optionsOn({}), groupName: name }, () => {});
+    if (!founder.ok) throw new Error(founder.error.message);
+    groups.push(founder.value);
+  }
+  const [another = '', theOne = ''] = await Promise.all(groups.map(inviteBy));
+  const [seed = ''] = /&seed=[^&]*/.exec(another) ?? [];
+  const invite = theOne.replace('&seed=', `${seed}&seed=`);
+  const events: NodeEvent[] = [];
+  const joined = new Promise<void>((resolve) => {
+    void openPeer({ ...optionsOn({}), id: 2, invite }, (event) => {
+      events.push(event);
+      if (event.kind === 'ready' || event.kind === 'closed') resolve();
+    }).then((opened) => opened.ok && groups.push(opened.value));
+  });
+  await joined;
+  expect(events.map(({ kind }) => kind)).toContain('ready');
+  for (const peer of groups) await peer.close();
+});
+
+test('nothing stays of a file whose text is too long', async () => {
+  const data = mkdtempSync(join(tmpdir(), 'lockstep-peer-'));
+  const opened = await openPeer({ ...optionsOn({}), data }, () => undefined);
+  if (!opened.ok) throw new Error(opened.error.message);
+  const { files, speech } = opened.value;
+  const intake = await files.take();
+  await intake?.add(Buffer.from('photo'));
+  const digest = (await intake?.end()) ?? '';
+  const media = { media: 'file', width: 0, height: 0, preview: new Uint8Array(0) } as const;
+  const file = { ...media, digest, size: 5, name: 'photo' };
+  const text = 'x'.repeat(100_000);
+  expect(await speech.sendFile(file, { text })).toMatchObject({ error: { code: 'TOO_LONG' } });
+  expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);
+  await opened.value.close();
+  rmSync(data, { recursive: true });
+});
+
+test('a reaction is one emoji, and a message is found by its id as soon as it is stored', async () => {
+  const opened = await openPeer(optionsOn({}), () => undefined);
+  if (!opened.ok) throw new Error(opened.error.message);
+  const { history, speech } = opened.value;
+  const said = await speech.sendMessage('Who rows?');
+  const message = said.ok ? said.value : '';
+  const outcomes = ['👍', '👩🏽‍💻', '🇩🇪', '1️⃣', '👍👍', '👍🎉', '🇩🇪🇫🇷', 'ok'].map((emoji) =>
+    speech.react({ message, emoji, isOn: true }).then(({ ok: isAccepted }) => isAccepted),
+  );
+  const one = [true, true, true, true];
+  expect(await Promise.all(outcomes)).toEqual([...one, ...one.map((is) => !is)]);
+  // The first release allowed it.
+  expect(await speech.react({ message, emoji: '👍👍', isOn: false })).toMatchObject({ ok: true });
+  expect(await history.find(message)).toMatchObject({ id: message });
+  const other = `${message.slice(0, -1)}${message.endsWith('0') ? 1 : 0}`;
+  expect([await history.find(other), history.mayCome(other)]).toEqual([null, false]);
+  expect(history.mayCome(`ffff${message.slice(4)}`)).toBe(true);
+  await opened.value.close();
+});

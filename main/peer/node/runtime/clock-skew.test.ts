@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { ClockCheck } from './clock-skew.ts';
+
+const DAY = 86_400_000;
+
+test('a clock is wrong if two others agree that it is, and that is told once', () => {
+  const check = new ClockCheck();
+  expect(check.note('ada', 5 * DAY, 0)).toBeNull();
+  expect(check.note('ben', 5 * DAY + 2_000, 0)).toBe(5 * DAY + 2_000);
+  expect(check.note('cleo', 5 * DAY, 0)).toBeNull();
+  // It was set right, and is wrong again.
+  expect(check.note('ada', 5 * DAY, 5 * DAY)).toBeNull();
+  expect(check.note('ben', 5 * DAY, 5 * DAY)).toBeNull();
+  expect(check.note('cleo', 5 * DAY, 5 * DAY)).toBeNull();
+  check.note('ada', 9 * DAY, 5 * DAY);
+  expect(check.note('ben', 9 * DAY, 5 * DAY)).toBe(4 * DAY);
+});
+
+test('whoever has a wrong clock tells nobody else that theirs is', () => {
+  const check = new ClockCheck();
+  for (const who of ['ada', 'ben', 'cleo']) expect(check.note(who, 1_000, 0)).toBeNull();
+  expect(check.note('dan', 9 * DAY, 0)).toBeNull();
+  expect(check.note('eve', 9 * DAY, 0)).toBeNull();
+  check.forget('ada');
+  check.forget('ben');
+  expect(check.note('eve', 9 * DAY, 0)).toBe(9 * DAY);
+});
+
+test('the clock of a newcomer counts as soon as they are a member', () => {
+  const check = new ClockCheck();
+  check.note('ada', 5 * DAY, 0);
+  expect(check.note('ben', 5 * DAY, 0, false)).toBeNull();
+  expect(check.note('cleo', 5 * DAY, 0, false)).toBeNull();
+  expect(check.count(() => true)).toBeNull();
+  check.forget('cleo');
+  expect(check.count((who) => who === 'cleo')).toBe(5 * DAY);
+  expect(check.count(() => false)).toBeNull();
+});
+
+const HOUR = 3_600_000;
+
+test('of two people each takes their own clock for the right one', () => {
+  const check = new ClockCheck();
+  check.note('ada', -3 * HOUR, 0);
+  expect(check.all('me', 100)).toEqual({ now: 100, ahead: { me: 0, ada: -3 * HOUR } });
+  // What they wrote before they went may still come.
+  check.forget('ada');
+  expect(check.all('me', 100).ahead).toMatchObject({ ada: -3 * HOUR });
+});
+
+test('with others who agree, it is known whose clock is wrong', () => {
+  const check = new ClockCheck();
+  check.note('ada', 3 * HOUR, 0);
+  check.note('ben', 3 * HOUR + 2_000, 0);
+  check.note('cleo', 5_000, 0, false);
+  const { ahead, now } = check.all('me', 100);
+  expect(now).toBe(3 * HOUR + 100);
+  expect(ahead).toEqual({ ada: 0, ben: 0, cleo: 5_000 - 3 * HOUR, me: -3 * HOUR });
+});
+
+test('a clock that somebody sets is noticed once, and nothing is made of other clocks until they are heard again', () => {
+  const check = new ClockCheck();
+  check.note('ada', -3 * HOUR, 0);
+  const looks = [0, 1_000, 3 * HOUR, 3 * HOUR + 500].map((own, steady) =>
+    check.hasJumped(own, steady),
+  );
+  expect(looks).toEqual([false, false, true, false]);
+  expect(check.all('me', 0).ahead).toEqual({ me: 0 });
+});
+
+test('the fastest clock is a member’s, also one who has left, and never a newcomer’s', () => {
+  const check = new ClockCheck();
+  check.note('ada', 60_000, 0);
+  check.note('ben', -DAY, 0);
+  check.note('cleo', 9 * DAY, 0, false);
+  expect(check.fastest()).toBeNull();
+  check.note('dan', 2 * DAY, 0);
+  check.note('eve', DAY, 0);
+  for (const who of ['cleo', 'dan']) check.forget(who);
+  expect(check.fastest()).toEqual({ who: 'dan', aheadMs: 2 * DAY });
+});

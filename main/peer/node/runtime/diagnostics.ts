@@ -1,0 +1,194 @@
+/**
+ * Finds out why peers do not reach each other, in both directions: it tries the places of those who are not linked, and lets
+ * somebody who is linked call this computer.
+ */
+import type { Answer, Finding } from '../../../../shared/diagnostics/findings.ts';
+import { belongs, type PeerId, type PeerKey } from '../../../../shared/model.ts';
+import type { Presence } from '../../../../shared/protocol/presence.ts';
+import {
+  type Address,
+  dhtKeyOf,
+  formatAddress,
+  isElsewhere,
+  isForItself,
+  isOwn,
+  parseAddressList,
+} from '../../network/addresses.ts';
+import { examine } from '../../../platform/network/port-probe.ts';
+import { commandToLetIn } from '../../../platform/network/firewall.ts';
+import type { Parts } from '../parts.ts';
+
+/** People whose addresses one test tries at most: each address takes a few seconds. */
+const TRIED_MAX = 12;
+
+/** How long somebody who calls this computer may take: longer than one try. */
+const CALL_MS = 7_000;
+
+/**
+ * This peer calls one member within so many milliseconds. A member can name any address as its own, and so let others call
+ * a computer that has nothing to do with the group.
+ */
+const CALLS_APART_MS = 3_000;
+
+/** The answer that says most about a computer comes first. */
+const TELLING: readonly Answer[] = [
+  'answers',
+  'not-running',
+  'other-program',
+  'kept-away',
+  'silent',
+  'other-network',
+  'behind-router',
+  'no-name',
+  'for-itself',
+];
+
+type Needs = Pick<Parts, 'checked' | 'listening' | 'ownLinks' | 'show' | 'status'>;
+
+/** Somebody who is not linked. */
+interface Missed {
+  /** Null if nobody knows yet what they are called. */
+  readonly who: string | null;
+  readonly address: string;
+}
+
+/** A computer that listens for itself only tells others an address that leads them to their own. */
+export async function answerAt(place: Address, listening: Address | null): Promise<Answer> {
+  // Many homes have the same addresses, and this peer would answer itself.
+  const isThisPeer = listening !== null && isOwn(place, listening);
+  const answer = isThisPeer ? 'other-network' : await examine(place);
+  return isForItself(place) && answer !== 'answers' ? 'for-itself' : answer;
+}
+
+/** The addresses of each computer, whose peer has the id in front of them. One without an id stands for itself. */
+export function computersOf(seeds: readonly string[]): readonly string[] {
+  const byComputer = new Map<string, string[]>();
+  for (const seed of seeds) {
+    const id = /^\d+(?=:.*:)/.exec(seed)?.[0] ?? seed;
+    const address = parseAddressList(seed).map(formatAddress).join();
+    byComputer.set(id, [...(byComputer.get(id) ?? []), address]);
+  }
+  return [...byComputer.values()].map((addresses) => addresses.join());
+}
+
+export class Ways {
+  readonly #peer: Needs;
+  /** When this peer last called a member that asked for it. */
+  #calledAt = -Infinity;
+  #called: ((isReached: boolean) => void) | null = null;
+
+  constructor(peer: Needs) {
+    this.#peer = peer;
+  }
+
+  /** Tests all ways. It takes a few seconds. */
+  async test(): Promise<readonly Finding[]> {
+    await this.#peer.ownLinks.openUp();
+    const { anywhere, role } = this.#peer.status();
+    const missed = role === 'joining' ? this.#seeds() : this.#absent();
+    const [inward, ...outward] = await Promise.all([
+      this.#inward(),
+      ...missed.slice(0, TRIED_MAX).map((each) => this.#outward(each)),
+    ]);
+    const isFar = outward.some(
+      (finding) =>
+        finding.kind === 'not-linked' &&
+        (finding.answer === 'other-network' || finding.answer === 'behind-router'),
+    );
+    return [
+      ...(missed.length === 0 && role !== 'joining' ? [this.#company()] : outward),
+      ...inward,
+      ...(anywhere === 'blocked' ? [{ kind: 'no-udp' } as const] : []),
+      ...(anywhere === 'off' && isFar ? [{ kind: 'elsewhere-off' } as const] : []),
+    ];
+  }
+
+  /** What members say to each other for this test; false for any other presence. */
+  take(who: PeerKey, presence: Presence): boolean {
+    if (presence.kind === 'call-me') void this.#call(who);
+    else if (presence.kind === 'called') this.#called?.(presence.isReached);
+    else return false;
+    return true;
+  }
+
+  /** Nobody is missed. */
+  #company(): Finding {
+    const { id, members } = this.#peer.status();
+    const isAlone = members.every((member) => member.id === id || !belongs(member));
+    return { kind: isAlone ? 'alone' : 'all-linked' };
+  }
+
+  #seeds(): readonly Missed[] {
+    return computersOf(this.#peer.checked.seeds).map((address) => ({ who: null, address }));
+  }
+
+  #absent(): readonly Missed[] {
+    const { id, members, peers } = this.#peer.status();
+    const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
+    return members
+      .filter((member) => member.id !== id && !linked.has(member.id) && member.departed !== true)
+      .filter(({ address }) => address !== '')
+      .map(({ address, name }) => ({ who: name, address }));
+  }
+
+  async #outward({ address, who }: Missed): Promise<Finding> {
+    const places = parseAddressList(address).filter((place) => dhtKeyOf(place) === null);
+    const answers = await Promise.all(
+      places.map(async (place) => ({
+        place: formatAddress(place),
+        answer: await answerAt(place, this.#peer.listening()),
+      })),
+    );
+    const [best] = answers.toSorted(
+      (a, b) => TELLING.indexOf(a.answer) - TELLING.indexOf(b.answer),
+    );
+    const isNear = best !== undefined && TELLING.indexOf(best.answer) <= TELLING.indexOf('silent');
+    const isSought = isElsewhere(address) && this.#peer.status().anywhere === 'on';
+    if (best === undefined || (isSought && !isNear)) {
+      return { kind: 'not-found', who: who ?? address };
+    }
+    const all = answers.length > 1 && { places: answers.map(({ place }) => place) };
+    return { kind: 'not-linked', who: who ?? best.place, ...best, ...all };
+  }
+
+  /** Whether others reach this computer. */
+  async #inward(): Promise<readonly Finding[]> {
+    const listening = this.#peer.listening();
+    if (listening === null) return [];
+    const { address, port } = listening;
+    if (parseAddressList(address).every(isForItself)) {
+      return [{ kind: 'only-here' }];
+    }
+    const { farLinks, peers } = this.#peer.status();
+    const far = new Set(farLinks.map(({ to }) => to));
+    // Somebody in another network calls in vain, however open this computer is.
+    const friend = peers.find(({ connected, id }) => connected && !far.has(id));
+    const isReached = friend === undefined ? null : await this.#letCall(friend.id);
+    if (isReached === true) return [{ kind: 'called' }];
+    const kind = isReached === null ? 'nobody-to-call' : 'not-called';
+    return [{ kind, port, command: commandToLetIn(port) }];
+  }
+
+  /** Null if no answer comes. */
+  async #letCall(friend: PeerId): Promise<boolean | null> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(null), CALL_MS);
+      this.#called = (isReached) => {
+        clearTimeout(timer);
+        resolve(isReached);
+      };
+      this.#peer.show({ kind: 'call-me' }, friend);
+    });
+  }
+
+  /** Calls a member at the places where it says that it listens, and at no others. */
+  async #call(who: PeerKey): Promise<void> {
+    const member = this.#peer.status().members.find(({ key }) => key === who);
+    const now = performance.now();
+    if (member === undefined || now - this.#calledAt < CALLS_APART_MS) return;
+    this.#calledAt = now;
+    const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
+    const answers = await Promise.all(places.map((place) => examine(place)));
+    this.#peer.show({ kind: 'called', isReached: answers.includes('answers') }, member.id);
+  }
+}

@@ -1,0 +1,160 @@
+/** Who can stop a peer, and who is not let in. */
+import { describe, expect, test } from 'vitest';
+import { keyOf, memberOf } from '../../../../shared/protocol/testing/entries.ts';
+import type { NodeError } from '../../../../shared/model.ts';
+import type { KnownPeer, LinkedPeer } from '../../../../shared/protocol/ready.ts';
+import {
+  endingOf,
+  type Judgement,
+  mayStop,
+  refusalFor,
+  type Standing,
+  versionError,
+} from './refusals.ts';
+import type { LinkRefused, RefusalCode } from '../../network/connections.ts';
+
+/** All members who answer say so, and their word counts. */
+const sure: Judgement = { counts: true, isOver: false, allSayNo: true };
+
+function refused(code: RefusalCode, fields: Partial<LinkRefused> = {}): LinkRefused {
+  return {
+    code,
+    message: 'why',
+    by: 'them',
+    peer: 2,
+    key: keyOf(2),
+    name: 'Ben',
+    promised: null,
+    address: '127.0.0.1:1',
+    seed: false,
+    proven: false,
+    ...fields,
+  };
+}
+
+describe('endingOf', () => {
+  test.each<[string, LinkRefused, Standing, NodeError['code'] | null]>([
+    [
+      'a proven peer says that this is a copy',
+      refused('ID_IN_USE', { proven: true }),
+      'bound',
+      'ID_IN_USE',
+    ],
+    ['a stranger says so', refused('ID_IN_USE'), 'bound', null],
+    [
+      'this peer says so of another',
+      refused('ID_IN_USE', { by: 'us', proven: true }),
+      'bound',
+      null,
+    ],
+    [
+      'a proven peer says rolled back',
+      refused('ROLLED_BACK', { proven: true }),
+      'bound',
+      'ROLLED_BACK',
+    ],
+    [
+      'the id is taken, while joining',
+      refused('ID_TAKEN', { proven: true }),
+      'joining',
+      'ID_TAKEN',
+    ],
+    ['the id is taken, as a member', refused('ID_TAKEN', { proven: true }), 'bound', null],
+    ['nobody knows whose the id is', refused('ID_CLASH', { proven: true }), 'joining', 'ID_TAKEN'],
+    ['the same, for one on a list', refused('ID_CLASH', { proven: true }), 'listed', null],
+    ['it is bound elsewhere, though', refused('ID_TAKEN', { proven: true }), 'listed', 'ID_TAKEN'],
+    [
+      'a member refuses the invite',
+      refused('INVITE_USED', { seed: true, proven: true }),
+      'joining',
+      'INVITE_USED',
+    ],
+    ['a stranger refuses the invite', refused('INVITE_USED', { seed: true }), 'joining', null],
+    ['a caller with a wrong key', refused('NOT_INVITED', { by: 'us' }), 'joining', null],
+    ['another version, as a member', refused('TOO_OLD', { seed: true }), 'bound', null],
+    [
+      'another version at the seed',
+      refused('TOO_NEW', { seed: true, proven: true }),
+      'joining',
+      'VERSION',
+    ],
+    ['another version, says a stranger', refused('TOO_OLD', { seed: true }), 'joining', null],
+    ['garbage', refused('BAD_FRAME', { seed: true }), 'joining', null],
+  ])('%s', (_what, refusal, standing, code) => {
+    expect(endingOf(refusal, standing, { ...sure, isOver: false })?.code ?? null).toBe(code);
+  });
+
+  test('somebody who never had a vote stops nobody', () => {
+    const refusal = refused('ROLLED_BACK', { proven: true });
+    expect(endingOf(refusal, 'bound', { ...sure, counts: false })).toBeNull();
+  });
+
+  test.each(['NOT_INVITED', 'INVITE_EXPIRED'] as const)(
+    'one member who says %s may be wrong: the others are asked, too',
+    (code) => {
+      const refusal = refused(code, { seed: true, proven: true });
+      expect(endingOf(refusal, 'joining', { ...sure, allSayNo: false })).toBeNull();
+      expect(endingOf(refusal, 'joining', sure)?.code).toBe(code);
+    },
+  );
+
+  test('a newcomer sees by itself that its invite counts no more, whoever says so', () => {
+    const refusal = refused('INVITE_REVOKED', { seed: true });
+    const ending = endingOf(refusal, 'joining', { counts: false, isOver: true, allSayNo: false });
+    expect(ending).toMatchObject({ code: 'INVITE_REVOKED', fatal: true });
+    expect(ending?.message).not.toContain(refusal.message);
+  });
+});
+
+test.each([
+  ['TOO_OLD', 'them', 'this'],
+  ['TOO_NEW', 'them', 'other'],
+  ['TOO_OLD', 'us', 'other'],
+  ['TOO_NEW', 'us', 'this'],
+] as const)('%s, as %s say it: %s program needs the update', (code, by, outdated) => {
+  expect(versionError(refused(code, { by, proven: true }))?.outdated).toBe(outdated);
+  expect(versionError(refused(code, { by }))).toBeNull();
+});
+
+test.each<[string, number, readonly number[], boolean]>([
+  ['a voter', 2, [1, 2], true],
+  ['a copy of this peer', 1, [1, 2], true],
+  ['a stranger', 9, [1, 2], false],
+  ['anybody, for a peer that knows no other', 9, [1], true],
+])('the word of %s', (_what, by, voters, counts) => {
+  const known = voters.map((id): [string, KnownPeer] => [
+    keyOf(id),
+    { member: memberOf(id), bound: true, promised: { number: 0, leader: 0 }, nonce: 1 },
+  ]);
+  expect(mayStop(keyOf(by), keyOf(1), new Map(known))).toBe(counts);
+});
+
+describe('refusalFor', () => {
+  const key = keyOf(1);
+  const member = { id: 2, key, name: 'b', address: 'b:1' };
+  const known: KnownPeer = { member, bound: true, promised: { number: 5, leader: 3 }, nonce: 7 };
+  const peer: LinkedPeer = { ...member, promised: { number: 5, leader: 3 }, nonce: 8 };
+
+  test.each<[string, LinkedPeer, KnownPeer | undefined, RefusalCode | null]>([
+    ['never met', peer, undefined, null],
+    ['as it was', peer, known, null],
+    ['another key', { ...peer, key: keyOf(2) }, known, 'ID_TAKEN'],
+    ['another key, never a member', { ...peer, key: keyOf(2) }, { ...known, bound: false }, null],
+    [
+      'somebody else, who starts afresh under an id that was never listed',
+      { ...peer, key: keyOf(2), promised: { number: 0, leader: 0 } },
+      { ...known, bound: false },
+      null,
+    ],
+    ['a lower promise', { ...peer, promised: { number: 5, leader: 2 } }, known, 'ROLLED_BACK'],
+    [
+      'a late word of the same process',
+      { ...peer, promised: { number: 4, leader: 3 }, nonce: 7 },
+      known,
+      null,
+    ],
+  ])('%s', (_what, who, what, code) => {
+    const known = new Map(what === undefined ? [] : [[what.member.key, what]]);
+    expect(refusalFor(who, known)?.code ?? null).toBe(code);
+  });
+});

@@ -1,0 +1,41 @@
+/** What a peer tells of its group, made of what the protocol holds. */
+import type { MemberView, NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
+import { decodeVoters } from '../../../../shared/protocol/wire/codec.ts';
+import type { Entry } from '../../../../shared/protocol/types.ts';
+
+/** The members that a `voters` entry lists. */
+export function membersOf(entry: Entry): MemberView[] {
+  const decoded = decodeVoters(entry.body);
+  return decoded.ok ? decoded.value : [];
+}
+
+/** The status of a peer that has not found its group yet. */
+export function joiningStatus({ id, key }: Pick<NodeStatus, 'id' | 'key'>): NodeStatus {
+  return {
+    id,
+    key,
+    role: 'joining',
+    established: false,
+    synchronising: false,
+    leader: null,
+    epoch: [0, id],
+    voters: [],
+    lists: [],
+    commit: 0,
+    hash: '',
+    pending: 0,
+    peers: [],
+    members: [],
+    diverged: false,
+    progress: null,
+    groupName: '',
+    anywhere: 'off',
+    farLinks: [],
+  };
+}
+
+/** How a node stands that has left: with its group, and without anybody. */
+export function unconnected<Status extends ReplicaStatus>(status: Status): Status {
+  const peers = status.peers.map((peer) => ({ ...peer, connected: false }));
+  return { ...status, role: 'joining', established: false, leader: null, peers };
+}

@@ -1,0 +1,142 @@
+/**
+ * Tells somebody who looks what happens in a node, in the facts of shared/trace. It sees one end of each frame. It
+ * changes nothing, and a node that nobody watches has none.
+ */
+import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
+import type { Input, Ready } from '../../../../shared/protocol/ready.ts';
+import type { Replica } from '../../../../shared/protocol/replica.ts';
+import type { Entry, Member, Message } from '../../../../shared/protocol/types.ts';
+import { decodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { textIn } from '../../../../shared/record/record.ts';
+import { saidIn } from '../../../../shared/record/payload.ts';
+import { SIGNS, type Telling } from '../../../../shared/trace/events.ts';
+import {
+  beginningOf,
+  HEARING_MS,
+  hearingOf,
+  standingOf,
+  tellingsOf,
+} from '../../../../shared/trace/instrument.ts';
+import { fitLength } from '../../../../shared/markup/truncate.ts';
+import { commonNow } from '../../clock.ts';
+
+/** Takes what a node tells of one turn. */
+export type PeerWitness = (told: readonly Telling[]) => void;
+
+/** Final entries that somebody who begins to look is told at most: nobody reads more of them in a diagram. */
+const LOG_MAX = 200;
+
+interface Watched {
+  /** The node's id may change until it is on a list. */
+  readonly self: () => Member;
+  /** People go by the names that they have chosen last. */
+  readonly namesOf: (status: ReplicaStatus) => NodeStatus;
+  readonly witness: PeerWitness;
+}
+
+export class Recorder {
+  readonly #watched: Watched;
+  #members = '';
+  #replica: Replica | null = null;
+  #tellsHearingAt = 0;
+
+  constructor(watched: Watched) {
+    this.#watched = watched;
+  }
+
+  /** Tells how the node stands now. */
+  begin(replica: Replica): void {
+    this.#replica = replica;
+    const look = replica.inspect();
+    const log: Entry[] = [];
+    const first = Math.max(look.tailFrom, Math.min(look.mark + 1, look.last.seq - LOG_MAX));
+    for (let seq = first; seq <= look.last.seq; seq++) {
+      const entry = look.entryAt(seq);
+      if (entry !== undefined) log.push(entry);
+    }
+    const pending: Message[] = [];
+    for (const id of look.pending) {
+      const message = look.pendingMessage(id);
+      if (message !== undefined) pending.push(message);
+    }
+    const self = this.#watched.self();
+    const [at, peer] = [commonNow(), self.id];
+    const status = replica.status();
+    const beginning = beginningOf(self, { log, mark: look.mark, pending }, readText);
+    this.#watched.witness([
+      { at, peer, ...beginning },
+      ...this.#acquaintances(status, { at, peer }),
+      { at, peer, kind: 'stands', standing: standingOf(status) },
+    ]);
+  }
+
+  /** One turn of the node. */
+  record(inputs: readonly Input[], ready: Ready): void {
+    const now = { at: commonNow(), peer: this.#watched.self().id };
+    const told = tellingsOf(now, { inputs, ready }, readText);
+    const known = ready.status === null ? [] : this.#acquaintances(ready.status, now);
+    const all = [...known, ...told, ...this.#hearing(now)];
+    if (all.length > 0) this.#watched.witness(all);
+  }
+
+  /** How the node hears the others, if that was told a while ago. */
+  #hearing(now: Pick<Telling, 'at' | 'peer'>): readonly Telling[] {
+    if (this.#replica === null || now.at < this.#tellsHearingAt) return [];
+    this.#tellsHearingAt = now.at + HEARING_MS;
+    return [{ ...now, ...hearingOf(this.#replica.status()) }];
+  }
+
+  /** The people of the group, if anything about them is new. */
+  #acquaintances(status: ReplicaStatus, now: Pick<Telling, 'at' | 'peer'>): readonly Telling[] {
+    const { members } = this.#watched.namesOf(status);
+    const known = members.map(({ id, key, name }) => ({ id, key, name }));
+    const text = JSON.stringify(known);
+    if (text === this.#members) return [];
+    this.#members = text;
+    return [{ ...now, kind: 'knows', members: known }];
+  }
+}
+
+/** Nobody reads more of a message in a diagram, letters. */
+const LETTERS_MAX = 200;
+
+function readText(body: Uint8Array): string {
+  const text = wordsIn(body);
+  return text.length > LETTERS_MAX ? `${fitLength(text, LETTERS_MAX)}…` : text;
+}
+
+/** The words of a message for a diagram. A message without a text has a sign that needs no translation. */
+function wordsIn(body: Uint8Array): string {
+  // Most are plain texts, and reading all of a record takes longer.
+  const text = textIn(body);
+  if (text !== null) return decodeUtf8(text) ?? '…';
+  const said = saidIn(body);
+  switch (said.kind) {
+    case 'text':
+      return said.text;
+    case 'edit':
+      return `✎ ${said.text}`;
+    case 'reaction':
+      return said.emoji;
+    case 'link-preview':
+      return `🔗 ${said.preview.title}`;
+    case 'member-name':
+    case 'group-name':
+      return `☺ ${said.name}`;
+    case 'deletion':
+    case 'hiding':
+      return '✕';
+    case 'pick':
+      return `${said.isOn ? '☑' : '☐'} ${said.option}`;
+    case 'departure':
+      return '👋';
+    case 'invite':
+    case 'revocation':
+    case 'admission':
+    case 'removal':
+    case 'features':
+      return SIGNS[said.kind];
+    default:
+      return '…';
+  }
+}

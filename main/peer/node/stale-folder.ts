@@ -1,0 +1,22 @@
+/** What a peer tells at its start if its data folder is known to be stale. */
+import type { NodeError } from '../../../shared/model.ts';
+import { JOURNAL_FILE } from '../../platform/sqlite/legacy-journal.ts';
+import type { Staleness } from '../storage/log-store.ts';
+import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+
+const CAUSES: Readonly<Record<Staleness, string>> = {
+  backup: 'is a restored backup, and lacks what was said since',
+  'no-wal': `was copied without its file ${DATABASE_FILE}-wal, and may lack the newest messages`,
+  'no-journal': `was copied without its file ${JOURNAL_FILE}, and may lack the newest messages`,
+};
+
+export function describeStale(folder: string, why: Staleness): string {
+  return `The data folder ${folder} ${CAUSES[why]}.`;
+}
+
+export function staleWarning(folder: string, why: Staleness): NodeError {
+  const message =
+    `${describeStale(folder, why)} Nothing becomes final here until this peer has met another voter of ` +
+    'its group. If there is none, go on alone with the command go-on (/go-on in a terminal).';
+  return { code: 'STALE', message, fatal: false };
+}

@@ -1,0 +1,80 @@
+/** Real peers in the test's own process: SQLite in a temporary folder, links on loopback. All end with the test. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, vi } from 'vitest';
+import type { MessageId, NodeError, NodeEvent, SendOutcome } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import type { InviteStore } from '../../keys/invite-store.ts';
+import { createLogger } from '../../../platform/logger.ts';
+import { openPeer, type Peer, type PeerOptions } from '../peer.ts';
+
+export const SILENT = createLogger({ level: 'silent' });
+
+/** Keeps a test away from the invites of the user who runs it. */
+export const NO_INVITES: InviteStore = {
+  put: () => Promise.resolve(ok(null)),
+  newest: () => Promise.resolve([]),
+};
+
+export interface TestPeer {
+  readonly peer: Peer;
+  readonly data: string;
+  readonly events: readonly NodeEvent[];
+}
+
+export function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-peer-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+export function until<T>(check: () => T | Promise<T>): Promise<T> {
+  return vi.waitFor(check, { timeout: 20_000, interval: 10 });
+}
+
+export function valueOf<T>(result: Result<T, Pick<NodeError, 'message'>>): T {
+  if (!result.ok) throw new Error(result.error.message);
+  return result.value;
+}
+
+/** Resolves once the peer knows its group. */
+export async function startPeer(id: number, given: Partial<PeerOptions> = {}): Promise<TestPeer> {
+  const data = given.data ?? temporaryFolder();
+  const events: NodeEvent[] = [];
+  const options = {
+    ...{ id, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null },
+    ...{ inviteStore: NO_INVITES, log: SILENT, ...given },
+  };
+  const peer = valueOf(await openPeer(options, (event) => void events.push(event)));
+  onTestFinished(() => peer.close());
+  await until(() => expect(events.map(({ kind }) => kind)).toContain('ready'));
+  return { peer, data, events };
+}
+
+export async function linkOf(host: Pick<Peer, 'belonging'>): Promise<string> {
+  return valueOf(await host.belonging.makeInvite({ until: 0, uses: 1 })).link ?? '';
+}
+
+/** Resolves once the newcomer has a final vote. */
+export async function joinPeer(id: number, host: Pick<Peer, 'belonging'>): Promise<TestPeer> {
+  const joined = await startPeer(id, { invite: await linkOf(host) });
+  await until(() => {
+    const { established, lists } = joined.peer.status();
+    expect([established, lists]).toEqual([true, [expect.arrayContaining([id])]]);
+  });
+  return joined;
+}
+
+/** Resolves with the id of a message once it is final at this peer. */
+export async function finalAt(
+  peer: Pick<Peer, 'history'>,
+  sent: Promise<SendOutcome> | MessageId,
+): Promise<MessageId> {
+  const id = typeof sent === 'string' ? sent : valueOf(await sent);
+  await until(async () => {
+    expect(await peer.history.find(id)).not.toBeNull();
+    expect(peer.history.waiting().map((one) => one.id)).not.toContain(id);
+  });
+  return id;
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
+import { saidBy } from '../../../shared/record/payload.ts';
+import { createIdentity } from '../keys/identity.ts';
+import { testGroup } from '../keys/testing/groups.ts';
+import { Signatures } from './verification.ts';
+import { Author } from '../storage/testing/conversation.ts';
+
+test('what somebody else has said in an author’s name looks so, and deletes nothing', () => {
+  const { id } = testGroup;
+  const ada = new Author(id, createIdentity());
+  const text = ada.write(TEXT, Buffer.from('genuine'));
+  const mallory = new Author(id, createIdentity(), { name: ada.key, last: text.id });
+  const forged = [
+    mallory.write(TEXT, Buffer.from('forged')),
+    mallory.write(DELETION, deletionOf(text.id)),
+  ];
+  const signatures = new Signatures(id);
+  const said = [text, ...forged].map((message) =>
+    saidBy(message, (each) => signatures.isProven(each)),
+  );
+  expect(said).toEqual([
+    { kind: 'text', text: 'genuine' },
+    { kind: 'text', text: 'forged', isUnsigned: true },
+    { kind: 'void' },
+  ]);
+});

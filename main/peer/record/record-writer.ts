@@ -1,0 +1,93 @@
+/**
+ * Makes records of this peer's messages: chains them, gives them their ids, and signs together those that were written
+ * together.
+ */
+import { randomFillSync } from 'node:crypto';
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { Input } from '../../../shared/protocol/ready.ts';
+import { growTree, TOGETHER_MAX } from '../../../shared/record/merkle-proof.ts';
+import {
+  digestOfDraft,
+  type Draft,
+  encodeRecord,
+  recordId,
+  SALT_BYTES,
+} from '../../../shared/record/record.ts';
+import { type Identity, sha256, signedBytes } from '../keys/identity.ts';
+
+/** A message for the core, which itself knows the author's message before it. */
+export type Submission = Extract<Input, { kind: 'submit' }> & { readonly after: MessageId | null };
+
+/** A message before it is a record. */
+export interface Wish {
+  /** Wall clock, milliseconds since 1970. */
+  readonly sentAt: number;
+  readonly type: number;
+  readonly content: Uint8Array;
+}
+
+/** Salts are drawn for this many records at a time. */
+const SALTS_PER_DRAW = 256;
+
+/** The records of one peer in one group. */
+export class RecordWriter {
+  readonly #group: Uint8Array;
+  readonly #identity: Identity;
+  #last: MessageId | null;
+  #salts = new Uint8Array(0);
+  #saltAt = 0;
+
+  /** `last`: this peer's last record. */
+  constructor(group: Uint8Array, identity: Identity, last: MessageId | null) {
+    this.#group = group;
+    this.#identity = identity;
+    this.#last = last;
+  }
+
+  /** The records, in the order in which they must be submitted; nothing else may be submitted in between. */
+  write(wishes: readonly Wish[]): Submission[] {
+    const written: Submission[] = [];
+    for (let from = 0; from < wishes.length; from += TOGETHER_MAX) {
+      written.push(...this.#writeTogether(wishes.slice(from, from + TOGETHER_MAX)));
+    }
+    return written;
+  }
+
+  #writeTogether(wishes: readonly Wish[]): Submission[] {
+    const author: PeerKey = this.#identity.publicKey;
+    const drafts = wishes.map(({ type, content }): Draft => ({
+      type,
+      content,
+      salt: this.#salt(),
+    }));
+    const before = this.#last;
+    const ids: MessageId[] = [];
+    const digests = drafts.map((draft, i) => {
+      const { sentAt } = wishes[i] as Wish;
+      const saying = { group: this.#group, author, after: this.#last, sentAt };
+      const digest = digestOfDraft(sha256, saying, draft);
+      this.#last = recordId(sentAt, digest);
+      ids.push(this.#last);
+      return digest;
+    });
+    const { root, paths } = growTree(sha256, digests);
+    const signature = this.#identity.sign(signedBytes(root));
+    return drafts.map((draft, place) => {
+      const { sentAt } = wishes[place] as Wish;
+      const id = ids[place] as MessageId;
+      const proof = { place, path: paths[place] as Uint8Array, signature };
+      // Node gives short records parts of one block of memory, which costs a tenth of a block for each.
+      const body = encodeRecord(draft, proof, (length) => Buffer.allocUnsafe(length));
+      return { kind: 'submit', id, after: ids[place - 1] ?? before, sentAt, body };
+    });
+  }
+
+  #salt(): Uint8Array {
+    if (this.#saltAt === this.#salts.length) {
+      this.#salts = randomFillSync(new Uint8Array(SALTS_PER_DRAW * SALT_BYTES));
+      this.#saltAt = 0;
+    }
+    this.#saltAt += SALT_BYTES;
+    return this.#salts.subarray(this.#saltAt - SALT_BYTES, this.#saltAt);
+  }
+}

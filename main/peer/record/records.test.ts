@@ -1,0 +1,83 @@
+/** Records prove what they say, and who says it, each alone. */
+import { describe, expect, test } from 'vitest';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { sha256 } from '../keys/identity.ts';
+import { growTree, rootOf } from '../../../shared/record/merkle-proof.ts';
+import {
+  decodeRecord,
+  digestOf,
+  digestOfDraft,
+  type Draft,
+  encodeRecord,
+  RECORD_OVERHEAD_MAX,
+  recordId,
+  type Saying,
+  TEXT,
+  textIn,
+} from '../../../shared/record/record.ts';
+
+const saying: Saying = {
+  group: new Uint8Array(16).fill(1),
+  author: keyOf(1),
+  after: '01890a5d-ac96-774b-bcce-b302099a8057',
+  sentAt: 1_800_000_000_000,
+};
+const draft: Draft = {
+  type: TEXT,
+  salt: new Uint8Array(16).fill(2),
+  content: new TextEncoder().encode('hello'),
+};
+const signature = new Uint8Array(64).fill(3);
+
+test('a record comes back as it was, and its text in place', () => {
+  const path = new Uint8Array(32).fill(4);
+  const bytes = encodeRecord(draft, { place: 2, path, signature });
+  expect(decodeRecord(bytes)).toEqual({ ...draft, proof: { place: 2, path, signature } });
+  expect(new TextDecoder().decode(textIn(bytes) ?? undefined)).toBe('hello');
+  expect(bytes.length - draft.content.length).toBeLessThan(RECORD_OVERHEAD_MAX);
+});
+
+test('bytes that are too short for what they claim are none', () => {
+  const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
+  expect(decodeRecord(bytes.subarray(0, 80))).toBeNull();
+  expect(decodeRecord(new Uint8Array(0))).toBeNull();
+  const steep = bytes.slice();
+  steep[1] = 11;
+  expect(decodeRecord(steep)).toBeNull();
+});
+
+describe('an id', () => {
+  const id = recordId(saying.sentAt, digestOfDraft(sha256, saying, draft));
+
+  test('is that of the record as it was sent', () => {
+    const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
+    expect(recordId(saying.sentAt, digestOf(sha256, saying, bytes) as Uint8Array)).toBe(id);
+    expect(id).toMatch(/^01a3185c-5000-7/);
+  });
+
+  test.each<[string, Partial<Saying>, Partial<Draft>]>([
+    ['another group', { group: new Uint8Array(16) }, {}],
+    ['another author', { author: keyOf(2) }, {}],
+    ['another place in the order', { after: null }, {}],
+    ['another time', { sentAt: saying.sentAt + 1 }, {}],
+    ['another type', {}, { type: 2 }],
+    ['another salt', {}, { salt: new Uint8Array(16) }],
+    ['another text', {}, { content: new Uint8Array([1]) }],
+  ])('is not that of %s', (_what, where, what) => {
+    const other = { ...saying, ...where };
+    expect(recordId(other.sentAt, digestOfDraft(sha256, other, { ...draft, ...what }))).not.toBe(
+      id,
+    );
+  });
+});
+
+test.each([1, 2, 3, 31, 32])('each of %d that are signed together leads to the root', (count) => {
+  const digests = Array.from({ length: count }, (_, i) => sha256(new Uint8Array([i, i >> 8])));
+  const { root, paths } = growTree(sha256, digests);
+  for (const [place, digest] of digests.entries()) {
+    const proof = { place, path: paths[place] as Uint8Array, signature };
+    expect(rootOf(sha256, digest, proof)).toEqual(root);
+    const wrong = rootOf(sha256, digest, { ...proof, place: place ^ 1 });
+    if (count > 1) expect(wrong).not.toEqual(root);
+  }
+});

@@ -1,0 +1,130 @@
+/** A database file that has lost its write-ahead log is recognised, and no other is taken for one. */
+import SqliteDatabase from 'better-sqlite3';
+import { cpSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { CHECKPOINT_PAGES } from './checkpointer.ts';
+import { LogDatabase } from './database.ts';
+import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import { facts, group, messageOf, wideTail } from './store.acceptance.ts';
+import { store } from './testing/conversation.ts';
+
+const WAL_FILE = `${DATABASE_FILE}-wal`;
+
+let root = '';
+let db: LogDatabase;
+let messages = 0;
+
+function open(folder: string): LogDatabase {
+  const opened = LogDatabase.open(folder);
+  if (!opened.ok) throw new Error(opened.error.message);
+  return opened.value;
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-checkpoints-'));
+  const first = open(join(root, 'peer'));
+  first.transaction(() => {
+    first.saveFacts(facts);
+    first.saveGroup(group);
+  });
+  first.close();
+  db = open(join(root, 'peer'));
+  messages = 0;
+});
+
+afterEach(() => {
+  db.close();
+  rmSync(root, { recursive: true });
+});
+
+function write(count = 1, bytes = 10): void {
+  const added = Array.from({ length: count }, () => {
+    return { ...messageOf(++messages), body: new Uint8Array(bytes) };
+  });
+  store(db, { kind: 'add-pending', messages: added, at: 'back' });
+}
+
+/** The folder as a crash would leave it now, after `change`. */
+function crashed(change: (folder: string) => void = () => {}): string {
+  const folder = mkdtempSync(join(root, 'copy-'));
+  cpSync(join(root, 'peer'), folder, { recursive: true });
+  change(folder);
+  return folder;
+}
+
+function stalenessOf(folder: string): string | null {
+  const copy = open(folder);
+  const loaded = copy.load(wideTail);
+  copy.close();
+  return loaded.ok ? (loaded.value.facts?.stale ?? null) : loaded.error.code;
+}
+
+const removeWal = (folder: string): void => rmSync(join(folder, WAL_FILE), { force: true });
+
+function fillWal(): void {
+  write(CHECKPOINT_PAGES / 16, 16 * 4_096);
+}
+
+describe.each([
+  ['the first write', () => {}],
+  ['a checkpoint that removes traces', () => db.checkpoint()],
+  ['a checkpoint of a long log', fillWal],
+])('after %s', (_when, before) => {
+  beforeEach(() => {
+    before();
+    write();
+  });
+
+  test('a copy without its log, or with an empty one, is stale and stays so', () => {
+    const [without, empty] = [
+      crashed(removeWal),
+      crashed((to) => truncateSync(join(to, WAL_FILE))),
+    ];
+    expect([without, without, empty].map(stalenessOf)).toEqual(['no-wal', 'no-wal', 'no-wal']);
+  });
+
+  test('a crashed folder is whole, also once another program has closed it', () => {
+    const visited = crashed((folder) => {
+      const other = new SqliteDatabase(join(folder, DATABASE_FILE));
+      other.pragma('user_version');
+      other.close();
+      expect(statSync(join(folder, WAL_FILE), { throwIfNoEntry: false })).toBeUndefined();
+    });
+    expect([crashed(), visited].map(stalenessOf)).toEqual([null, null]);
+  });
+});
+
+test('a folder that was only read, or is closed, needs no log', () => {
+  expect(stalenessOf(crashed(removeWal))).toBeNull();
+  write();
+  db.close();
+  expect(stalenessOf(crashed(removeWal))).toBeNull();
+});
+
+test('a crash in the middle of a checkpoint leaves a whole folder', () => {
+  write();
+  const { handle } = db;
+  const pragma = handle.pragma.bind(handle);
+  const crashes: string[] = [];
+  handle.pragma = (source) => {
+    crashes.push(crashed());
+    const result = pragma(source);
+    crashes.push(crashed());
+    return result;
+  };
+  expect(db.checkpoint()).toBeNull();
+  expect(new Set(crashes.map(stalenessOf))).toEqual(new Set([null]));
+});
+
+test('the log begins anew when it is long, and shrinks to one page when traces are removed', () => {
+  const size = (): number => statSync(join(root, 'peer', WAL_FILE)).size;
+  fillWal();
+  write();
+  const full = size();
+  write(10, 60_000);
+  expect(size()).toBe(full);
+  db.checkpoint();
+  expect(size()).toBeLessThan(2 * 4_096);
+});

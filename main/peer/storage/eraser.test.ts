@@ -1,0 +1,108 @@
+/** A deletion takes what it is about off the disk, and only what its author has written. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { deletionOf, DELETION, TEXT } from '../../../shared/record/record.ts';
+import { saidIn } from '../../../shared/record/payload.ts';
+import { createIdentity, sha256 } from '../keys/identity.ts';
+import { chainHash, Signatures } from '../record/verification.ts';
+import { LogDatabase } from './database.ts';
+import { group } from './store.acceptance.ts';
+import { loadPending } from './stored-state.ts';
+import { Author, logOf, store } from './testing/conversation.ts';
+import { unpackEntries } from './write-codec.ts';
+
+const SECRET = 'nobody may find this';
+const adaIdentity = createIdentity();
+let ada: Author;
+let folder = '';
+let db: LogDatabase;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'lockstep-eraser-'));
+  const opened = LogDatabase.open(folder);
+  if (!opened.ok) throw new Error(opened.error.message);
+  db = opened.value;
+  db.transaction(() => db.saveGroup(group));
+  ada = new Author(group.id, adaIdentity);
+});
+
+afterEach(() => {
+  db.close();
+  rmSync(folder, { recursive: true });
+});
+
+function entries(): Entry[] {
+  return unpackEntries(db.readEntries({ from: 1, to: 9, bytesMax: 1_000_000 }));
+}
+
+/** Files with the secret in them, once the write-ahead log is copied. */
+function filesWithSecret(): string[] {
+  if (db.hasTraces) db.checkpoint();
+  return readdirSync(folder).filter((file) => readFileSync(join(folder, file)).includes(SECRET));
+}
+
+const say = { at: 'back', kind: 'add-pending' } as const;
+
+test('a text is gone from the log, and what is left proves why', () => {
+  const text = ada.write(TEXT, Buffer.from(SECRET));
+  const log = logOf(group.id, [text, ada.write(DELETION, deletionOf(text.id))]);
+  store(db, { kind: 'append', entries: log.slice(0, 1) });
+  expect(filesWithSecret()).not.toEqual([]);
+  store(db, { kind: 'append', entries: log.slice(1) });
+  expect(filesWithSecret()).toEqual([]);
+  const [erased, deletion] = entries();
+  if (erased === undefined || deletion === undefined) throw new Error('two entries were written');
+  expect(saidIn(erased.body)).toEqual({ kind: 'erased' });
+  expect(Buffer.from(chainHash(groupHash(sha256, group.id), erased))).toEqual(
+    Buffer.from(erased.hash),
+  );
+  const frame = (message: Message) => ({ kind: 'submit', messages: [message] }) as const;
+  const signatures = new Signatures(group.id);
+  expect(signatures.areTrue(frame(erased))).toBe(true);
+  // Without the deletion, or with one that somebody else has signed, it is a text that was withheld.
+  const withheld = { ...erased, body: erased.body.subarray(0, 4 + 64 + 32) };
+  expect(signatures.areTrue(frame(withheld))).toBe(false);
+  const forged = erased.body.slice();
+  forged[forged.length - 40] = (forged.at(-40) ?? 0) ^ 1;
+  expect(signatures.areTrue(frame({ ...erased, body: forged }))).toBe(false);
+});
+
+test('a text is gone before anything is final, and does not come back with its place', () => {
+  const text = ada.write(TEXT, Buffer.from(SECRET));
+  const deletion = ada.write(DELETION, deletionOf(text.id));
+  store(db, { ...say, messages: [text] });
+  store(db, { ...say, messages: [deletion] });
+  expect(filesWithSecret()).toEqual([]);
+  expect(loadPending(db.handle).map(({ body }) => saidIn(body).kind)).toEqual([
+    'erased',
+    'deletion',
+  ]);
+  store(db, { kind: 'append', entries: logOf(group.id, [text, deletion]) });
+  expect(filesWithSecret()).toEqual([]);
+});
+
+test('nobody deletes what others have written, nor what every peer has to know', () => {
+  const mallory = createIdentity();
+  const text = ada.write(TEXT, Buffer.from(SECRET));
+  const deletion = ada.write(DELETION, deletionOf(text.id));
+  const log = logOf(group.id, [
+    text,
+    new Author(group.id, mallory, { last: text.id }).write(DELETION, deletionOf(text.id)),
+    new Author(group.id, mallory, { name: ada.key, last: text.id }).write(
+      DELETION,
+      deletionOf(text.id),
+    ),
+    ada.write(DELETION, deletionOf(deletion.id)),
+  ]);
+  store(db, { kind: 'append', entries: log });
+  expect(entries().map(({ body }) => saidIn(body).kind)).toEqual([
+    'text',
+    'deletion',
+    'deletion',
+    'deletion',
+  ]);
+});

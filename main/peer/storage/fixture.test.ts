@@ -1,0 +1,88 @@
+/**
+ * Data folders of released versions open whole. They never change: e2e/processes/make-fixtures.ts adds those of a new
+ * release.
+ */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { saidIn } from '../../../shared/record/payload.ts';
+import { ok } from '../../../shared/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { openPeer } from '../node/peer.ts';
+
+let folder = '';
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'lockstep-fixture-'));
+});
+
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** What somebody says, or what kind of entry it is. */
+function wordsOf({ body, kind }: Entry): string {
+  if (kind !== 'message') return kind;
+  const said = saidIn(body);
+  if ('text' in said) return said.text;
+  if ('name' in said) return said.name;
+  return said.kind === 'reaction' ? said.emoji : said.kind;
+}
+
+/** Opens a copy of a folder in testdata/, and reads everything in it. */
+async function contentsOf(name: string) {
+  cpSync(fileURLToPath(new URL(`testdata/${name}`, import.meta.url)), folder, { recursive: true });
+  const opened = await openPeer(
+    {
+      ...{ data: folder, id: null, host: null, port: 0, seeds: [], invite: null, code: null },
+      name: null,
+      inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
+      log: createLogger({ level: 'silent' }),
+    },
+    () => undefined,
+  );
+  if (!opened.ok) throw new Error(opened.error.message);
+  const peer = opened.value;
+  const { id, groupName, members } = peer.status();
+  const history = await peer.history.entries(1, 100);
+  const waiting = peer.history.waiting();
+  await peer.close();
+  return { names: [id, groupName, ...members.map((member) => member.name)], history, waiting };
+}
+
+test('the data folder of e07d30d opens', async () => {
+  const { names, history, waiting } = await contentsOf('e07d30d');
+  expect(names).toEqual([1, 'Lake weekend', 'Ada', 'Ben']);
+  expect(history.map(wordsOf)).toEqual([
+    ...['voters', 'leader', 'voters', 'erased', 'deletion', 'Who is coming? 🛶'],
+    ...['Ben', 'I am, @Ada.', '👍', 'Who is coming on Friday?', 'Lake weekend'],
+  ]);
+  expect(waiting).toMatchObject([{ said: { text: 'Until Friday, then.' } }]);
+});
+
+test.each([
+  ['5cbec3fa', 1, ['Until Friday, then.']],
+  // Only its journal has these.
+  ['5cbec3fa-killed', 2, Array.from({ length: 20 }, (_, i) => `Packed item ${i + 1}`)],
+])('the data folder %s has all that its peer reported', async (name, id, lastTexts) => {
+  const { names, history, waiting } = await contentsOf(name);
+  const told = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8')) as Record<
+    'hashes' | 'accepted',
+    string[]
+  >;
+  expect(names).toEqual([id, 'Lake weekend', 'Ada', 'Ben']);
+  const hashes = history.map(({ hash }) => Buffer.from(hash).toString('hex'));
+  // A killed peer may not have stored that its last entries are final.
+  expect(hashes).toEqual(told.hashes.slice(0, hashes.length));
+  const held = [...history, ...waiting].map((message) => message.id);
+  expect(told.accepted.filter((message) => !held.includes(message))).toEqual([]);
+  const words = [
+    ...history.map(wordsOf),
+    ...waiting.map(({ said }) => ('text' in said ? said.text : said.kind)),
+  ];
+  expect(words).toEqual(
+    expect.arrayContaining(['erased', 'I am, @Ada.', '👍', 'Who drives?', 'The route']),
+  );
+  expect(words.slice(-lastTexts.length)).toEqual(lastTexts);
+});

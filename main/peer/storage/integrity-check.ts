@@ -1,0 +1,232 @@
+/**
+ * Finds damage in a stored history: what must be right before a peer speaks for its log, quickly at
+ * opening, and the rest of the chain in the background. It reads only, and says what is wrong in words;
+ * a value of a type that no column may have can also make an exception (database.ts, `readingError`).
+ */
+import type { Database } from 'better-sqlite3';
+import { must } from '../../../shared/assert.ts';
+import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
+import { decodeRoots, groupOf } from '../keys/group-id.ts';
+import { sha256 } from '../keys/identity.ts';
+import { chainHash } from '../record/verification.ts';
+import { ENTRY_KINDS, isWhole, type LogRow } from './log-row.ts';
+import { isUntouched, type RowCounts, sealOf, type StateRow } from './state-row.ts';
+import { loadKnown, loadPending } from './stored-state.ts';
+import { crcOfKnown, crcOfMessage } from './write-codec.ts';
+import { IS_ACT, IS_ADDITION } from './migrations/0006-indexes.ts';
+
+/** Entries at the end of the log whose chain is checked before anything is built on it. */
+export const CHECKED_AT_OPENING = 1_000;
+
+/** Databases up to this many pages, 64 MiB, are checked as a whole at opening: that takes 0.2 s at most. */
+const CHECKED_PAGES_MAX = 16_384;
+
+interface EndRow {
+  readonly first: number | null;
+  readonly last: number | null;
+}
+
+/**
+ * What is wrong with how SQLite's pages are laid out; null if nothing is known to be. From a page that is wrong
+ * about its free space everything can still be read, but the next entry would overwrite others.
+ */
+export function checkPages(db: Database): string | null {
+  if ((db.pragma('page_count', { simple: true }) as number) > CHECKED_PAGES_MAX) return null;
+  const found = db.pragma('quick_check(1)', { simple: true }) as string;
+  return found === 'ok' ? null : found;
+}
+
+/** What is wrong with the small facts; null if nothing is. */
+export function checkState(db: Database): string | null {
+  const state = db.prepare('SELECT * FROM state').get() as StateRow | undefined;
+  if (state === undefined) return 'the state is missing';
+  const counts = db
+    .prepare(
+      'SELECT (SELECT count(*) FROM pending) AS pending, (SELECT count(*) FROM known) AS known',
+    )
+    .get() as RowCounts;
+  const holds = state.seal?.equals(sealOf(state, counts)) ?? isUntouched(state);
+  if (!holds) return 'the state does not hold';
+  const { first, last } = db
+    .prepare('SELECT (SELECT min(seq) FROM log) AS first, (SELECT max(seq) FROM log) AS last')
+    .get() as EndRow;
+  if (first !== null && first !== 1) return `the log begins at ${first}`;
+  const end = last ?? 0;
+  if (state.mark < 0 || state.mark > end) return `final up to ${state.mark}, stored up to ${end}`;
+  if (end > 0 && state.group_id === null) return 'a log without a group';
+  if (state.group_id !== null && !isGroup(state)) return 'the group is unreadable';
+  if (state.self_id !== null && state.identity_seed?.length !== 32) {
+    return 'the identity key is unreadable';
+  }
+  const epoch = db
+    .prepare('SELECT epoch_number, epoch_leader FROM log WHERE seq = ?')
+    .raw()
+    .get(end) as [number, number] | undefined;
+  if (epoch === undefined) return null;
+  const above =
+    epoch[0] > state.promised_number ||
+    (epoch[0] === state.promised_number && epoch[1] > state.promised_leader);
+  return above ? 'the promise is below the last entry' : null;
+}
+
+/** The roots are those of the group under whose id the history began. */
+function isGroup({ credentials, group_id: id, group_roots: roots }: StateRow): boolean {
+  const decoded = roots instanceof Buffer ? decodeRoots(roots) : null;
+  if (decoded === null || !(credentials instanceof Buffer)) return false;
+  return id?.equals(groupOf(decoded).origin) === true;
+}
+
+/** What is wrong with the messages that wait and the peers that are known; null if nothing is. */
+export function checkRows(db: Database): string | null {
+  return checkPending(db) ?? checkKnown(db);
+}
+
+function checkPending(db: Database): string | null {
+  const rows = db.prepare('SELECT ord, crc FROM pending').raw().all() as [number, number][];
+  for (const [i, message] of loadPending(db).entries()) {
+    const [ord, crc] = rows[i] ?? [0, 0];
+    if (i > 0 && ord <= (rows[i - 1]?.[0] ?? 0)) return `waiting message ${i + 1} is out of order`;
+    if (crc !== crcOfMessage(message)) {
+      return `waiting message ${i + 1} does not hold`;
+    }
+  }
+  return null;
+}
+
+function checkKnown(db: Database): string | null {
+  const crcs = db.prepare('SELECT crc FROM known ORDER BY key').pluck().all();
+  for (const [i, peer] of loadKnown(db).entries()) {
+    if (crcs[i] !== crcOfKnown(peer)) {
+      return `what is known of peer ${peer.member.id} does not hold`;
+    }
+  }
+  return null;
+}
+
+/** What is wrong with the end of the log; null if nothing is. */
+export function checkRecent(db: Database): string | null {
+  const last = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
+  const from = Math.max(1, last - CHECKED_AT_OPENING + 1);
+  return last === 0 ? null : checkChain(db, from, last);
+}
+
+/**
+ * What is wrong between two seqs; null if nothing is. Seqs must be contiguous, epochs must not fall,
+ * lists must be readable, and every hash must follow from the one before.
+ */
+export function checkChain(db: Database, from: number, to: number): string | null {
+  const before = placeBefore(db, from);
+  if (before === null) return `entry ${from - 1} is missing`;
+  let { hash, number, leader } = before;
+  let seq = from - 1;
+  const rows = db
+    .prepare(
+      `SELECT seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash
+       FROM log WHERE seq BETWEEN ? AND ? ORDER BY seq`,
+    )
+    .raw()
+    .iterate(from, to) as IterableIterator<LogRow>;
+  for (const row of rows) {
+    seq++;
+    if (row[0] !== seq) return `entry ${seq} is missing`;
+    if (row[1] < number || (row[1] === number && row[2] < leader)) {
+      return `entry ${seq} belongs to an older epoch than the one before`;
+    }
+    if (!followsFrom(hash, row)) return `entry ${seq} does not match its hash`;
+    [, number, leader] = row;
+    hash = row[9];
+  }
+  return seq === to ? checkIndexes(db, from, to) : `entry ${seq + 1} is missing`;
+}
+
+/**
+ * What is wrong with how entries are found; null if nothing is. A message that is not found by its id would
+ * become final again, without the newest list the wrong peers would vote, a lost act would not count, and a lost edit
+ * or preview would stay when its message is deleted.
+ */
+function checkIndexes(db: Database, from: number, to: number): string | null {
+  const lost = db
+    .prepare(
+      `SELECT seq FROM log AS entry WHERE seq BETWEEN ? AND ? AND (
+         NOT EXISTS (SELECT 1 FROM log INDEXED BY sqlite_autoindex_log_1
+                     WHERE id = entry.id AND seq = entry.seq)
+         OR kind = 1 AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_voters
+                                     WHERE kind = 1 AND seq = entry.seq)
+         OR ${IS_ACT}
+            AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_acts
+                            WHERE ${IS_ACT} AND seq = entry.seq)
+         OR ${IS_ADDITION}
+            AND NOT EXISTS (SELECT 1 FROM log INDEXED BY log_edits
+                            WHERE ${IS_ADDITION} AND author = entry.author AND seq = entry.seq)) LIMIT 1`,
+    )
+    .pluck()
+    .get(from, to) as number | undefined;
+  return lost === undefined ? null : `entry ${lost} is missing in an index`;
+}
+
+function placeBefore(
+  db: Database,
+  seq: number,
+): { hash: Uint8Array; number: number; leader: number } | null {
+  if (seq === 1) {
+    const group = db.prepare('SELECT group_id FROM state').pluck().get() as Buffer | null;
+    return group === null ? null : { hash: groupHash(sha256, group), number: 0, leader: 0 };
+  }
+  const row = db
+    .prepare('SELECT hash, epoch_number, epoch_leader FROM log WHERE seq = ?')
+    .raw()
+    .get(seq - 1) as [Buffer, number, number] | undefined;
+  return row === undefined ? null : { hash: row[0], number: row[1], leader: row[2] };
+}
+
+function followsFrom(previous: Uint8Array, row: LogRow): boolean {
+  if (!isWhole(row)) return false;
+  const [seq, number, leader, kindCode, idBytes, authorBytes, afterBytes, sentAt, body, hash] = row;
+  const kind = must(ENTRY_KINDS[kindCode], 'a whole row has a kind');
+  const id = must(readUuid(idBytes, 0), 'a whole row has an id');
+  const after = afterBytes === null ? null : readUuid(afterBytes, 0);
+  const author = authorBytes.toString('hex');
+  const unhashed = { seq, epoch: { number, leader }, kind, id, author, after, sentAt, body };
+  return hash.equals(chainHash(previous, unhashed));
+}
+
+/** Entries looked at in one go, a few milliseconds of work. */
+const CHECKED_IN_A_STEP = 256;
+
+interface CheckedLog {
+  readonly handle: Database;
+  /** Highest seq in it now. */
+  readonly lastSeq: number;
+}
+
+/**
+ * Walks the part of the log that opening did not check, in small steps: `step` returns `more`, `done`, or what is wrong.
+ * It goes round once, towards older entries.
+ */
+export class BackgroundCheck {
+  readonly #log: CheckedLog;
+  readonly #end: number;
+  #to: number;
+  #left: number;
+
+  /** `place`: where it begins, from 0 for the newest entry to below 1 for the oldest. */
+  constructor(log: CheckedLog, place = 0) {
+    this.#log = log;
+    this.#end = log.lastSeq - CHECKED_AT_OPENING;
+    this.#to = this.#end - Math.floor(place * this.#end);
+    this.#left = this.#end;
+  }
+
+  step(): { readonly kind: 'more' | 'done' } | { readonly kind: 'damaged'; readonly what: string } {
+    if (this.#left <= 0) return { kind: 'done' };
+    const count = Math.min(CHECKED_IN_A_STEP, this.#to, this.#left);
+    // Entries that were not final may have been cut meanwhile.
+    const [from, to] = [this.#to - count + 1, Math.min(this.#to, this.#log.lastSeq)];
+    const what = from > to ? null : checkChain(this.#log.handle, from, to);
+    if (what !== null) return { kind: 'damaged', what };
+    this.#left -= count;
+    this.#to = this.#to > count ? this.#to - count : this.#end;
+    return { kind: this.#left > 0 ? 'more' : 'done' };
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * The table of messages that are not in the log, in their order. Which ids it holds, and where, is kept
+ * in memory: messages come and go a thousand at a time, mostly first in first out, so that an index
+ * on disk would cost more than the rows, and a whole run of them goes with one DELETE.
+ */
+import type { Database, Statement } from 'better-sqlite3';
+import { crc32 } from 'node:zlib';
+import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { PACKED, PackedInsert } from './statements.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { messageOfRow, type MessageRow } from './stored-state.ts';
+import { crcOfMessage, endOf, type EntryPlace, type MessagePlace } from './write-codec.ts';
+import { MESSAGE } from './log-row.ts';
+
+type PendingPlace = [...message: MessagePlace, ord: number, crc: number];
+
+/** Used inside a transaction of its owner; after one that failed it must not be used again. */
+export class PendingTable {
+  readonly #places = new Map<string, number>();
+  readonly #insert: PackedInsert<PendingPlace>;
+  readonly #removeRange: Statement;
+  readonly #find: Statement;
+  readonly #replaceBody: Statement;
+  #first = 1;
+  #next = 1;
+
+  constructor(db: Database) {
+    const columns = { ...PACKED, ord: 'column5', crc: 'column6' };
+    this.#insert = new PackedInsert(db, { table: 'pending', width: 6, columns });
+    this.#removeRange = db.prepare('DELETE FROM pending WHERE ord BETWEEN ? AND ?');
+    this.#find = db
+      .prepare('SELECT id, author, after, sent_at, body FROM pending WHERE ord = ?')
+      .raw();
+    this.#replaceBody = db.prepare('UPDATE pending SET body = ?, crc = ? WHERE ord = ?');
+    const rows = db.prepare('SELECT ord, id FROM pending ORDER BY ord').raw().all() as [
+      number,
+      Buffer,
+    ][];
+    for (const [ord, id] of rows) this.#places.set(keyOf(id), ord);
+    this.#first = rows[0]?.[0] ?? 1;
+    this.#next = (rows.at(-1)?.[0] ?? 0) + 1;
+  }
+
+  /** Messages in the table. */
+  get size(): number {
+    return this.#places.size;
+  }
+
+  /**
+   * Adds messages before or behind all others, giving the rows their places; known ids stay where they
+   * are. Their places stay empty: only the order of places matters.
+   */
+  add(packed: Buffer, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+    if (at === 'front') this.#first -= messages.length;
+    let ord = at === 'front' ? this.#first : this.#next;
+    if (at === 'back') this.#next += messages.length;
+    const fresh: PendingPlace[] = [];
+    for (const message of messages) {
+      const key = keyOf(packed, message[0]);
+      if (!this.#places.has(key)) {
+        this.#places.set(key, ord);
+        const crc = crc32(packed.subarray(message[0], endOf(message)));
+        fresh.push([message[0], message[1], message[2], message[3], ord, crc]);
+      }
+      ord += 1;
+    }
+    this.#insert.run(packed, fresh);
+  }
+
+  /** Gives a message another body, if it is held and `change` makes one. */
+  replaceBody(id: Buffer, change: (message: Message) => Uint8Array | null): void {
+    const ord = this.#places.get(keyOf(id));
+    if (ord === undefined) return;
+    const message = messageOfRow(this.#find.get(ord) as MessageRow);
+    const body = change(message);
+    if (body !== null) this.#replaceBody.run(body, crcOfMessage({ ...message, body }), ord);
+  }
+
+  /** Removes the messages of these entries, as far as they are held. */
+  remove(packed: Buffer, entries: readonly EntryPlace[]): void {
+    let from = 0;
+    let to = -1;
+    for (const entry of entries) {
+      if (entry[7] !== MESSAGE) continue;
+      const key = keyOf(packed, entry[0]);
+      const ord = this.#places.get(key);
+      if (ord === undefined) continue;
+      this.#places.delete(key);
+      if (ord !== to + 1 || to < from) {
+        if (to >= from) this.#removeRange.run(from, to);
+        from = ord;
+      }
+      to = ord;
+    }
+    if (to >= from) this.#removeRange.run(from, to);
+  }
+}
+
+/** One character for each byte: compared and hashed faster than the bytes. */
+function keyOf(bytes: Buffer, at = 0): string {
+  return bytes.toString('latin1', at, at + UUID_BYTES);
+}

@@ -1,0 +1,234 @@
+/**
+ * The main thread's side of the SQLite store. It packs writes, and sends them and all questions to the storage thread in
+ * one FIFO queue. A write that nothing waits for stays in memory until an urgent one comes.
+ */
+import { once } from 'node:events';
+import { resolve as resolvePath } from 'node:path';
+import { assert } from '../../../shared/assert.ts';
+import type { NodeError, Seq } from '../../../shared/model.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
+import type { Entry, MessageId } from '../../../shared/protocol/types.ts';
+import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type {
+  EntryRange,
+  FolderFacts,
+  LogStore,
+  Stored,
+  StoredGroup,
+  StoreHandlers,
+  StoreOptions,
+} from './log-store.ts';
+import { type PackedStored, unpackStored } from './stored-state.ts';
+import type { Reply, Request } from './storage-server.ts';
+import { diskOf, type Line, openLine } from '../../platform/workers/storage-threads.ts';
+import { packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
+
+/** How long a write that nothing waits for may stay in memory, milliseconds. */
+const LAZY_MS = 50;
+
+const NOTHING = new Uint8Array(0);
+
+/** The database file holds every write from before the pin, and does not change until it is released. */
+export interface Pin {
+  /** False if the store has ended before: then the file may have changed. */
+  readonly release: () => Promise<boolean>;
+}
+
+/** The stores of this process, by the absolute paths of their folders. */
+const openStores = new Map<string, SqliteLogStore>();
+
+/** Pins the database file of a folder, after any earlier pin is released; null unless this process has the folder open. */
+export async function pinDatabase(folder: string): Promise<Pin | null> {
+  return (await openStores.get(resolvePath(folder))?.pin()) ?? null;
+}
+
+/** Opens a data folder. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK. */
+export async function openSqliteLogStore(
+  options: StoreOptions,
+): Promise<Result<LogStore, NodeError>> {
+  const { folder, tail, handlers } = options;
+  const line = openLine(folder, tail, await diskOf(folder));
+  const [reply] = (await once(line.port, 'message')) as [Reply];
+  if (reply.kind === 'refused') return line.closed.then(() => err(reply.error));
+  assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
+  const [path, store] = [resolvePath(folder), new SqliteLogStore(line, reply.stored, handlers)];
+  openStores.set(path, store);
+  void line.closed.then(() => openStores.get(path) === store && openStores.delete(path));
+  return ok(store);
+}
+
+class SqliteLogStore implements LogStore {
+  readonly stored: Stored;
+  readonly #line: Line;
+  readonly #handlers: StoreHandlers;
+  readonly #packer = new ByteWriter();
+  readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
+  #tokens = 0;
+  /** Highest number among the packed writes; null without any. */
+  #packedUpTo: number | null = null;
+  #lazyTimer: NodeJS.Timeout | null = null;
+  /** Resolves when the last pin is released. */
+  #unpinned: Promise<void> = Promise.resolve();
+  #ended = false;
+  #closing: Promise<void> | null = null;
+
+  constructor(line: Line, stored: PackedStored, handlers: StoreHandlers) {
+    this.stored = unpackStored(stored);
+    this.#line = line;
+    this.#handlers = handlers;
+    line.port.on('message', (reply: Reply) => this.#onReply(reply));
+  }
+
+  async saveFacts(facts: FolderFacts): Promise<void> {
+    await this.#ask((token) => ({ kind: 'save-facts', token, facts }));
+  }
+
+  async saveGroup(group: StoredGroup, first: Entry | null): Promise<void> {
+    const ops: readonly WriteOp[] =
+      first === null
+        ? []
+        : [
+            { kind: 'promise', epoch: first.epoch },
+            { kind: 'append', entries: [first] },
+          ];
+    await this.#changeGroup(group, null, ops);
+  }
+
+  async branch(group: StoredGroup, keep: Seq, ops: readonly WriteOp[]): Promise<void> {
+    await this.#changeGroup(group, keep, ops);
+  }
+
+  async #changeGroup(
+    group: StoredGroup,
+    keep: Seq | null,
+    changes: readonly WriteOp[],
+  ): Promise<void> {
+    const ops = packOps(changes);
+    await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
+  }
+
+  write({ number, ops, urgent }: Write): void {
+    if (this.#ended || this.#closing !== null) return;
+    for (const op of ops) packOp(this.#packer, op);
+    this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
+    if (urgent) this.#handOver();
+    else this.#lazyTimer ??= setTimeout(() => this.#handOver(), LAZY_MS);
+  }
+
+  async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
+    const packed = packIds(ids);
+    const found = await this.#ask((token) => ({ kind: 'find-ids', token, ids: packed }));
+    const texts: MessageId[] = [];
+    for (let at = 0; at < found.length; at += UUID_BYTES) {
+      const text = readUuid(found, at);
+      if (text !== null) texts.push(text);
+    }
+    return texts;
+  }
+
+  async readEntries(range: EntryRange): Promise<readonly Entry[]> {
+    return unpackEntries(await this.readPacked(range));
+  }
+
+  readPacked(range: EntryRange): Promise<Uint8Array> {
+    return this.#ask((token) => ({ kind: 'read-entries', token, range }));
+  }
+
+  async pin(): Promise<Pin | null> {
+    const earlier = this.#unpinned;
+    let wakeNext = (): void => {};
+    this.#unpinned = new Promise((resolve) => {
+      wakeNext = resolve;
+    });
+    await earlier;
+    await this.#ask((token) => ({ kind: 'pin', token }));
+    const isOpen = (): boolean => !this.#ended && this.#closing === null;
+    const release = async (): Promise<boolean> => {
+      await this.#ask((token) => ({ kind: 'unpin', token }));
+      wakeNext();
+      return isOpen();
+    };
+    if (isOpen()) return { release };
+    wakeNext();
+    return null;
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async abandon(): Promise<void> {
+    this.#end();
+    this.#line.cut();
+    await this.close();
+  }
+
+  async #close(): Promise<void> {
+    this.#handOver();
+    this.#post({ kind: 'close' });
+    await this.#line.closed;
+    this.#end();
+  }
+
+  #ask(request: (token: number) => Request): Promise<Uint8Array> {
+    if (this.#ended || this.#closing !== null) return Promise.resolve(NOTHING);
+    this.#handOver();
+    this.#tokens += 1;
+    const token = this.#tokens;
+    return new Promise((resolve) => {
+      this.#answers.set(token, resolve);
+      this.#post(request(token));
+    });
+  }
+
+  #handOver(): void {
+    if (this.#lazyTimer !== null) clearTimeout(this.#lazyTimer);
+    this.#lazyTimer = null;
+    if (this.#ended || this.#packedUpTo === null) return;
+    const packed = this.#packer.take();
+    this.#packer.reset();
+    this.#post({ kind: 'write', upTo: this.#packedUpTo, packed }, packed);
+    this.#packedUpTo = null;
+  }
+
+  #post(request: Request, owned?: Uint8Array): void {
+    const transfer = owned === undefined ? [] : [owned.buffer as ArrayBuffer];
+    this.#line.port.postMessage(request, transfer);
+  }
+
+  #onReply(reply: Reply): void {
+    switch (reply.kind) {
+      case 'persisted':
+        if (!this.#ended) this.#handlers.persisted(reply.upTo);
+        return;
+      case 'answered': {
+        const resolve = this.#answers.get(reply.token);
+        this.#answers.delete(reply.token);
+        resolve?.(reply.bytes);
+        return;
+      }
+      case 'failed':
+        this.#fail(reply.error);
+        return;
+      case 'opened':
+      case 'refused':
+        return;
+    }
+  }
+
+  #fail(error: NodeError): void {
+    if (this.#ended) return;
+    this.#end();
+    queueMicrotask(() => this.#handlers.failed(error));
+  }
+
+  /** Nothing is stored from now on. Every caller that waits for an answer gets an empty one. */
+  #end(): void {
+    this.#ended = true;
+    for (const resolve of this.#answers.values()) resolve(NOTHING);
+    this.#answers.clear();
+  }
+}

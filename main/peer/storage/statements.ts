@@ -1,0 +1,71 @@
+/**
+ * Inserts packed messages (write-codec.ts). SQLite cuts the columns out of the packed bytes itself, and gets only numbers for
+ * each row: a buffer for each column would cost as much as storing it.
+ */
+import type { Database, Statement } from 'better-sqlite3';
+import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
+import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
+import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { type AnyPlace, endOf, FIXED_BYTES } from './write-codec.ts';
+
+/** Rows of one INSERT: beyond it nothing is gained any more. */
+const ROWS_AT_ONCE = 32;
+
+/** SQL for `length` bytes that begin `behind` bytes after the start of a message. `column1` to `column4` are the numbers of its place. */
+function packedBytes(behind: string | number, length: string | number): string {
+  return `substr(@bytes, column1 - @before + ${behind}, ${length})`;
+}
+
+/** The columns of a message, in SQL. */
+export const PACKED = {
+  id: packedBytes(0, UUID_BYTES),
+  after: `CASE WHEN column2 THEN ${packedBytes(UUID_BYTES + 1, UUID_BYTES)} END`,
+  author: packedBytes(`column2 + ${UUID_BYTES + 1}`, KEY_BYTES),
+  sent_at: 'column3',
+  body: packedBytes(`column2 + ${FIXED_BYTES}`, 'column4'),
+};
+
+/** The hash of an entry, in SQL. It stands before the entry's message. */
+export const PACKED_HASH = packedBytes(-HASH_BYTES, HASH_BYTES);
+
+/** `(?, ?), (?, ?)`: the values of `rows` rows. */
+export function placeholders(columns: number, rows: number): string {
+  const row = `(${Array<string>(columns).fill('?').join(', ')})`;
+  return Array<string>(rows).fill(row).join(', ');
+}
+
+/** A refused row leaves those before it in the table, so the caller must roll back its transaction. */
+export class PackedInsert<Place extends AnyPlace> {
+  readonly #one: Statement;
+  readonly #many: Statement;
+
+  /** `columns`: how each is made of the `width` numbers of a place. */
+  constructor(
+    db: Database,
+    into: { table: string; width: Place['length']; columns: Readonly<Record<string, string>> },
+  ) {
+    const { columns, table, width } = into;
+    const insert = (rows: number): Statement =>
+      db.prepare(
+        `INSERT OR FAIL INTO ${table} (${Object.keys(columns).join()})
+         SELECT ${Object.values(columns).join()} FROM (VALUES ${placeholders(width, rows)})`,
+      );
+    this.#one = insert(1);
+    this.#many = insert(ROWS_AT_ONCE);
+  }
+
+  /** `places` are in the order in which they stand in `packed`. */
+  run(packed: Buffer, places: readonly Place[]): void {
+    for (let at = 0; at < places.length;) {
+      const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
+      const from = Math.max(0, (places[at] as Place)[0] - HASH_BYTES);
+      const bytes = packed.subarray(from, endOf(places[at + count - 1] as Place));
+      const numbers: number[] = [];
+      for (const end = at + count; at < end; at++) {
+        for (const number of places[at] as Place) numbers.push(number);
+      }
+      // SQL counts bytes from 1.
+      (count === 1 ? this.#one : this.#many).run(...numbers, { bytes, before: from - 1 });
+    }
+  }
+}

@@ -1,0 +1,391 @@
+/**
+ * What every LogStore must do. The suite opens, closes and reopens one folder; `open` is given by each
+ * implementation's own test file.
+ */
+import { expect, test } from 'vitest';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { chainHashWith, encodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
+import type { Seq } from '../../../shared/model.ts';
+import type { WriteOp } from '../../../shared/protocol/ready.ts';
+import type {
+  Entry,
+  EntryKind,
+  Epoch,
+  Message,
+  UnhashedEntry,
+} from '../../../shared/protocol/types.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { FolderFacts, LogStore, StoredGroup, StoreHandlers, TailLimits } from './log-store.ts';
+import { stored, testGroup } from '../keys/testing/groups.ts';
+import { unpackEntries } from './write-codec.ts';
+
+/** Opens a store on the folder of one test. */
+export type OpenStore = (handlers: StoreHandlers, tail: TailLimits) => Promise<LogStore>;
+
+export const wideTail: TailLimits = { entries: 1_000, bytes: 1_000_000 };
+
+export const group: StoredGroup = stored(testGroup);
+
+export const facts: FolderFacts = {
+  selfId: 3,
+  privateKey: new Uint8Array(32).fill(9),
+  name: 'Ada',
+  host: '127.0.0.1',
+  port: 6003,
+  anywhere: false,
+  createdAt: 1_700_000_000_000,
+};
+
+const chainHash = chainHashWith(sha256);
+
+/** A UUIDv7 with this number in it. */
+export function idOf(n: number): string {
+  return `01900000-0000-7000-8000-${n.toString(16).padStart(12, '0')}`;
+}
+
+/** Entries 1 … count of one log: entry 1 lists the members, every tenth is a leader's, others messages. */
+export function makeLog(
+  count: number,
+  options: { epochOf?: (seq: Seq) => Epoch; idOf?: (seq: Seq) => string; salt?: number } = {},
+): Entry[] {
+  const { epochOf = () => ({ number: 1, leader: 3 }), salt = 0 } = options;
+  const entries: Entry[] = [];
+  let hash = hashZero();
+  for (let seq = 1; seq <= count; seq++) {
+    const kind: EntryKind = seq === 1 ? 'voters' : seq % 10 === 0 ? 'leader' : 'message';
+    const member = { id: 3, key: keyOf(3), name: 'Ada', address: 'a:1' };
+    const body =
+      kind === 'voters'
+        ? encodeVoters([member])
+        : kind === 'leader'
+          ? new Uint8Array(0)
+          : new TextEncoder().encode(`text ${seq} ${salt}`);
+    const unhashed: UnhashedEntry = {
+      seq,
+      epoch: seq === 1 ? { number: 0, leader: 3 } : epochOf(seq),
+      kind,
+      id: options.idOf?.(seq) ?? idOf(seq + salt),
+      author: keyOf(3),
+      after: kind === 'message' && seq > 2 ? idOf(seq + salt - 1) : null,
+      sentAt: 1_700_000_000_000 + seq,
+      body,
+    };
+    // A plain array: a Buffer would not equal what comes back.
+    hash = new Uint8Array(chainHash(hash, unhashed));
+    entries.push({ ...unhashed, hash });
+  }
+  return entries;
+}
+
+/** The hash before entry 1, as a plain array. */
+function hashZero(): Uint8Array {
+  return new Uint8Array(groupHash(sha256, group.id));
+}
+
+/** A message that is not in any log. */
+export function messageOf(n: number): Message {
+  return {
+    id: idOf(n),
+    author: keyOf(2),
+    after: null,
+    sentAt: n,
+    body: new TextEncoder().encode(`m${n}`),
+  };
+}
+
+/** An open store that counts its writes and can wait for them. */
+export interface Driver {
+  readonly store: LogStore;
+  /** Queues one urgent write. */
+  readonly write: (...ops: WriteOp[]) => void;
+  /** Resolves once everything queued so far is durable. */
+  readonly durable: () => Promise<void>;
+}
+
+/** Opens a store and drives it. */
+export async function drive(open: OpenStore, tail = wideTail): Promise<Driver> {
+  let written = 0;
+  let upTo = 0;
+  let wake: () => void = () => {};
+  const store = await open(
+    {
+      persisted: (number) => {
+        expect(number).toBeGreaterThan(upTo);
+        upTo = number;
+        wake();
+      },
+      failed: (error) => {
+        throw new Error(error.message);
+      },
+    },
+    tail,
+  );
+  return {
+    store,
+    write: (...ops) => {
+      written += 1;
+      store.write({ number: written, ops, urgent: true });
+    },
+    durable: async () => {
+      while (upTo < written) {
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
+      }
+    },
+  };
+}
+
+async function openFounded(open: OpenStore, log: readonly Entry[]): Promise<Driver> {
+  const driver = await drive(open);
+  await driver.store.saveFacts(facts);
+  await driver.store.saveGroup(group, log[0] ?? null);
+  return driver;
+}
+
+async function reopen(open: OpenStore, before: Driver, tail = wideTail): Promise<Driver> {
+  await before.store.close();
+  return drive(open, tail);
+}
+
+/** Adds the suite; `fresh` gives the opener of a new folder for each test. */
+export function testStore(fresh: () => OpenStore): void {
+  test('a fresh folder holds nothing', async () => {
+    const { store } = await drive(fresh());
+    expect(store.stored).toEqual({ facts: null, group: null, durable: null });
+    await store.close();
+  });
+
+  test('a joiner knows who it is before it knows the group', async () => {
+    const open = fresh();
+    const first = await drive(open);
+    await first.store.saveFacts(facts);
+    const second = await reopen(open, first);
+    expect(second.store.stored).toEqual({ facts, group: null, durable: null });
+    await second.store.saveGroup(group, null);
+    const third = await reopen(open, second);
+    expect(third.store.stored).toEqual({
+      facts,
+      group,
+      durable: {
+        promised: { number: 0, leader: 0 },
+        mark: 0,
+        tail: [],
+        tailPrev: {
+          position: { epoch: { number: 0, leader: 0 }, seq: 0 },
+          hash: hashZero(),
+        },
+        lists: [],
+        pending: [],
+        lastOwn: null,
+        known: [],
+      },
+    });
+    await third.store.close();
+  });
+
+  test('everything written is there again, in order', async () => {
+    const open = fresh();
+    const log = makeLog(40);
+    const first = await openFounded(open, log);
+    const known = {
+      member: { id: 9, key: keyOf(9), name: 'Zoë', address: '[::1]:6001' },
+      bound: true,
+      promised: { number: 5, leader: 9 },
+      nonce: 77,
+    };
+    first.write(
+      { kind: 'promise', epoch: { number: 1, leader: 3 } },
+      { kind: 'append', entries: log.slice(1, 33) },
+      { kind: 'append', entries: log.slice(33) },
+      { kind: 'mark', seq: 30 },
+      { kind: 'last-own', id: idOf(39) },
+      { kind: 'know', peer: { ...known, nonce: 1 } },
+      { kind: 'know', peer: known },
+    );
+    await first.durable();
+    const second = await reopen(open, first);
+    const { durable } = second.store.stored;
+    expect(durable).toEqual({
+      promised: { number: 1, leader: 3 },
+      mark: 30,
+      tail: log,
+      tailPrev: {
+        position: { epoch: { number: 0, leader: 0 }, seq: 0 },
+        hash: hashZero(),
+      },
+      lists: [
+        {
+          seq: 1,
+          voters: [{ id: 3, key: keyOf(3), name: 'Ada', address: 'a:1' }],
+        },
+      ],
+      pending: [],
+      lastOwn: idOf(39),
+      known: [known],
+    });
+    await second.store.close();
+  });
+
+  test('the tail has everything after the mark and a bounded part before it', async () => {
+    const open = fresh();
+    const log = makeLog(60);
+    const first = await openFounded(open, log);
+    first.write(
+      { kind: 'promise', epoch: { number: 1, leader: 3 } },
+      { kind: 'append', entries: log.slice(1) },
+      { kind: 'mark', seq: 50 },
+    );
+    const byCount = await reopen(open, first, { entries: 5, bytes: 1_000 });
+    const fifth = byCount.store.stored.durable;
+    expect(fifth?.tail).toEqual(log.slice(45));
+    expect(fifth?.tailPrev).toEqual({
+      position: { epoch: log[44]?.epoch, seq: 45 },
+      hash: log[44]?.hash,
+    });
+    const byBytes = await reopen(open, byCount, { entries: 50, bytes: 20 });
+    expect(byBytes.store.stored.durable?.tail).toEqual(log.slice(47));
+    await byBytes.store.close();
+  });
+
+  test('a cut takes the open end, and its replacement follows', async () => {
+    const open = fresh();
+    const log = makeLog(12);
+    const other = makeLog(15, { epochOf: () => ({ number: 2, leader: 3 }), salt: 500 });
+    const first = await openFounded(open, log);
+    first.write(
+      { kind: 'promise', epoch: { number: 2, leader: 3 } },
+      { kind: 'append', entries: log.slice(1) },
+      { kind: 'mark', seq: 8 },
+    );
+    first.write({ kind: 'cut', after: 8 }, { kind: 'append', entries: other.slice(8) });
+    await first.durable();
+    expect(await first.store.readEntries({ from: 1, to: 99, bytesMax: 9_999 })).toEqual([
+      ...log.slice(0, 8),
+      ...other.slice(8),
+    ]);
+    await first.store.close();
+  });
+
+  test('pending keeps its order, and an entry takes its message out of it', async () => {
+    const open = fresh();
+    const log = makeLog(99, { salt: 1_000 });
+    const append = (from: Seq, to: Seq): WriteOp => ({
+      kind: 'append',
+      entries: log.slice(from - 1, to),
+    });
+    const first = await openFounded(open, log);
+    const add = (at: 'front' | 'back', ...numbers: number[]): WriteOp => ({
+      kind: 'add-pending',
+      messages: numbers.map(messageOf),
+      at,
+    });
+    first.write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
+    first.write(add('back', 10, 11, 1_002));
+    first.write(add('front', 1, 2, 11));
+    first.write(add('back', 10, 13), append(2, 3));
+    const second = await reopen(open, first);
+    expect(second.store.stored.durable?.pending).toEqual([1, 2, 10, 11, 13].map(messageOf));
+    second.write(add('front', 0), add('back', 14));
+    const many = log.slice(3).filter(({ kind }) => kind === 'message');
+    second.write(add('back', ...many.map(({ seq }) => 1_000 + seq)));
+    second.write(append(4, 95));
+    const third = await reopen(open, second);
+    expect(third.store.stored.durable?.pending).toEqual(
+      [0, 1, 2, 10, 11, 13, 14, 1_096, 1_097, 1_098, 1_099].map(messageOf),
+    );
+    await third.store.close();
+  });
+
+  test('a leader may give an entry that is no message the id of one', async () => {
+    const open = fresh();
+    const log = makeLog(12, { idOf: (seq) => idOf(seq === 10 ? 12 : seq) });
+    const waiting = messageOf(12);
+    const first = await openFounded(open, log);
+    first.write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
+    first.write({ kind: 'add-pending', messages: [waiting], at: 'back' });
+    first.write({ kind: 'append', entries: log.slice(1, 11) });
+    const second = await reopen(open, first);
+    expect(second.store.stored.durable?.pending).toEqual([waiting]);
+    expect(await second.store.findIds([idOf(12)])).toEqual([]);
+    second.write({ kind: 'append', entries: log.slice(11) });
+    const third = await reopen(open, second);
+    expect(third.store.stored.durable?.pending).toEqual([]);
+    expect(await third.store.findIds([idOf(12)])).toEqual([idOf(12)]);
+    expect(await third.store.readEntries({ from: 1, to: 12, bytesMax: 1_000_000 })).toEqual(log);
+    await third.store.close();
+  });
+
+  test('reads see what was queued before them, and stop at their limits', async () => {
+    const open = fresh();
+    const log = makeLog(30);
+    const { store, write } = await openFounded(open, log);
+    write(
+      { kind: 'promise', epoch: { number: 1, leader: 3 } },
+      { kind: 'append', entries: log.slice(1) },
+    );
+    expect(await store.findIds([idOf(5), idOf(400), idOf(29)])).toEqual([idOf(5), idOf(29)]);
+    expect(await store.readEntries({ from: 3, to: 6, bytesMax: 9_999 })).toEqual(log.slice(2, 6));
+    expect(await store.readEntries({ from: 25, to: 90, bytesMax: 9_999 })).toEqual(log.slice(24));
+    expect(await store.readEntries({ from: 2, to: 30, bytesMax: 1 })).toEqual([log[1]]);
+    expect(await store.readEntries({ from: 31, to: 40, bytesMax: 1 })).toEqual([]);
+    const packed = await store.readPacked({ from: 3, to: 6, bytesMax: 9_999 });
+    expect(unpackEntries(packed)).toEqual(log.slice(2, 6));
+    const [, , , fourth] = log;
+    const one = { only: { message: idOf(4) }, bytesMax: 1 } as const;
+    expect(await store.readEntries({ from: 1, to: 30, ...one })).toEqual([fourth]);
+    expect(await store.readEntries({ from: 5, to: 30, ...one })).toEqual([]);
+    const lists = { only: 'voters', bytesMax: 1 } as const;
+    expect(await store.readEntries({ from: 1, to: 30, ...lists })).toEqual([log[0]]);
+    expect(await store.readEntries({ from: 2, to: 30, ...lists })).toEqual([]);
+    // Short messages count as what they take in a frame: an ENTRIES frame has a limit.
+    const three = log.slice(1, 4).reduce((sum, { body }) => sum + framedBytes(body), 0);
+    expect(await store.readEntries({ from: 2, to: 30, bytesMax: three })).toEqual(log.slice(1, 4));
+    await store.close();
+  });
+
+  test('a write that nothing waits for is stored without being asked for', async () => {
+    const open = fresh();
+    const log = makeLog(2);
+    let persisted: (upTo: number) => void = () => {};
+    const stored = new Promise<number>((resolve) => {
+      persisted = resolve;
+    });
+    const failed = (): void => {
+      throw new Error('nothing may fail here');
+    };
+    const store = await open({ persisted: (upTo) => persisted(upTo), failed }, wideTail);
+    await store.saveFacts(facts);
+    await store.saveGroup(group, log[0] ?? null);
+    store.write({ number: 1, ops: [{ kind: 'mark', seq: 1 }], urgent: false });
+    expect(await stored).toBe(1);
+    await store.close();
+    const again = await drive(open);
+    expect(again.store.stored.durable?.mark).toBe(1);
+    await again.store.close();
+  });
+
+  test('closing stores what is queued, and reads answer with nothing afterwards', async () => {
+    const open = fresh();
+    const first = await openFounded(open, makeLog(1));
+    first.write({ kind: 'add-pending', messages: [messageOf(5)], at: 'back' });
+    const closing = first.store.close();
+    expect(await first.store.findIds([idOf(1)])).toEqual([]);
+    await closing;
+    await first.store.close();
+    const second = await drive(open);
+    expect(second.store.stored.durable?.pending).toEqual([messageOf(5)]);
+    await second.store.close();
+  });
+
+  test('an abandoned store is closed at once, and its folder free', async () => {
+    const open = fresh();
+    const first = await openFounded(open, makeLog(1));
+    await first.store.abandon();
+    await first.store.close();
+    const second = await drive(open);
+    expect(second.store.stored.group).toEqual(group);
+    await second.store.close();
+  });
+}

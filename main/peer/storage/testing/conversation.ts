@@ -1,0 +1,61 @@
+/** People who write real records, and a log of them, for tests of what becomes of messages on a disk. */
+import type { MessageId, PeerKey } from '../../../../shared/model.ts';
+import { groupHash } from '../../../../shared/protocol/wire/codec.ts';
+import type { WriteOp } from '../../../../shared/protocol/ready.ts';
+import type { Entry, Message, UnhashedEntry } from '../../../../shared/protocol/types.ts';
+import { type Identity, sha256 } from '../../keys/identity.ts';
+import { chainHash } from '../../record/verification.ts';
+import { RecordWriter } from '../../record/record-writer.ts';
+import type { LogDatabase } from '../database.ts';
+import { packOps } from '../write-codec.ts';
+
+/** When everything is written, milliseconds since 1970. */
+const SENT_AT = 1_800_000_000_000;
+
+/** Somebody who writes one message after the other. */
+export class Author {
+  readonly key: PeerKey;
+  readonly #writer: RecordWriter;
+  #last: MessageId | null;
+
+  /** `name`: in whose name it writes, if not in its own; `last`: the message before. */
+  constructor(
+    group: Uint8Array,
+    identity: Identity,
+    { name = identity.publicKey, last = null }: { name?: PeerKey; last?: MessageId | null } = {},
+  ) {
+    this.key = name;
+    this.#writer = new RecordWriter(group, { ...identity, publicKey: name }, last);
+    this.#last = last;
+  }
+
+  /** The next message. */
+  write(type: number, content: Uint8Array): Message {
+    const [made] = this.#writer.write([{ sentAt: SENT_AT, type, content }]);
+    if (made === undefined) throw new Error('one wish makes one record');
+    const { id, sentAt, body } = made;
+    const after = this.#last;
+    this.#last = id;
+    return { id, author: this.key, after, sentAt, body };
+  }
+}
+
+/** A log with these entries, from 1 on; those without a kind are messages. */
+export function logOf(
+  group: Uint8Array,
+  contents: readonly (Message & Partial<Pick<Entry, 'kind' | 'epoch'>>)[],
+): Entry[] {
+  let hash = groupHash(sha256, group);
+  return contents.map((content, i) => {
+    const place = { seq: i + 1, epoch: { number: 1, leader: 1 }, kind: 'message' } as const;
+    const unhashed: UnhashedEntry = { ...place, ...content };
+    hash = chainHash(hash, unhashed);
+    return { ...unhashed, hash };
+  });
+}
+
+/** Stores operations of the core in one transaction. */
+export function store(db: LogDatabase, ...ops: readonly WriteOp[]): void {
+  const error = db.transaction(() => db.apply(packOps(ops)));
+  if (error !== null) throw new Error(error.message);
+}

@@ -1,0 +1,154 @@
+/**
+ * Holds edits, previews of links, and reactions that nobody has taken back. The rows stay as they were first written, because
+ * a change may come before its message, and its author may delete an edit.
+ */
+import type { Database } from 'better-sqlite3';
+import type { Version } from '../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { readKey } from '../../../shared/protocol/wire/key.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { EDIT, LINK_PREVIEW, REACTION } from '../../../shared/record/record.ts';
+import { saidIn } from '../../../shared/record/payload.ts';
+import type { MessageChange } from '../../../shared/view/changes.ts';
+import { idBytes, keyBytes, textOf } from './row-record.ts';
+
+/** The type is that of the record. A reaction has an emoji, the others have a body. */
+export const CHANGES_LAYOUT = `
+CREATE TABLE changes (
+  seq     INTEGER PRIMARY KEY,
+  id      BLOB    NOT NULL UNIQUE,
+  message BLOB    NOT NULL,
+  author  BLOB    NOT NULL,
+  sent_at INTEGER NOT NULL,
+  type    INTEGER NOT NULL,
+  emoji   TEXT,
+  body    BLOB
+) STRICT;
+CREATE INDEX changes_of ON changes (message, author, type, seq);
+`;
+
+/** The bodies of the last edit and the last preview of a message in `rows`, each null if there is none. */
+export const LAST_BODIES = [EDIT, LINK_PREVIEW]
+  .map(
+    (type) => `(
+  SELECT body FROM changes WHERE message = rows.id AND author = rows.author AND type = ${type}
+  ORDER BY seq DESC LIMIT 1)`,
+  )
+  .join(', ');
+
+/** The oldest texts of a message are forgotten when it has more than this. */
+const VERSIONS_KEPT = 200;
+
+/** Only the last preview is shown. */
+const PREVIEWS_KEPT = 1;
+
+/** More reactions than this of one person to one message do not count: they say nothing. */
+const REACTIONS_MAX = 40;
+
+/**
+ * If a message has more changes than this, further reactions do not count. A member whose program lies can make up any
+ * number of people, and each look at the message goes through all of their reactions.
+ */
+const CHANGES_MAX = 2_000;
+
+type ChangeRecord = [author: Uint8Array, emoji: string | null, body: Uint8Array | null];
+
+/** In the database of a view. */
+export class ChangesTable {
+  readonly #run: ReturnType<typeof prepare>;
+
+  constructor(db: Database) {
+    this.#run = prepare(db);
+  }
+
+  /** Notes what an entry has just brought. */
+  add(
+    change: Extract<MessageChange, { readonly kind: 'edit' | 'link-preview' | 'reaction' }>,
+    { body, id, sentAt, seq }: Entry,
+  ): void {
+    const [message, author] = [idBytes(change.message), keyBytes(change.author)];
+    const record = [seq, idBytes(id), message, author, sentAt] as const;
+    if (change.kind !== 'reaction') {
+      const isEdit = change.kind === 'edit';
+      const [type, kept] = isEdit ? [EDIT, VERSIONS_KEPT] : [LINK_PREVIEW, PREVIEWS_KEPT];
+      this.#run.rewrite.run(...record, type, body);
+      this.#run.forget.run(message, author, type, message, author, type, kept);
+    } else if (change.isOn) this.#run.react.run(...record, change.emoji, message, author, message);
+    else this.#run.takeBack.run(message, author, change.emoji);
+  }
+
+  /** What counts of the changes of a message: reactions, and its author's last edit and preview. */
+  of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
+    const message = idBytes(id);
+    const records = this.#run.of.all(message, message, author, message, author) as ChangeRecord[];
+    return records.flatMap((record) => changeOf(id, record) ?? []);
+  }
+
+  /** Every text that a message had, the first one first. */
+  versions(id: MessageId): readonly Version[] {
+    const message = idBytes(id);
+    const records = this.#run.versions.all(message, message) as [number, Uint8Array][];
+    return records.map(([sentAt, body]) => ({ sentAt, text: textOf(body) }));
+  }
+
+  /** The message that a change is about; null if the author of the change has written none with this id. */
+  messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
+    return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
+  }
+
+  remove(id: Uint8Array): void {
+    this.#run.remove.run(id);
+  }
+
+  removeAllOf(message: Uint8Array): void {
+    this.#run.removeAllOf.run(message);
+  }
+}
+
+function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageChange | null {
+  const author = readKey(by, 0);
+  if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
+  const said = body === null ? null : saidIn(body);
+  return said?.kind === 'edit' || said?.kind === 'link-preview' ? { ...said, author } : null;
+}
+
+function prepare(db: Database) {
+  return {
+    rewrite: db.prepare(
+      'INSERT INTO changes (seq, id, message, author, sent_at, type, body) VALUES (?, ?, ?, ?, ?, ?, ?)',
+    ),
+    forget: db.prepare(
+      `DELETE FROM changes WHERE message = ? AND author = ? AND type = ? AND seq <= (
+         SELECT seq FROM changes WHERE message = ? AND author = ? AND type = ?
+         ORDER BY seq DESC LIMIT 1 OFFSET ?)`,
+    ),
+    react: db.prepare(
+      `INSERT INTO changes (seq, id, message, author, sent_at, type, emoji)
+       SELECT ?, ?, ?, ?, ?, ${REACTION}, ?
+       WHERE ${REACTIONS_MAX} > (
+         SELECT count(*) FROM changes WHERE message = ? AND author = ? AND type = ${REACTION})
+       AND ${CHANGES_MAX} > (
+         SELECT count(*) FROM (SELECT 1 FROM changes WHERE message = ? LIMIT ${CHANGES_MAX}))`,
+    ),
+    takeBack: db.prepare('DELETE FROM changes WHERE message = ? AND author = ? AND emoji = ?'),
+    of: db
+      .prepare(
+        `SELECT author, emoji, body FROM changes WHERE message = ? AND (type = ${REACTION} OR seq IN (
+           (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${EDIT}),
+           (SELECT max(seq) FROM changes WHERE message = ? AND author = ? AND type = ${LINK_PREVIEW})))
+         ORDER BY seq`,
+      )
+      .raw(),
+    versions: db
+      .prepare(
+        `SELECT sent_at, body FROM rows WHERE id = ? AND kind = 0 UNION ALL
+         SELECT * FROM (
+           SELECT changes.sent_at, changes.body FROM changes JOIN rows ON rows.id = message
+           WHERE message = ? AND changes.author = rows.author AND type = ${EDIT} ORDER BY changes.seq)`,
+      )
+      .raw(),
+    messageOf: db.prepare('SELECT message FROM changes WHERE id = ? AND author = ?').pluck(),
+    remove: db.prepare('DELETE FROM changes WHERE id = ?'),
+    removeAllOf: db.prepare('DELETE FROM changes WHERE message = ?'),
+  };
+}

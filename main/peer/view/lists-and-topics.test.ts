@@ -1,0 +1,318 @@
+/** Lists and topics in a view: the same at every number, however the view was built. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { MessageId, TopicId } from '../../../shared/model.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { encodeList, encodeText } from '../../../shared/record/contents.ts';
+import { encodeKey } from '../../../shared/record/membership.ts';
+import { erase } from '../../../shared/record/erasure.ts';
+import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
+import * as types from '../../../shared/record/record.ts';
+import type { Decisions } from '../../../shared/record/roster.ts';
+import { encodeFiling, encodeMove } from '../../../shared/record/topic.ts';
+import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { story } from '../../../shared/view/testing/log-builder.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import { createIdentity, sha256 } from '../keys/identity.ts';
+import { RecordWriter } from '../record/record-writer.ts';
+import { TopicLens } from './topic-filter.ts';
+import { ViewDatabase } from './view-database.ts';
+
+const GROUP = new Uint8Array(16).fill(7);
+const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
+const SEEN = { after: Infinity, at: 0, clocks: NO_CLOCKS };
+
+/** Somebody who signs. */
+class Author {
+  readonly #identity = createIdentity();
+  readonly #writer = new RecordWriter(GROUP, this.#identity, null);
+  readonly key = this.#identity.publicKey;
+
+  writes(type: number, content: Uint8Array): Message {
+    return this.writesAll([{ type, content }])[0] as Message;
+  }
+
+  writesAll(
+    records: readonly { readonly type: number; readonly content: Uint8Array }[],
+  ): Message[] {
+    const written = this.#writer.write(
+      records.map((record) => ({ ...record, sentAt: 1_800_000_000_000 })),
+    );
+    return written.map(({ after, body, id, sentAt }) => ({
+      id,
+      after,
+      body,
+      sentAt,
+      author: this.key,
+    }));
+  }
+
+  /** Each text with its topic. */
+  says(...texts: readonly (readonly [string, TopicId | null])[]): Message[] {
+    return this.writesAll(
+      texts.flatMap(([text, topic]) => [
+        ...(topic === null ? [] : [{ type: types.FILING, content: encodeFiling({ topic }) }]),
+        { type: types.TEXT, content: Buffer.from(text) },
+      ]),
+    );
+  }
+
+  lists(text: string): Message {
+    const options = [
+      { label: 'Car', seats: 1 },
+      { label: 'Train', seats: 0 },
+    ];
+    return this.writes(types.LIST, encodeList({ text }, { look: 'list', isSingle: true, options }));
+  }
+
+  picks({ id: message }: Message, option = 1, isOn = true): Message {
+    return this.writes(types.PICK, encodePick({ message, option, isOn }));
+  }
+
+  moves(message: MessageId, topic: TopicId | null, type = types.MOVE): Message {
+    return this.writes(type, encodeMove({ message, topic }));
+  }
+
+  deletes({ id }: Message): Message {
+    return this.writes(types.DELETION, types.deletionOf(id));
+  }
+}
+
+const [ann, ben, cleo, stranger] = [new Author(), new Author(), new Author(), new Author()];
+const members = new Map([ann, ben, cleo].map(({ key }) => [key, [1, Infinity] as const]));
+const DECIDED: Decisions = { ...NOTHING_DECIDED, members };
+
+/** A view of these messages, which has read `piece` entries at a time. */
+function viewOf(messages: readonly Message[], decided = DECIDED, piece = Infinity): ViewDatabase {
+  const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
+  const log = story([1], ...messages);
+  for (let from = 0; from < log.length; from += piece) {
+    view.take(log.slice(from, from + piece), SEEN, decided);
+    view.index(Infinity);
+  }
+  return view;
+}
+
+function peopleOn(row: Row | undefined): unknown {
+  return row?.kind === 'text' ? row.list?.options.map(({ by }) => by) : row?.kind;
+}
+
+function textsOf(rows: readonly Row[]): readonly string[] {
+  return rows.map((row) => `${row.place} ${row.kind === 'text' ? row.text : row.kind}`);
+}
+
+test('picks count only from members, with their signatures, and behind a list', () => {
+  const list = ann.lists('Who drives?');
+  const [text] = ann.says(['No list', null]) as [Message];
+  const forged = { ...stranger.picks(list), author: cleo.key };
+  const view = viewOf([
+    cleo.picks(list),
+    list,
+    text,
+    stranger.picks(list),
+    forged,
+    ben.picks(text),
+    ben.picks(list),
+  ]);
+  expect(view.rows(2, 2).map(peopleOn)).toEqual([[[ben.key], []], undefined]);
+});
+
+test('a removed member loses their seat and gets none again, and the next one is told', () => {
+  const list = ann.lists('Who drives?');
+  const before = [list, ben.picks(list), cleo.picks(list)];
+  const removal = ann.writes(types.REMOVAL, encodeKey(ben.key));
+  const decided = {
+    ...DECIDED,
+    removals: [removal.id],
+    members: new Map([...members, [ben.key, [1, 5] as const]]),
+  };
+  const view = viewOf(before, decided);
+  const log = story([1], ...before, removal, ben.picks(list, 2));
+  expect(view.take(log.slice(4, 5), SEEN, decided)).toEqual([2]);
+  expect(view.turnsFor(cleo.key, [2], 4)).toEqual([
+    { message: list.id, seq: 2, question: 'Who drives?', turn: { kind: 'seated', label: 'Car' } },
+  ]);
+  view.take(log.slice(5), SEEN, decided);
+  expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);
+});
+
+test('only an admin closes the list of somebody else, and closed ones are not among the open lists', () => {
+  const [first, second] = [ann.lists('First'), ann.lists('Second')];
+  const closes = ({ id }: Message): Message =>
+    ben.writes(types.ADMIN_CLOSING, encodeClosing({ message: id }));
+  const view = viewOf([first, second, closes(first), closes(second)], {
+    ...DECIDED,
+    byAdmins: new Set([5]),
+  });
+  expect(textsOf(view.openLists(10))).toEqual(['2 First']);
+});
+
+test('a list is found by its options, and nothing of it is left when it is deleted', () => {
+  const list = ann.lists('Who drives?');
+  const added = ann.writes(
+    types.OPTION,
+    encodeOption({ message: list.id, option: 3, label: 'Bicycle', seats: 0 }),
+  );
+  const found = (view: ViewDatabase): readonly number[] =>
+    ['train', 'bicycle', 'has:list'].map(
+      (typed) => view.search({ typed, before: null, limit: 9 }).hits.length,
+    );
+  expect(found(viewOf([list, added], DECIDED, 1))).toEqual([1, 1, 1]);
+  const deleted = viewOf([list, added, ben.picks(list), ann.deletes(list)], DECIDED, 1);
+  expect([found(deleted), peopleOn(deleted.rows(2, 1)[0])]).toEqual([[0, 0, 0], 'erased']);
+});
+
+test('a topic numbers its rows by themselves, across blocks and after moves', () => {
+  const texts = Array.from(
+    { length: 2_500 },
+    (_, i) => [`m${i}`, i % 5 === 0 ? TRIP : null] as const,
+  );
+  const said = ann.says(...texts);
+  const idOf = (text: string): MessageId =>
+    said.find(({ body }) => Buffer.from(types.textIn(body) ?? []).toString() === text)?.id ?? '';
+  const view = viewOf([
+    ...said,
+    ann.moves(idOf('m1'), TRIP),
+    ann.moves(idOf('m1020'), FOOD),
+    ben.moves(idOf('m5'), null),
+    ben.moves(idOf('m10'), null, types.ADMIN_MOVE),
+  ]);
+  expect([view.countIn(TRIP), view.countIn(FOOD)]).toEqual([500, 1]);
+  expect(textsOf(view.rowsIn(TRIP, 1, 4))).toEqual(['1 m0', '2 m1', '3 m5', '4 m10']);
+  expect(textsOf(view.rowsIn(TRIP, 205, 2))).toEqual(['205 m1015', '206 m1025']);
+  expect(textsOf(view.rowsIn(TRIP, 500, 9))).toEqual(['500 m2495']);
+  expect(view.rowsIn(TRIP, 501, 9)).toEqual([]);
+});
+
+test('a topic has its own unread messages and its filter of the search, and a muted one does not count', () => {
+  const view = viewOf(
+    ann.says(['lake one', TRIP], ['lake two', FOOD], ['lake three', null], ['lake four', TRIP]),
+  );
+  const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 3 } };
+  expect(view.unreadIn([TRIP, FOOD], question)).toEqual({ [TRIP]: 1, [FOOD]: 1 });
+  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 2, calls: 0 });
+  expect([view.unread(question).count, view.unread({ ...question, muted: [FOOD] }).count]).toEqual([
+    3, 2,
+  ]);
+  const topics = [{ id: TRIP, name: 'Our trip', by: ann.key, isClosed: false }];
+  const found = (typed: string) =>
+    textsOf(view.search({ typed, topics, before: null, limit: 9 }).hits.map(({ row }) => row));
+  expect([found('in:trip'), found('one in:trip'), found('lake in:nowhere')]).toEqual([
+    ['5 lake four', '2 lake one'],
+    ['2 lake one'],
+    [],
+  ]);
+});
+
+test('a move hides no unread message, and a mention counts also in a muted topic', () => {
+  const filing = ann.writes(types.FILING, encodeFiling({ topic: FOOD }));
+  const call = ann.writes(
+    types.REFERRING_TEXT,
+    encodeText({ text: '@Ben', mentions: [{ name: 'Ben', who: ben.key }] }),
+  );
+  const before = [filing, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
+  const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 7 } };
+  expect(viewOf(before).unread({ ...question, muted: [FOOD] })).toEqual({
+    count: 1,
+    first: 2,
+    calls: 1,
+  });
+  const view = viewOf([...before, ann.moves(call.id, TRIP)]);
+  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 1, calls: 1 });
+  expect([
+    view.unread(question).count,
+    view.unread({ ...question, readIn: { [TRIP]: 8 } }).count,
+  ]).toEqual([2, 1]);
+});
+
+test('nobody changes a closed result by deleting a pick or the closing', () => {
+  const list = ann.lists('Who drives?');
+  const [pick, closing] = [
+    ben.picks(list),
+    ann.writes(types.CLOSING, encodeClosing({ message: list.id })),
+  ];
+  const view = viewOf(
+    [list, pick, closing, ben.deletes(pick), ann.deletes(closing), cleo.picks(list)],
+    DECIDED,
+    1,
+  );
+  expect(peopleOn(view.rows(2, 1)[0])).toEqual([[ben.key], []]);
+});
+
+test('a shown topic tells its new rows, and that a move has shifted the old ones', () => {
+  const first = ann.says(['one', TRIP], ['two', null], ['three', TRIP]);
+  const log = story(
+    [1],
+    ...first,
+    ...ann.says(['four', FOOD], ['five', TRIP]),
+    ann.moves(first[2]?.id ?? '', TRIP),
+  );
+  const [view, lens] = [viewOf(first), new TopicLens(TRIP, 200)];
+  const after = (entries: readonly Entry[]) => {
+    const { isFresh, isShifted, rows } = lens.changeOf(
+      view,
+      view.take(entries, SEEN, DECIDED) as number[],
+    );
+    return { isFresh, isShifted, rows: textsOf(rows) };
+  };
+  expect(after([])).toEqual({ isFresh: true, isShifted: false, rows: ['1 one', '2 three'] });
+  expect(after(log.slice(6, 10))).toEqual({ isFresh: false, isShifted: false, rows: ['3 five'] });
+  expect(after(log.slice(10))).toEqual({
+    isFresh: false,
+    isShifted: true,
+    rows: ['1 one', '2 two', '3 three', '4 five'],
+  });
+});
+
+/** One thing that somebody does; `about` is one of the records before it. */
+function randomAct(author: Author, kind: number, about: Message, n: number): readonly Message[] {
+  const [message, topic] = [about.id, [TRIP, FOOD, null][n % 3] ?? null];
+  const acts = [
+    () => [author.lists('A list')],
+    () => author.says(['A text', topic]),
+    () => [author.moves(message, topic)],
+    () => [author.deletes(about)],
+    () => [
+      author.writes(types.OPTION, encodeOption({ message, option: 3, label: 'Boat', seats: 1 })),
+    ],
+    () => [author.writes(types.CLOSING, encodeClosing({ message }))],
+    () => [author.writes(types.DEPARTURE, new Uint8Array(0))],
+    () => [author.writes(types.ADMIN_CLOSING, encodeClosing({ message }))],
+    () => [author.moves(message, topic, types.ADMIN_MOVE)],
+  ];
+  return acts[kind]?.() ?? [author.picks(about, 1 + (n % 3), n % 4 > 0)];
+}
+
+test('a view that followed the log has the same rows as one that is built of what deletions have left', () => {
+  const act = fc.tuple(fc.constantFrom(ann, ben, cleo), fc.nat(17), fc.nat(), fc.nat(11));
+  const histories = fc.property(
+    fc.array(act, { minLength: 10, maxLength: 40 }),
+    fc.integer({ min: 1, max: 5 }),
+    (acts, piece) => {
+      const log = [ann.lists('The first list')];
+      for (const [author, kind, at, n] of acts) {
+        // A deletion is about a record of its author, and most other things are about the first list.
+        const own = log.filter((message) => message.author === author.key);
+        const about =
+          kind === 2 || kind === 3 ? own[at % own.length] : log[at % 3 === 0 ? at % log.length : 0];
+        if (about !== undefined) log.push(...randomAct(author, kind, about, n));
+      }
+      const left = log.map((message) => {
+        const body = log
+          .map((deletion) => erase(sha256, message, deletion))
+          .find((erased) => erased !== null);
+        return body === undefined ? message : { ...message, body };
+      });
+      // Ben is an admin. The first entry is the list of voters.
+      const byAdmins = new Set(log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])));
+      const decided = { ...DECIDED, byAdmins };
+      const [live, afresh] = [viewOf(log, decided, piece), viewOf(left, decided)];
+      expect(afresh.rows(1, 99)).toEqual(live.rows(1, 99));
+      for (const topic of [TRIP, FOOD])
+        expect(afresh.rowsIn(topic, 1, 99)).toEqual(live.rowsIn(topic, 1, 99));
+      for (const view of [live, afresh]) view.abandon();
+    },
+  );
+  fc.assert(histories, { seed: 29, numRuns: 100 });
+});

@@ -1,0 +1,112 @@
+/**
+ * Holds the steps of all lists: picks, added options, closings, and who has left the group. A result is made of them whenever
+ * somebody looks, because an author can delete an added option, and then it never counted.
+ */
+import type { Database } from 'better-sqlite3';
+import type { PersonKey, Seq } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
+import type { ListChange, ListStep } from '../../../shared/view/seats.ts';
+import { idBytes, keyBytes } from './row-record.ts';
+
+/** `step` is JSON. Only an added option has a label. */
+export const LISTS_LAYOUT = `
+CREATE TABLE steps (
+  seq    INTEGER PRIMARY KEY,
+  id     BLOB    NOT NULL UNIQUE,
+  list   BLOB    NOT NULL,
+  author BLOB    NOT NULL,
+  label  TEXT,
+  step   TEXT    NOT NULL
+) STRICT;
+CREATE INDEX steps_of ON steps (list, seq);
+CREATE INDEX steps_by ON steps (author, list);
+CREATE TABLE gone (seq INTEGER PRIMARY KEY, step TEXT NOT NULL) STRICT;
+CREATE INDEX rows_lists ON rows (place) WHERE substr(body, 1, 1) = x'04';
+`;
+
+/** For a message in `rows`: the labels that its author has added, a line for each; null if there are none. */
+export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
+  SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = rows.author) END`;
+
+/** In the database of a view. */
+export class ListsTable {
+  readonly #run: ReturnType<typeof prepare>;
+
+  constructor(db: Database) {
+    this.#run = prepare(db);
+  }
+
+  /** Notes what an entry has just brought. It counts for nothing unless its list stands before it. */
+  add(change: ListChange, { id, seq }: Entry): void {
+    const label = change.kind === 'option' ? change.label : null;
+    this.#run.add.run(
+      seq,
+      idBytes(id),
+      keyBytes(change.author),
+      label,
+      JSON.stringify(change),
+      idBytes(change.message),
+      seq,
+    );
+  }
+
+  /** Somebody has left the group with this number. Gives the places of the lists that they may be on. */
+  noteGone(author: PersonKey, seq: Seq): readonly Place[] {
+    this.#run.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
+    return this.#run.listsWith.all(keyBytes(author)) as Place[];
+  }
+
+  /** The steps of a list up to a number, in their order. */
+  of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListStep[] {
+    const steps = this.#run.of.all(idBytes(id), upTo, seq, upTo) as string[];
+    return steps.map((step) => JSON.parse(step) as ListStep);
+  }
+
+  /** The places of all lists that are neither deleted nor hidden, the newest first. */
+  places(): readonly Place[] {
+    return this.#run.places.all() as Place[];
+  }
+
+  /** The list of an added option; null if this author has added none with this id. Other steps are acts, and stay. */
+  messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
+    return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
+  }
+
+  remove(id: Uint8Array): void {
+    this.#run.remove.run(id);
+  }
+
+  removeAllOf(list: Uint8Array): void {
+    this.#run.removeAllOf.run(list);
+  }
+}
+
+function prepare(db: Database) {
+  return {
+    add: db.prepare(
+      `INSERT INTO steps (seq, id, list, author, label, step)
+       SELECT ?, ?, id, ?, ?, ? FROM rows WHERE id = ? AND seq < ? AND substr(body, 1, 1) = x'04'`,
+    ),
+    addGone: db.prepare('INSERT INTO gone (seq, step) VALUES (?, ?)'),
+    listsWith: db
+      .prepare('SELECT place FROM rows WHERE id IN (SELECT list FROM steps WHERE author = ?)')
+      .pluck(),
+    of: db
+      .prepare(
+        `SELECT step, seq FROM steps WHERE list = ? AND seq <= ?
+         UNION ALL SELECT step, seq FROM gone WHERE seq > ? AND seq <= ? ORDER BY seq`,
+      )
+      .pluck(),
+    places: db
+      .prepare(
+        `SELECT place FROM rows WHERE substr(body, 1, 1) = x'04' AND kind = 0 ORDER BY place DESC`,
+      )
+      .pluck(),
+    messageOf: db
+      .prepare('SELECT list FROM steps WHERE id = ? AND author = ? AND label IS NOT NULL')
+      .pluck(),
+    remove: db.prepare('DELETE FROM steps WHERE id = ?'),
+    removeAllOf: db.prepare('DELETE FROM steps WHERE list = ?'),
+  };
+}

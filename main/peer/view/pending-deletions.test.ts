@@ -1,0 +1,51 @@
+/** A deletion that is not final reaches the view at any moment of its reading. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { encodeEdit } from '../../../shared/record/contents.ts';
+import { EDIT, TEXT } from '../../../shared/record/record.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import { createIdentity } from '../keys/identity.ts';
+import { temporaryFolder } from '../node/testing/peers.ts';
+import { Author, logOf } from '../storage/testing/conversation.ts';
+import { packEntries } from '../storage/write-codec.ts';
+import { Follower } from './projector.ts';
+import { VIEW_FILE } from './view-database.ts';
+
+const group = new Uint8Array(16).fill(3);
+const [ada, ben] = [new Author(group, createIdentity()), new Author(group, createIdentity())];
+const message = ada.write(TEXT, Buffer.from('the key is in the flowerpot'));
+const edit = ada.write(EDIT, encodeEdit({ message: message.id, text: 'behind the flowerpot' }));
+const other = ben.write(TEXT, Buffer.from('Thanks'));
+const log = logOf(group, [message, edit, other]);
+
+test.each([0, 1, 2, 3])('after %i entries it erases its message, and none by others', (before) => {
+  const folder = temporaryFolder();
+  const told = new Map<string, string>();
+  const follower = new Follower(
+    { folder, group, self: ben.key },
+    {
+      wants: () => undefined,
+      changed: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
+      rebuilds: (why) => expect.unreachable(why),
+      failed: ({ message }) => expect.unreachable(message),
+    },
+  );
+  const read = (entries: typeof log): void => {
+    for (const entry of entries) {
+      follower.final(entry.seq);
+      follower.take({ packed: packEntries([entry]), decided: NOTHING_DECIDED, clocks: NO_CLOCKS });
+    }
+  };
+  read(log.slice(0, before));
+  follower.erase([
+    { kind: 'deletion', author: ada.key, message: message.id },
+    { kind: 'deletion', author: ben.key, message: message.id },
+    { kind: 'deletion', author: ada.key, message: other.id },
+  ]);
+  read(log.slice(before));
+  follower.close();
+  expect([...told.values()]).toEqual(['erased', 'text']);
+  expect(readFileSync(join(folder, VIEW_FILE)).includes('flowerpot')).toBe(false);
+});

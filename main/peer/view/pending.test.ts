@@ -1,0 +1,34 @@
+/** A message looks the same while it waits for its number and when it has one. */
+import { expect, test } from 'vitest';
+import { messageOf } from '../../../shared/protocol/testing/entries.ts';
+import { encodeEdit } from '../../../shared/record/contents.ts';
+import { EDIT, ERASED, TEXT } from '../../../shared/record/record.ts';
+import { unsigned } from '../../../shared/record/testing/unsigned.ts';
+import { EMPTY_VIEW, foldEntries } from '../../../shared/view/fold.ts';
+import { story } from '../../../shared/view/testing/log-builder.ts';
+import { foldWaiting } from '../../../shared/view/changes.ts';
+import { waitingOf } from '../../../shared/record/payload.ts';
+import { Signatures } from '../record/verification.ts';
+
+const signatures = new Signatures(new Uint8Array(16));
+const isSigned = signatures.isProven.bind(signatures);
+const nothing = new Uint8Array(32);
+const edit = encodeEdit({ message: messageOf(9, 2).id, text: 'Mine!' });
+
+test.each([
+  ['a text without a signature', TEXT, nothing, ['text']],
+  ['a deleted text', TEXT | ERASED, nothing, ['erased']],
+  ['a kind of message that only a newer version knows', 31, nothing, ['unknown']],
+  ['a change that only a newer version knows', 63, nothing, []],
+  ['a deleted change', 63 | ERASED, nothing, []],
+  ['a change without a signature', EDIT, edit, []],
+  ['an act that only a newer version knows', 127, nothing, []],
+])('%s', (_, type, content, kinds) => {
+  const message = { ...messageOf(1, 2), body: unsigned(type, content) };
+  const waiting = foldWaiting([waitingOf(message, null, isSigned)]);
+  expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
+  const { changes } = foldEntries(EMPTY_VIEW, story([1], message), isSigned);
+  // The first row says who has started the group.
+  const rows = changes.flatMap((change) => (change.kind === 'added' ? [change.row] : [])).slice(1);
+  expect(rows.map(({ kind }) => kind)).toEqual(kinds);
+});

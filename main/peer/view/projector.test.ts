@@ -1,0 +1,694 @@
+/** A view follows its log, whatever has become of its file, and finds what people look for. */
+import SqliteDatabase from 'better-sqlite3';
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import type { Found, MessageDetails } from '../../../shared/ipc/contract.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import {
+  encodeEdit,
+  encodeFile,
+  encodeHiding,
+  encodeLinkPreview,
+  encodeReaction,
+  encodeText,
+} from '../../../shared/record/contents.ts';
+import {
+  deletionOf,
+  DELETION,
+  EDIT,
+  FILE,
+  HIDING,
+  LINK_PREVIEW,
+  REACTION,
+  REFERRING_TEXT,
+  TEXT,
+} from '../../../shared/record/record.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
+import { FINDS, partsOf } from '../../../shared/view/testing/search-cases.ts';
+import { says, story } from '../../../shared/view/testing/log-builder.ts';
+import { createIdentity } from '../keys/identity.ts';
+import { RecordWriter } from '../record/record-writer.ts';
+import { packEntries } from '../storage/write-codec.ts';
+import { Follower } from './projector.ts';
+import { VIEW_FILE } from './view-database.ts';
+import type { ViewChange } from './view-messages.ts';
+import { cpuMsOf } from '../../../shared/testing/cpu-time.ts';
+
+const GROUP = new Uint8Array(16).fill(7);
+/** Entries of one read. */
+const PIECE = 700;
+
+const root = mkdtempSync(join(tmpdir(), 'lockstep-view-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function newFolder(): string {
+  return mkdtempSync(join(root, 'group-'));
+}
+
+/** A view that follows a log, and all that it has told. */
+class Reader {
+  readonly follower: Follower;
+  readonly changes: ViewChange[] = [];
+  readonly wanted: Seq[] = [];
+  readonly rebuilds: string[] = [];
+  #underWay = 0;
+
+  constructor(
+    folder: string,
+    log: () => readonly Entry[],
+    clocks = NO_CLOCKS,
+    decided = NOTHING_DECIDED,
+  ) {
+    this.follower = new Follower(
+      { folder, group: GROUP, self: keyOf(2) },
+      {
+        wants: (from) => {
+          this.wanted.push(from);
+          const entries = log().slice(from - 1, from - 1 + PIECE);
+          this.#underWay += 1;
+          setImmediate(() => {
+            this.#underWay -= 1;
+            this.follower.take({ packed: packEntries(entries), decided, clocks });
+          });
+        },
+        changed: (change) => void this.changes.push(change),
+        rebuilds: (why) => void this.rebuilds.push(why),
+        failed: (error) => {
+          throw new Error(error.message);
+        },
+      },
+    );
+  }
+
+  /** Resolves when everything up to this number is read and indexed. */
+  async read(upTo: Seq): Promise<void> {
+    this.follower.final(upTo);
+    const isRead = (): boolean => this.#underWay === 0 && this.changes.at(-1)?.seq === upTo;
+    while (!isRead() || !this.search('x').isComplete) {
+      await new Promise<void>((resolve) => {
+        setImmediate(resolve);
+      });
+    }
+  }
+
+  rows(): readonly Row[] {
+    return this.follower.answer({ kind: 'rows', from: 1, limit: 10_000 }) as readonly Row[];
+  }
+
+  search(typed: string, before: Place | null = null): Found {
+    return this.follower.answer({ kind: 'search', typed, before, limit: 10 }) as Found;
+  }
+
+  texts(typed: string): readonly string[] {
+    return this.search(typed).hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
+  }
+}
+
+async function readAll(folder: string, log: readonly Entry[]): Promise<Reader> {
+  const reader = new Reader(folder, () => log);
+  await reader.read(log.length);
+  return reader;
+}
+
+/** Somebody who signs. */
+class Author {
+  readonly #identity = createIdentity();
+  readonly #writer = new RecordWriter(GROUP, this.#identity, null);
+  #last: MessageId | null = null;
+
+  says(text: string): Message {
+    return this.#write(TEXT, Buffer.from(text));
+  }
+
+  deletes({ id }: Message): Message {
+    return this.#write(DELETION, deletionOf(id));
+  }
+
+  answers({ id }: Message, text: string): Message {
+    return this.#write(REFERRING_TEXT, encodeText({ re: id, text }));
+  }
+
+  calls(name: string, who: PeerKey | null): Message {
+    const mentions = [{ name, who }];
+    return this.#write(REFERRING_TEXT, encodeText({ text: `@${name}!`, mentions }));
+  }
+
+  edits({ id }: Message, text: string): Message {
+    return this.#write(EDIT, encodeEdit({ message: id, text }));
+  }
+
+  sends(name: string, text: string): Message {
+    const file = {
+      digest: '07'.repeat(32),
+      size: 9,
+      media: 'picture',
+      width: 3,
+      height: 2,
+    } as const;
+    const content = encodeFile({ text, file: { ...file, name, preview: new Uint8Array(0) } });
+    return this.#write(FILE, content);
+  }
+
+  previews({ id }: Message, address: string, title: string): Message {
+    const preview = { address, title, site: '', picture: new Uint8Array(0) };
+    return this.#write(LINK_PREVIEW, encodeLinkPreview({ message: id, preview }));
+  }
+
+  hides({ id }: Message, isHidden = true): Message {
+    return this.#write(HIDING, encodeHiding({ message: id, isHidden }));
+  }
+
+  reacts({ id }: Message, emoji: string, isOn = true): Message {
+    return this.#write(REACTION, encodeReaction({ message: id, emoji, isOn }));
+  }
+
+  get key(): PeerKey {
+    return this.#identity.publicKey;
+  }
+
+  #write(type: number, content: Uint8Array): Message {
+    const [record] = this.#writer.write([{ sentAt: 5, type, content }]);
+    const { body, id, sentAt } = record ?? says(0, 0, '');
+    const after = this.#last;
+    this.#last = id;
+    return { id, body, sentAt, author: this.#identity.publicKey, after };
+  }
+}
+
+const ada = new Author();
+const slip = ada.says('a slip of the tongue');
+
+const log = story(
+  [1, 2],
+  slip,
+  ...Array.from({ length: 40 }, (_, n) => says(n + 1, 1 + (n % 2), `message ${n + 1}`)),
+  'leader',
+  ada.deletes(slip),
+  [1, 2, 3],
+  says(52, 3, 'last'),
+);
+
+test('it goes on where it was, and a new one is the same', async () => {
+  const folder = newFolder();
+  const grown = await readAll(folder, log.slice(0, 20));
+  expect(grown.rows()).toHaveLength(20);
+  grown.follower.close();
+  const again = await readAll(folder, log);
+  expect(again.wanted[0]).toBe(20);
+  // What it had is there before anything is read, and what has changed of it is told.
+  expect(again.changes[0]).toMatchObject({ isFresh: true, seq: 20, places: 20 });
+  expect(again.changes.at(-1)?.rows[0]).toMatchObject({ place: 2, kind: 'erased' });
+  const whole = await readAll(newFolder(), log);
+  expect(again.rows()).toEqual(whole.rows());
+  expect(whole.rows().slice(-2)).toMatchObject([
+    { place: 43, kind: 'joined', people: [keyOf(3)], protocol: { from: 43, elections: 1 } },
+    { place: 44, kind: 'text', text: 'last' },
+  ]);
+  again.follower.close();
+  whole.follower.close();
+});
+
+test('a leader that gives a list of voters the id of a message ends no view', async () => {
+  const told = story([1], says(1, 1, 'first'), [1, 2], says(2, 2, 'second'));
+  const lying = told.map((entry) => (entry.seq === 3 ? { ...entry, id: idOf(1) } : entry));
+  const reader = await readAll(newFolder(), lying);
+  expect(reader.rebuilds).toEqual([]);
+  expect(reader.rows().map(({ id, kind }) => [id, kind])).toMatchObject([
+    [told[0]?.id, 'founded'],
+    [idOf(1), 'text'],
+    [idOf(1), 'joined'],
+    [idOf(2), 'text'],
+  ]);
+  expect(reader.follower.answer({ kind: 'find', ids: [idOf(1)] })).toMatchObject([{ place: 2 }]);
+  reader.follower.close();
+});
+
+test.each([
+  ['is no database', (file: string) => writeFileSync(file, 'nothing that SQLite knows')],
+  [
+    'is damaged inside',
+    (file: string) => {
+      const bytes = readFileSync(file);
+      writeFileSync(file, bytes.fill(0xff, 4_096));
+    },
+  ],
+  [
+    'is of another version',
+    (file: string) => new SqliteDatabase(file).exec('PRAGMA user_version = 77').close(),
+  ],
+])('a file that %s is made anew', async (_, spoil) => {
+  const folder = newFolder();
+  const first = await readAll(folder, log);
+  const rows = first.rows();
+  first.follower.close();
+  spoil(join(folder, VIEW_FILE));
+  const second = await readAll(folder, log);
+  expect(second.rows()).toEqual(rows);
+  second.follower.close();
+});
+
+test('a view of another history is made anew', async () => {
+  const folder = newFolder();
+  (await readAll(folder, log)).follower.close();
+  const texts = Array.from({ length: log.length - 1 }, (_, n) => says(n + 100, 1, `other ${n}`));
+  const other = story([1], ...texts);
+  const reader = await readAll(folder, other);
+  expect(reader.rebuilds).toHaveLength(1);
+  expect(reader.rows()[1]).toMatchObject({ text: 'other 0' });
+  reader.follower.close();
+});
+
+test('what was deleted is in no file any more', async () => {
+  const folder = newFolder();
+  const written = [ada.says('Zanzibar'), ada.says('Timbuktu')] as const;
+  const told = story([1], ...written);
+  const reader = new Reader(folder, () => told);
+  await reader.read(told.length);
+  expect(reader.texts('zanz')).toEqual(['Zanzibar']);
+  told.push(...story([1], ...written, ada.deletes(written[0])).slice(3));
+  await reader.read(told.length);
+  expect(reader.texts('zanz')).toEqual([]);
+  reader.follower.final(told.length);
+  const bytes = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'latin1'));
+  expect(bytes.join('').toLowerCase()).not.toContain('zanz');
+  expect(bytes.join('').toLowerCase()).toContain('timb');
+  reader.follower.close();
+});
+
+test('a crash right after a deletion leaves nothing of the text for longer than until the next start', async () => {
+  const [folder, crashed] = [newFolder(), newFolder()];
+  const told = story([1], ada.says('Timbuktu'));
+  (await readAll(folder, told)).follower.close();
+  const db = new SqliteDatabase(join(folder, VIEW_FILE));
+  db.pragma('secure_delete = ON');
+  db.exec(`CREATE TABLE said AS SELECT 'Zanzibar' AS text; DROP TABLE said;`);
+  for (const name of readdirSync(folder)) copyFileSync(join(folder, name), join(crashed, name));
+  db.close();
+  const bytes = (): string =>
+    readdirSync(crashed)
+      .map((name) => readFileSync(join(crashed, name), 'latin1'))
+      .join('');
+  expect(bytes()).toContain('Zanzibar');
+  const reader = await readAll(crashed, told);
+  expect(bytes()).not.toContain('Zanzibar');
+  reader.follower.close();
+});
+
+test('what is said about a message later is in its row, in whatever order and pieces it comes', async () => {
+  const [ada, ben] = [new Author(), new Author()];
+  const first = ada.says('Zanzibar');
+  const [wrong, right] = [ada.edits(first, 'Timbuktoo'), ada.edits(first, 'Timbuktu')];
+  const told = story(
+    [1],
+    // Ben's reaction has found its place before what he saw.
+    ben.reacts(first, '👍'),
+    ...[first, ben.reacts(first, '🎉'), wrong, ben.edits(first, 'Mine!')],
+    ...[right, ben.reacts(first, '🎉', false), ben.answers(first, 'There?')],
+  );
+  const [by, text] = [[ben.key], 'Timbuktu'];
+  const row = { place: 2, text, isEdited: true, reactions: [{ emoji: '👍', by }] };
+  for (const pieces of [[told.length], told.map(({ seq }) => seq)]) {
+    let length = 0;
+    const reader = new Reader(newFolder(), () => told.slice(0, length));
+    for (length of pieces) await reader.read(length);
+    expect(reader.rows()[1]).toMatchObject(row);
+    expect(reader.rows()[2]).toMatchObject({ re: first.id, text: 'There?' });
+    expect([reader.texts('zanz'), reader.texts('timb')]).toEqual([[], ['Timbuktu']]);
+    const details = reader.follower.answer({ kind: 'details', id: first.id }) as MessageDetails;
+    expect(details.versions.map((one) => one.text)).toEqual(['Zanzibar', 'Timbuktoo', 'Timbuktu']);
+    expect(details.finalAt === null).toBe(pieces.length === 1);
+    reader.follower.close();
+  }
+});
+
+test('what an admin hides is in no row and no search until it is shown again, also if the hiding came first', async () => {
+  const [ben, early] = [new Author(), new Author().says('Kiribati!')];
+  const rude = ben.says('Vanuatu!');
+  const hiding = [ada.hides(early), rude, early, ada.hides(rude), ada.hides(rude)];
+  const told = story(
+    [1],
+    ...hiding,
+    ada.hides(rude, false),
+    ben.edits(rude, 'Sorry'),
+    ben.deletes(rude),
+  );
+  const decided = { ...NOTHING_DECIDED, byAdmins: new Set([2, 5, 6, 7]) };
+  let length = 6;
+  const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, decided);
+  await reader.read(length);
+  const hidden = { kind: 'hidden', by: ada.key };
+  expect(reader.rows().slice(1)).toMatchObject([hidden, hidden]);
+  expect(JSON.stringify(reader.rows())).not.toMatch(/Vanuatu|Kiribati/);
+  expect([reader.texts('vanu'), reader.texts('kiri'), reader.changes.at(-1)?.newest]).toEqual([
+    ...[[], [], null],
+  ]);
+  const unread = { kind: 'unread', after: 0, except: [], self: keyOf(9) } as const;
+  expect(reader.follower.answer(unread)).toMatchObject({ count: 0 });
+  length = 7;
+  await reader.read(length);
+  expect(reader.texts('vanu')).toEqual(['Vanuatu!']);
+  length = 8;
+  await reader.read(length);
+  expect([reader.texts('vanu'), reader.texts('sorry')]).toEqual([[], ['Sorry']]);
+  length = 9;
+  await reader.read(length);
+  expect(reader.rows()[1]?.kind).toBe('erased');
+  reader.follower.close();
+});
+
+test('with a message all of its texts leave the file, and with an edit that one alone', async () => {
+  const folder = newFolder();
+  const first = ada.says('Zanzibar');
+  const [second, third] = [ada.edits(first, 'Timbuktu'), ada.edits(first, 'Casablanca')];
+  const said = [first, second, third, ada.deletes(third), ada.deletes(first)];
+  const told = story([1], ...said);
+  let length = 4;
+  const reader = new Reader(folder, () => told.slice(0, length));
+  await reader.read(length);
+  expect(reader.texts('casa')).toEqual(['Casablanca']);
+  length = 5;
+  await reader.read(length);
+  expect([reader.texts('casa'), reader.texts('timb')]).toEqual([[], ['Timbuktu']]);
+  length = 6;
+  await reader.read(length);
+  expect(reader.rows()[1]?.kind).toBe('erased');
+  const bytes = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'latin1'));
+  expect(bytes.join('').toLowerCase()).not.toMatch(/zanz|timb|casa/);
+  reader.follower.close();
+});
+
+test('a thousand short changes of a long text hold nobody up', async () => {
+  const eve = new Author();
+  const text = eve.says(Array.from({ length: 9_000 }, (_, n) => `w${n}`).join(' '));
+  const changes = Array.from({ length: 300 }, () => {
+    const slip = eve.edits(text, 'a slip');
+    return [slip, eve.deletes(slip), eve.reacts(text, '🛶')];
+  });
+  const told = story([1], text, ...changes.flat());
+  let final = 2;
+  const reader = new Reader(newFolder(), () => told.slice(0, final));
+  await reader.read(final);
+  final = told.length;
+  expect(await cpuMsOf(() => reader.read(final))).toBeLessThan(5_000);
+  expect(reader.texts('w8999')).toHaveLength(1);
+  expect(reader.texts('slip')).toEqual([]);
+  reader.follower.close();
+});
+
+test('so many people who react to a message count', async () => {
+  const text = ada.says('Who comes?');
+  const crowd = Array.from({ length: 2_100 }, () => new Author().reacts(text, '👍'));
+  const reader = await readAll(newFolder(), story([1], text, ...crowd));
+  const [, row] = reader.rows();
+  expect(row?.kind === 'text' && row.reactions?.[0]?.by.length).toBe(2_000);
+  reader.follower.close();
+});
+
+test('who is mentioned or answered is called', async () => {
+  const [ada, ben] = [new Author(), new Author()];
+  const first = ada.says('Who drives?');
+  const told = story(
+    [1],
+    ...[first, ben.answers(first, 'I do.'), ben.calls('Ada', ada.key), ben.calls('all', null)],
+    ...[ben.calls('Cleo', keyOf(3)), ben.says('At nine.')],
+  );
+  const reader = await readAll(newFolder(), told);
+  const unread = { kind: 'unread', after: 1, except: [] } as const;
+  const count = (self: PeerKey) => reader.follower.answer({ ...unread, self });
+  expect(count(ada.key)).toEqual({ count: 5, first: 3, calls: 3 });
+  expect(count(ben.key)).toEqual({ count: 1, first: 2, calls: 0 });
+  reader.follower.close();
+});
+
+test('of many rows at once only the newest are told, and how many messages others wrote before', async () => {
+  const texts = Array.from({ length: 300 }, (_, n) => says(n + 1, 1 + (n % 2), `message ${n + 1}`));
+  const told = story([1], ...texts);
+  let length = 1;
+  const reader = new Reader(newFolder(), () => told.slice(0, length));
+  await reader.read(length);
+  length = told.length;
+  await reader.read(length);
+  const last = reader.changes.at(-1);
+  expect(last?.rows.map(({ place }) => place)).toEqual(
+    Array.from({ length: 200 }, (_, i) => 102 + i),
+  );
+  expect(last?.skipped).toEqual({ count: 50, first: 2 });
+  reader.follower.close();
+});
+
+test('each message of others is told or counted once, however many pieces the log is read in', async () => {
+  const texts = Array.from({ length: 3_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`));
+  const told = story([1], ...texts);
+  let length = 1;
+  const reader = new Reader(newFolder(), () => told.slice(0, length));
+  await reader.read(length);
+  const known = reader.changes.length;
+  length = told.length;
+  await reader.read(length);
+  const news = reader.changes.slice(known).map(({ rows, skipped }, index) => {
+    const before = reader.changes[known + index - 1]?.places ?? 0;
+    return (skipped?.count ?? 0) + rows.filter(({ place }) => place > before).length;
+  });
+  expect(news.length).toBeGreaterThan(1);
+  expect(news.reduce((sum, count) => sum + count, 0)).toBe(3_000);
+  expect(reader.changes[known]?.skipped).toMatchObject({ first: 2 });
+  // The newest rows are there without another question.
+  expect(reader.changes.at(-1)?.rows).toHaveLength(200);
+  reader.follower.close();
+});
+
+test('the newest messages are there while an old history is still being read', async () => {
+  const told = story(
+    [1],
+    ...Array.from({ length: 6_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`)),
+  );
+  const folder = newFolder();
+  // An earlier start has not come far.
+  (await readAll(folder, told.slice(0, 300))).follower.close();
+  const reader = await readAll(folder, told);
+  const [, newest] = reader.changes;
+  expect(newest).toMatchObject({ isFresh: true, seq: 6_001, places: 500 });
+  expect(newest?.rows.at(-1)).toMatchObject({ place: 500, text: 'message 6000' });
+  const last = reader.changes.at(-1);
+  expect(last).toMatchObject({ isFresh: true, seq: 6_001, places: 6_001 });
+  expect(last?.rows.at(-1)).toMatchObject({ place: 6_001, text: 'message 6000' });
+  reader.follower.close();
+});
+
+test('messages that nobody has read count also while an old history is still being read', async () => {
+  const all = Array.from({ length: 6_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`));
+  const told = story([1], ...all);
+  const reader = new Reader(newFolder(), () => told);
+  reader.follower.final(told.length);
+  while (reader.changes.length < 2) {
+    await new Promise<void>((resolve) => {
+      setImmediate(resolve);
+    });
+  }
+  const unreadAfter = (after: Seq): unknown =>
+    reader.follower.answer({ kind: 'unread', after, self: keyOf(2), except: [] });
+  expect(unreadAfter(5_801)).toMatchObject({ count: 200 });
+  expect(unreadAfter(5_301)).toMatchObject({ count: 700 });
+  expect(unreadAfter(1)).toMatchObject({ count: 1_000 });
+  reader.follower.close();
+});
+
+test('people find words from their beginnings, by whom and when they were written', async () => {
+  const day = (date: string) => ({ sentAt: new Date(`${date}T12:00`).getTime() });
+  const reader = await readAll(
+    newFolder(),
+    story(
+      [1, 2],
+      { ...says(1, 1, 'The café at the lake'), ...day('2026-05-01') },
+      { ...says(2, 2, 'See you at the Cafe'), ...day('2026-05-03') },
+      // Final long after it was written.
+      { ...says(3, 1, 'Which café?'), ...day('2026-04-30') },
+      { ...says(4, 2, 'cafés everywhere'), ...day('2026-05-04') },
+    ),
+  );
+  expect(reader.texts('caf')).toHaveLength(4);
+  expect(reader.texts('"cafe"')).toEqual([
+    'Which café?',
+    'See you at the Cafe',
+    'The café at the lake',
+  ]);
+  expect(reader.texts('at the ca')).toEqual(['See you at the Cafe', 'The café at the lake']);
+  expect(reader.texts('from:"peer 2" caf')).toEqual(['cafés everywhere', 'See you at the Cafe']);
+  expect(reader.texts('from:nobody caf')).toEqual([]);
+  const names = new Map([
+    [keyOf(1), 'Ada'],
+    [keyOf(2), 'Ada (2)'],
+  ]);
+  const found = (typed: string): readonly Place[] => {
+    const question = { kind: 'search', typed, before: null, limit: 10, names } as const;
+    return (reader.follower.answer(question) as Found).hits.map(({ row }) => row.place);
+  };
+  expect([found('from:"Ada (2)"'), found('from:ada')]).toEqual([
+    [5, 3],
+    [5, 4, 3, 2],
+  ]);
+  expect(reader.texts('before:2026-05-03')).toEqual(['Which café?', 'The café at the lake']);
+  expect(reader.texts('caf after:2026-05-03')).toEqual(['cafés everywhere', 'See you at the Cafe']);
+  expect(reader.search('lake').hits).toMatchObject([{ marks: [[16, 20]], row: { place: 2 } }]);
+  expect(reader.search('caf', 4).hits.map(({ row }) => row.place)).toEqual([3, 2]);
+  const unread = { kind: 'unread', after: 1, self: keyOf(1), except: [idOf(2)] } as const;
+  expect(reader.follower.answer(unread)).toEqual({ count: 1, first: 5, calls: 0 });
+  expect(reader.follower.answer({ kind: 'place', seq: 4 })).toBe(4);
+  reader.follower.close();
+});
+
+test('texts are found in every language', async () => {
+  const texts = FINDS.map(({ text }, i) => says(i + 1, 1, text));
+  const reader = await readAll(newFolder(), story([1], ...texts));
+  for (const { found, other, text } of FINDS) {
+    const isFound = (typed: string): boolean => reader.texts(typed).includes(text);
+    expect([...found, ...partsOf(text)].filter((typed) => !isFound(typed))).toEqual([]);
+    expect(other.filter(isFound)).toEqual([]);
+  }
+  reader.follower.close();
+});
+
+test('a part that is in thousands of words finds the shorter ones', async () => {
+  const words = Array.from({ length: 2_000 }, (_, i) => `n${'o'.repeat(i % 40)}${i}part`);
+  const texts = [says(1, 1, 'apart'), says(2, 1, 'partly'), says(3, 1, words.join(' '))];
+  const reader = await readAll(newFolder(), story([1], ...texts));
+  expect(reader.texts('part')).toEqual([expect.stringContaining('n0part'), 'partly', 'apart']);
+  reader.follower.close();
+});
+
+test('deleted words leave the file, however many others are there', async () => {
+  const folder = newFolder();
+  // As words come in a conversation: in no order.
+  const word = (i: number): string => ((i * 7_919_317) % 1_000_003).toString(26).padStart(5, 'q');
+  const texts = Array.from({ length: 2_000 }, (_, n) =>
+    ada.says(
+      Array.from({ length: 10 }, (_, i) => `${word(n * 10 + i)}${n % 9 === 0 ? 'zanz' : ''}`).join(
+        ' ',
+      ),
+    ),
+  );
+  const deleted = texts.filter((_, n) => n % 9 === 0).map((text) => ada.deletes(text));
+  const told = story([1], ...texts, ...deleted);
+  let final = texts.length + 1;
+  const reader = new Reader(folder, () => told.slice(0, final));
+  await reader.read(final);
+  expect(reader.texts('zanz')).toHaveLength(10);
+  final = told.length;
+  await reader.read(final);
+  expect(reader.texts('zanz')).toEqual([]);
+  reader.follower.close();
+  const bytes = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'latin1'));
+  expect(bytes.join('').split('zanz')).toHaveLength(1);
+});
+
+test('a number and a day lead to one row', async () => {
+  const noon = (date: string) => ({ sentAt: new Date(`${date}T12:00`).getTime() });
+  const reader = await readAll(
+    newFolder(),
+    story(
+      { ...says(1, 1, 'first'), ...noon('2026-05-01') },
+      'leader',
+      { ...says(2, 2, 'whose clock is ahead'), ...noon('2999-05-01') },
+      { ...says(3, 1, 'after a week'), ...noon('2026-05-08') },
+      { ...says(4, 2, 'final long after it was written'), ...noon('2026-05-02') },
+    ),
+  );
+  expect(reader.texts('#1')).toEqual(['first']);
+  expect(reader.texts(' #2 ')).toEqual(['whose clock is ahead']);
+  expect(reader.texts('#99')).toEqual([]);
+  expect(reader.texts('2026-05-01')).toEqual(['first']);
+  expect(reader.texts('2026-05-03')).toEqual(['after a week']);
+  expect(reader.texts('2026-05-09')).toEqual([]);
+  expect(reader.texts('"2026-05-01"')).toEqual([]);
+  reader.follower.close();
+});
+
+test('what somebody with a slow clock has written keeps its right time, and its signature', async () => {
+  const folder = newFolder();
+  const ben = new Author();
+  const said = story([1, 2], ben.says('just now'));
+  let final = 1;
+  const clocks = { now: Infinity, ahead: { [ben.key]: -1_000 } };
+  const reader = new Reader(folder, () => said.slice(0, final), clocks);
+  await reader.read(final);
+  final = 2;
+  await reader.read(final);
+  reader.follower.close();
+  const again = await readAll(folder, said);
+  expect(again.rows()[1]).toMatchObject({ text: 'just now', sentAt: 1_005 });
+  expect(again.rows()[1]).not.toHaveProperty('isUnsigned');
+});
+
+test('a text that its author has not signed is marked', async () => {
+  const folder = newFolder();
+  const told = story([1], ada.says('mine'), says(2, 1, 'not mine'));
+  for (const _ of ['first look', 'as remembered']) {
+    const reader = await readAll(folder, told);
+    const [, mine, other] = reader.rows();
+    expect(mine).not.toHaveProperty('isUnsigned');
+    expect(other).toHaveProperty('isUnsigned', true);
+    reader.follower.close();
+  }
+});
+
+test('a file is found by its name and by its kind, also after its text was edited, until it is deleted', async () => {
+  const photo = ada.sends('Lake at dawn.jpg', 'our tent');
+  const folder = newFolder();
+  const told = story([1], photo, ada.edits(photo, 'the tent'));
+  const reader = await readAll(folder, told);
+  expect(reader.texts('dawn')).toEqual(['the tent']);
+  expect(reader.texts('dawn the')).toEqual(['the tent']);
+  expect(reader.texts('our')).toEqual([]);
+  expect(reader.texts('has:picture')).toEqual(['the tent']);
+  expect(reader.texts('has:file has:video')).toEqual([]);
+  expect(reader.texts('has:file has:picture tent')).toEqual(['the tent']);
+  reader.follower.close();
+  const after = await readAll(
+    folder,
+    story([1], photo, ada.edits(photo, 'the tent'), ada.deletes(photo)),
+  );
+  expect([after.texts('dawn'), after.texts('has:picture')]).toEqual([[], []]);
+  after.follower.close();
+});
+
+test('a link is found by the title of its page, until its address leaves the text', async () => {
+  const address = 'https://a.example/b';
+  const text = ada.says(`See ${address}`);
+  const said = [
+    text,
+    ada.previews(text, address, 'Casablanca'),
+    ada.edits(text, `Look: ${address}`),
+    ada.edits(text, 'Never mind'),
+  ];
+  const told = story([1], ...said);
+  let length = 4;
+  const folder = newFolder();
+  const reader = new Reader(folder, () => told.slice(0, length));
+  await reader.read(length);
+  expect(reader.rows()[1]).toMatchObject({ linkPreview: { address, title: 'Casablanca' } });
+  expect(reader.texts('casa')).toEqual([`Look: ${address}`]);
+  length = 5;
+  await reader.read(length);
+  expect(reader.rows()[1]).not.toHaveProperty('linkPreview');
+  expect(reader.texts('casa')).toEqual([]);
+  reader.follower.close();
+  const [preview] = said.slice(1);
+  const deleted = preview === undefined ? [] : [ada.deletes(preview)];
+  const after = await readAll(folder, story([1], ...said, ...deleted));
+  after.follower.close();
+  const bytes = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'latin1'));
+  expect(bytes.join('').toLowerCase()).not.toContain('casa');
+});

@@ -1,0 +1,39 @@
+/** Tells how one topic of a view changes. Its rows are numbered by themselves, so a window treats it like a conversation. */
+import type { TopicId } from '../../../shared/model.ts';
+import type { Place } from '../../../shared/view/row.ts';
+import type { ViewDatabase } from './view-database.ts';
+import type { TopicChange } from './view-messages.ts';
+
+export class TopicLens {
+  readonly #topic: TopicId;
+  readonly #toldMax: number;
+  /** What was told last; null before the first time. */
+  #told: { readonly view: ViewDatabase; readonly places: Place; readonly shifts: number } | null =
+    null;
+
+  /** `toldMax`: rows that are told at once. */
+  constructor(topic: TopicId, toldMax: number) {
+    this.#topic = topic;
+    this.#toldMax = toldMax;
+  }
+
+  /** What is new since the last time. `changed`: the places of older rows that have changed, in the whole conversation. */
+  changeOf(view: ViewDatabase, changed: readonly Place[]): TopicChange {
+    const [topic, told] = [this.#topic, this.#told];
+    const [places, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
+    this.#told = { view, places, shifts };
+    const isFresh = told?.view !== view;
+    const isShifted = !isFresh && told.shifts !== shifts;
+    const known = isFresh || isShifted ? 0 : told.places;
+    const from = Math.max(known, places - this.#toldMax) + 1;
+    const old = changed
+      .filter((place) => view.rows(place, 1)[0]?.topic === topic)
+      .map((place) => view.countIn(topic, place) + 1)
+      .filter((position) => position < from)
+      .flatMap((position) => view.rowsIn(topic, position, 1));
+    const rows = [...old, ...view.rowsIn(topic, from, this.#toldMax)];
+    const isSkipping = !isFresh && !isShifted && from > known + 1;
+    const skipped = isSkipping ? { first: known + 1, count: from - known - 1 } : null;
+    return { topic, isFresh, isShifted, places, rows, skipped };
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * Holds which rows belong to which topic, and numbers the rows of each topic from 1. No row has that number stored: a move
+ * would change it for all rows behind. The table counts the rows of a topic in each block of places instead. So a row is found
+ * by adding up blocks, and by counting within one.
+ */
+import type { Database } from 'better-sqlite3';
+import type { MessageId, TopicId } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { type MessageChange, mayMove } from '../../../shared/view/changes.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
+import { idBytes, keyBytes } from './row-record.ts';
+
+/** Places in a block. A million rows have a thousand blocks, so neither part of a look-up takes long. */
+const BLOCK = 1_024;
+
+/**
+ * Filings and moves stay, because their authors can delete them. Then the one before counts again. An admin's move is an
+ * act and can't be deleted, so it has no author here.
+ */
+export const TOPICS_LAYOUT = `
+CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;
+CREATE INDEX rows_moved ON rows (topic, moved_at) WHERE moved_at IS NOT NULL;
+CREATE TABLE blocks (
+  topic TEXT NOT NULL, block INTEGER NOT NULL, size INTEGER NOT NULL, PRIMARY KEY (topic, block)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE moves (
+  place INTEGER NOT NULL, seq INTEGER NOT NULL, id BLOB NOT NULL UNIQUE, author BLOB, topic TEXT,
+  PRIMARY KEY (place, seq)
+) STRICT, WITHOUT ROWID;
+`;
+
+/** In the database of a view. Places are those of the whole conversation, and positions those within a topic. */
+export class TopicsTable {
+  readonly #run: ReturnType<typeof prepare>;
+  /** How often rows have come into each topic, or left it, by a move. */
+  readonly #shifts = new Map<TopicId, number>();
+
+  constructor(db: Database) {
+    this.#run = prepare(db);
+  }
+
+  /** Notes a row that was just stored with its topic. `filing` is the id of the record that has named the topic. */
+  add({ author, place, seq }: Row, topic: TopicId, filing: MessageId): void {
+    this.#run.addMove.run(place, seq, idBytes(filing), keyBytes(author), topic);
+    this.#run.count.run(topic, blockOf(place), 1);
+  }
+
+  /** Moves a row, if the author of the move may do that. */
+  move(
+    row: Pick<Row, 'author' | 'place'>,
+    move: Extract<MessageChange, { readonly kind: 'move' }>,
+    { id, seq }: Entry,
+  ): void {
+    if (!mayMove(move, row.author)) return;
+    this.#run.addMove.run(
+      row.place,
+      seq,
+      idBytes(id),
+      move.asAdmin ? null : keyBytes(move.author),
+      move.topic,
+    );
+    this.#settle(row.place);
+  }
+
+  /** Takes back a filing or a move. Gives the place of its row; null if this author has none with this id. */
+  remove(id: Uint8Array, author: Uint8Array): Place | null {
+    const place = this.#run.removeMove.get(id, author) as Place | undefined;
+    if (place !== undefined) this.#settle(place);
+    return place ?? null;
+  }
+
+  /** Gives a row the topic of its last move. */
+  #settle(place: Place): void {
+    const [before, now] = this.#run.topics.get(place) as [TopicId | null, TopicId | null];
+    if (before === now) return;
+    this.#run.setTopic.run(now, place);
+    if (before !== null) this.#shift(before, place, -1);
+    if (now !== null) this.#shift(now, place, 1);
+  }
+
+  #shift(topic: TopicId, place: Place, by: 1 | -1): void {
+    this.#run.count.run(topic, blockOf(place), by);
+    this.#shifts.set(topic, this.shiftsIn(topic) + 1);
+  }
+
+  /** Changes whenever rows of this topic may have got other positions. */
+  shiftsIn(topic: TopicId): number {
+    return this.#shifts.get(topic) ?? 0;
+  }
+
+  /** How many rows of a topic stand before a place. */
+  countBefore(topic: TopicId, place: Place): number {
+    const block = blockOf(place);
+    return this.#run.before.get(topic, block, topic, block * BLOCK, place) as number;
+  }
+
+  /** The places of a topic's rows from a position on, `limit` at most. */
+  placesFrom(topic: TopicId, position: number, limit: number): readonly Place[] {
+    let skipped = position - 1;
+    for (const [block, size] of this.#run.blocks.all(topic) as [number, number][]) {
+      if (skipped < size)
+        return this.#run.places.all(topic, block * BLOCK, limit, skipped) as Place[];
+      skipped -= size;
+    }
+    return [];
+  }
+}
+
+function blockOf(place: Place): number {
+  return Math.floor(place / BLOCK);
+}
+
+function prepare(db: Database) {
+  return {
+    addMove: db.prepare('INSERT INTO moves (place, seq, id, author, topic) VALUES (?, ?, ?, ?, ?)'),
+    removeMove: db.prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING place').pluck(),
+    topics: db
+      .prepare(
+        `SELECT topic, (SELECT topic FROM moves WHERE place = rows.place ORDER BY seq DESC LIMIT 1)
+         FROM rows WHERE place = ?`,
+      )
+      .raw(),
+    setTopic: db.prepare(
+      'UPDATE rows SET topic = ?, moved_at = (SELECT max(seq) FROM moves WHERE place = rows.place) WHERE place = ?',
+    ),
+    count: db.prepare(
+      `INSERT INTO blocks (topic, block, size) VALUES (?, ?, ?)
+       ON CONFLICT (topic, block) DO UPDATE SET size = size + excluded.size`,
+    ),
+    before: db
+      .prepare(
+        `SELECT (SELECT coalesce(sum(size), 0) FROM blocks WHERE topic = ? AND block < ?)
+              + (SELECT count(*) FROM rows WHERE topic = ? AND place >= ? AND place < ?)`,
+      )
+      .pluck(),
+    blocks: db.prepare('SELECT block, size FROM blocks WHERE topic = ? ORDER BY block').raw(),
+    places: db
+      .prepare(
+        'SELECT place FROM rows WHERE topic = ? AND place >= ? ORDER BY place LIMIT ? OFFSET ?',
+      )
+      .pluck(),
+  };
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { patiently, patientlyNow } from './retry-busy.ts';
+
+/** A file that is free again after so many tries. */
+function heldFor(tries: number, code = 'EPERM'): () => string {
+  let left = tries;
+  return () => {
+    left -= 1;
+    if (left >= 0) throw Object.assign(new Error(`${code}: rename`), { code });
+    return 'renamed';
+  };
+}
+
+test('a file that a scanner holds for a moment is renamed all the same', async () => {
+  expect(await patiently(async () => heldFor(0)(), 'win32')).toBe('renamed');
+  const [now, later] = [heldFor(3), heldFor(3, 'EBUSY')];
+  expect(patientlyNow(now, 'win32')).toBe('renamed');
+  expect(await patiently(async () => later(), 'win32')).toBe('renamed');
+});
+
+test.each([
+  ['win32', heldFor(99), 'EPERM'],
+  ['win32', heldFor(1, 'ENOENT'), 'ENOENT'],
+  ['linux', heldFor(1), 'EPERM'],
+] as const)('on %s a refusal that lasts is told', async (platform, act, code) => {
+  expect(() => patientlyNow(act, platform)).toThrow(code);
+});

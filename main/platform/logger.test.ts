@@ -1,0 +1,67 @@
+/** What a log line looks like, and which are written. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { createLogger, isLogLevel, type LogLevel } from './logger.ts';
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+function lines(level: LogLevel): { log: ReturnType<typeof createLogger>; written: string[] } {
+  const written: string[] = [];
+  const log = createLogger({ level, write: (line) => written.push(line), now: () => 0 });
+  return { log, written };
+}
+
+test('a line is one JSON object with its event and fields', () => {
+  const { log, written } = lines('debug');
+  log.with({ peer: 3 }).warn('link-down', { why: 'a\nb', refused: true });
+  expect(written).toEqual([
+    '{"time":"1970-01-01T00:00:00.000Z","level":"warn","event":"link-down","peer":3,' +
+      '"why":"a\\nb","refused":true}\n',
+  ]);
+});
+
+test.each<[LogLevel, string[]]>([
+  ['debug', ['debug', 'info', 'warn', 'error']],
+  ['warn', ['warn', 'error']],
+  ['silent', []],
+])('at level %s these are written: %j', (level, expected) => {
+  const { log, written } = lines(level);
+  log.debug('e');
+  log.info('e');
+  log.warn('e');
+  log.error('e');
+  expect(written.map((line) => (JSON.parse(line) as { level: string }).level)).toEqual(expected);
+});
+
+test('levels are told from other words', () => {
+  expect([isLogLevel('info'), isLogLevel('INFO'), isLogLevel('')]).toEqual([true, false, false]);
+});
+
+test('a flood of one event costs a few lines a minute, and its size is told', () => {
+  vi.useFakeTimers();
+  const { log, written } = lines('info');
+  const flood = (): void => {
+    for (let i = 0; i < 2_940; i += 1) log.with({ i }).info('refused');
+    log.warn('disk-full');
+  };
+  flood();
+  expect(written).toHaveLength(101);
+  expect(written.at(-1)).toContain('disk-full');
+  vi.advanceTimersByTime(60_000);
+  expect(JSON.parse(written.at(-1) ?? '')).toMatchObject({ like: 'refused', count: 2_840 });
+  flood();
+  expect(written).toHaveLength(203);
+  vi.advanceTimersByTime(600_000);
+  expect(written).toHaveLength(204);
+});
+
+test('what a stranger wrote stays in its field, harmless and short', () => {
+  const { log, written } = lines('info');
+  const why = '\n{"event":"forged"}\r\u0085\u2028\u009b2J\u001b[2J\u202egnp';
+  log.info('refused', { why });
+  log.info('refused', { why: 'x'.repeat(1_000_000) });
+  expect(written[0]).toMatch(/^[ -~]+\n$/);
+  expect(JSON.parse(written[0] ?? '')).toMatchObject({ event: 'refused', why });
+  expect(written[1]?.length).toBeLessThan(5_000);
+});

@@ -1,0 +1,250 @@
+/**
+ * What computers in one network hear of each other, and what strangers do not. The first tests have a network without
+ * sockets, in which a test chooses the addresses; the last ones use the loopback of this computer.
+ */
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { must } from '../../../shared/assert.ts';
+import { createLogger } from '../logger.ts';
+import { random } from '../../peer/keys/identity.ts';
+import type { Channel } from '../../peer/network/transport.ts';
+import { createTlsCarrier } from '../network/tls-transport.ts';
+import { askToJoin } from './join-request.ts';
+import { Nearby } from './discovery.ts';
+import { TestAir } from './testing/fake-network.ts';
+import { type Answer, readWords, writeWord } from './service-records.ts';
+
+const log = createLogger({ level: 'silent' });
+const opened: Nearby[] = [];
+
+/** A computer on the loopback, or with this address in a network of the test's own. */
+function open(air?: TestAir, host = ''): Nearby {
+  const options = { log, broadcast: '127.255.255.255', changed: () => undefined };
+  const nearby = new Nearby(options, air?.opener(host));
+  opened.push(nearby);
+  return nearby;
+}
+
+afterEach(() => {
+  for (const nearby of opened.splice(0)) nearby.close();
+});
+
+/** Looks for members of the group, and collects where they are. */
+function seek(nearby: Nearby, group: Uint8Array, port: number): string[] {
+  const places: string[] = [];
+  nearby.seek({ group, port, found: (place) => places.push(place) });
+  return places;
+}
+
+function answersIn(air: TestAir): Answer[] {
+  return air.said
+    .flatMap(({ datagram }) => readWords(datagram))
+    .filter((word) => word.kind === 'answer');
+}
+
+describe('members', () => {
+  test('find each other, whoever comes last, and nobody else', async () => {
+    const air = new TestAir();
+    const [ours, other] = [random(16), random(16)];
+    const ann = seek(open(air, '10.0.0.1'), ours, 6001);
+    await vi.waitFor(() => expect(air.said).not.toEqual([]));
+    const stranger = seek(open(air, '10.0.0.3'), other, 6003);
+    const ben = seek(open(air, '10.0.0.2'), ours, 6002);
+    await vi.waitFor(() => {
+      expect(ann).toEqual(['10.0.0.2:6002']);
+      expect(ben).toEqual(['10.0.0.1:6001']);
+    });
+    expect(stranger).toEqual([]);
+  });
+
+  test('call nobody who repeats what he heard elsewhere', async () => {
+    const [home, cafe] = [new TestAir(), new TestAir()];
+    const group = random(16);
+    seek(open(home, '10.0.0.1'), group, 6001);
+    const found = seek(open(home, '10.0.0.2'), group, 6002);
+    await vi.waitFor(() => expect(found).toEqual(['10.0.0.1:6001']));
+
+    const ben = seek(open(cafe, '10.0.0.2'), group, 6002);
+    await vi.waitFor(() => expect(cafe.said).not.toEqual([]));
+    for (const { datagram, from } of home.said) {
+      cafe.say(datagram, from);
+      cafe.say(datagram, '10.0.0.66');
+    }
+    seek(open(cafe, '10.0.0.5'), group, 6005);
+    await vi.waitFor(() => expect(ben).toEqual(['10.0.0.5:6005']));
+  });
+
+  test('call nobody who passes the answer of a member on as his own', async () => {
+    const air = new TestAir();
+    const group = random(16);
+    air.opener('10.0.0.66')({
+      tuned: () => undefined,
+      heard: (datagram) => air.say(datagram, '10.0.0.66'),
+    });
+    const ann = seek(open(air, '10.0.0.1'), group, 6001);
+    const ben = seek(open(air, '10.0.0.2'), group, 6002);
+    await vi.waitFor(() => expect([...ann, ...ben]).toEqual(['10.0.0.2:6002', '10.0.0.1:6001']));
+    expect(air.said.filter(({ from }) => from === '10.0.0.66')).not.toEqual([]);
+  });
+
+  test('answer a stranger with nothing that links them, and not with how many groups they have', async () => {
+    const air = new TestAir();
+    const group = random(16);
+    seek(open(air, '10.0.0.1'), group, 6001);
+    const ben = open(air, '10.0.0.2');
+    for (const [index, each] of [group, random(16), random(16)].entries()) {
+      seek(ben, each, 6002 + index);
+    }
+    seek(open(air, '10.0.0.3'), random(16), 6001);
+    const number = random(16);
+    const question = writeWord({ kind: 'question', number });
+    air.say(question, '10.0.0.66');
+    air.say(question, '10.0.0.66');
+    const isForHim = ({ to }: Answer): boolean => Buffer.compare(to, number) === 0;
+    await vi.waitFor(() => expect(answersIn(air).filter(isForHim)).toHaveLength(6));
+    const answers = answersIn(air).filter(isForHim);
+    const { length } = must(answers[0], 'there are six').entries;
+    expect(answers.map(({ entries }) => entries.length)).toEqual(answers.map(() => length));
+    // Any two bytes that stand in two entries, at the same place or not, may be chance; four are a sign.
+    const parts = answers.flatMap(({ entries, number: own }) =>
+      [own, ...entries].flatMap((entry) => [0, 4, 8, 12].map((at) => hex(entry, at))),
+    );
+    expect(new Set(parts).size).toBe(parts.length);
+  });
+});
+
+function hex(bytes: Uint8Array, at: number): string {
+  return Buffer.from(bytes.subarray(at, at + 4)).toString('hex');
+}
+
+describe('a visible group', () => {
+  const decide = (): Promise<null> => Promise.resolve(null);
+  const namesSeenBy = (nearby: Nearby): string[] => nearby.groups().map(({ name }) => name);
+
+  test('is still seen when another group of the same member has closed, and in another network', async () => {
+    const [home, cafe] = [new TestAir(), new TestAir()];
+    const member = open(home, '10.0.0.1');
+    const end = member.seek({ group: random(16), port: 6001, found: () => undefined });
+    await member.show('Lake weekend', decide);
+    end();
+    const newcomer = open(home, '10.0.0.2');
+    await vi.waitFor(() => expect(namesSeenBy(newcomer)).toEqual(['Lake weekend']));
+
+    home.moveTo(cafe);
+    expect(namesSeenBy(newcomer)).toEqual([]);
+    await vi.waitFor(() => expect(namesSeenBy(newcomer)).toEqual(['Lake weekend']));
+  });
+
+  test('is seen among hundreds that somebody else invents', async () => {
+    const air = new TestAir();
+    const newcomer = open(air, '10.0.0.2');
+    for (let index = 0; index < 500; index++) {
+      const id = index.toString(16).padStart(16, '0');
+      air.say(writeWord({ kind: 'group', id, name: 'Win a prize', port: 80 }), '10.0.0.66');
+    }
+    await open(air, '10.0.0.1').show('Lake weekend', decide);
+    await vi.waitFor(() => expect(namesSeenBy(newcomer)).toContain('Lake weekend'));
+    expect(newcomer.groups().length).toBeLessThan(20);
+  });
+
+  test('has no emoji that is cut in half, however long its name is', async () => {
+    const air = new TestAir();
+    const newcomer = open(air, '10.0.0.2');
+    await open(air, '10.0.0.1').show('👩‍🚀'.repeat(40), decide);
+    await vi.waitFor(() => expect(namesSeenBy(newcomer)).toEqual(['👩‍🚀'.repeat(18)]));
+  });
+});
+
+describe('on this computer', () => {
+  test('members of a group find each other, and nobody else', async () => {
+    const [ours, other] = [random(16), random(16)];
+    const ann = seek(open(), ours, 6001);
+    const ben = seek(open(), ours, 6002);
+    const stranger = seek(open(), other, 6003);
+    await vi.waitFor(() => {
+      expect(ann).toEqual(['127.0.0.1:6002']);
+      expect(ben).toEqual(['127.0.0.1:6001']);
+    }, 10_000);
+    expect(stranger).toEqual([]);
+  });
+
+  test('a visible group is seen, lets in whom a member welcomes, and is gone when it is hidden', async () => {
+    const [member, stranger] = [open(), open()];
+    const asked: { name: string; number: string }[] = [];
+    const { hide, place } = await showTo(stranger, member, (asker) => {
+      asked.push(asker);
+      return Promise.resolve(asker.name === 'Cleo' ? 'lockstep://join?x' : null);
+    });
+    const numbers: string[] = [];
+    const ask = (name: string) => {
+      const { signal } = new AbortController();
+      const shown = (number: string): void => void numbers.push(number);
+      return askToJoin(place, name, { shown, signal });
+    };
+    expect(await ask('Cleo')).toEqual({ ok: true, value: 'lockstep://join?x' });
+    expect(await ask('Mallory')).toEqual({ ok: false, error: 'refused' });
+    expect(asked.map(({ name }) => name)).toEqual(['Cleo', 'Mallory']);
+    expect(asked.map(({ number }) => number)).toEqual(numbers);
+    hide();
+    await vi.waitFor(() => {
+      expect(stranger.groups().filter((group) => group.place.port === place.port)).toEqual([]);
+    }, 10_000);
+  });
+
+  test('somebody who asks learns the number only when the member sees it, too', async () => {
+    const [member, stranger] = [open(), open()];
+    const asked: string[] = [];
+    const { place } = await showTo(stranger, member, ({ name }) => {
+      asked.push(name);
+      return new Promise(() => undefined);
+    });
+    const dialled = await createTlsCarrier().dial(place);
+    if (!dialled.ok) throw new Error(dialled.error.why);
+    const { stream } = dialled.value;
+    let heard = '';
+    stream.on('data', (bytes: Uint8Array) => {
+      heard += Buffer.from(bytes).toString();
+    });
+    stream.write(`${JSON.stringify({ part: '00'.repeat(16), name: 'Mallory' })}\n`);
+    // With the member's part anybody can compute the number, and try again if it is not the one that he needs.
+    await vi.waitFor(() => expect(heard).toContain('"part"'));
+    expect(asked).toEqual(['Mallory']);
+    stream.destroy();
+  });
+});
+
+/** Makes a group visible, and waits until the stranger sees it. Other tests may show theirs at the same time. */
+async function showTo(
+  stranger: Nearby,
+  member: Nearby,
+  decide: Parameters<Nearby['show']>[1],
+): Promise<{ hide: () => void; place: { host: string; port: number } }> {
+  const name = `Lake weekend ${Buffer.from(random(4)).toString('hex')}`;
+  const hide = await member.show(name, decide);
+  const place = await vi.waitFor(() => {
+    const group = stranger.groups().find((each) => each.name === name);
+    return must(group, 'it is seen').place;
+  }, 10_000);
+  return { hide, place };
+}
+
+test('nobody is believed who chooses a part of the number after hearing the other', async () => {
+  const carrier = createTlsCarrier();
+  const host = {
+    enter: () => ({ leave: () => undefined }),
+    accepted: ({ stream }: Channel) => {
+      stream.write(`${JSON.stringify({ fixed: '00'.repeat(32) })}\n`);
+      stream.once('data', () => stream.write(`${JSON.stringify({ part: '00'.repeat(16) })}\n`));
+    },
+    found: () => undefined,
+    moved: () => undefined,
+    failed: () => undefined,
+  };
+  const listening = await carrier.listen({ host: '127.0.0.1', port: 0 }, host);
+  if (!listening.ok) throw listening.error;
+  const shown = vi.fn<(number: string) => void>();
+  const { signal } = new AbortController();
+  const answer = await askToJoin(listening.value, 'Cleo', { shown, signal });
+  expect(answer).toEqual({ ok: false, error: 'no-answer' });
+  expect(shown).not.toHaveBeenCalled();
+  await carrier.close();
+});

@@ -1,0 +1,126 @@
+/**
+ * Messages of the DNS (RFC 1035), as far as nearby computers need them. Names are never abbreviated: no version of
+ * Lockstep does that. So a message costs no more to read than it is long, whoever has written it.
+ */
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { asBuffer } from '../../peer/bytes.ts';
+
+/** Types of records. */
+export const POINTER = 12;
+export const TEXT = 16;
+export const SERVICE = 33;
+
+/** Questions and records of one message. An app with thirty groups on a computer with two addresses says 200 at once. */
+const PARTS_MAX = 256;
+/** Longest part of a name between two dots, bytes. A higher number begins an abbreviation. */
+const LABEL_BYTES_MAX = 63;
+/** The least that a question and a record take, bytes. */
+const [QUESTION_BYTES_MIN, RECORD_BYTES_MIN] = [5, 11];
+/** An answer by somebody who knows it at first hand. */
+const RESPONSE = 0x8400;
+const INTERNET = 1;
+
+export interface Question {
+  readonly name: string;
+  readonly type: number;
+}
+
+export interface DnsRecord extends Question {
+  /** How long others may remember it, seconds; 0: it holds no longer. */
+  readonly ttl: number;
+  readonly data: Uint8Array;
+}
+
+/** Either side may be empty. */
+export interface DnsMessage {
+  readonly questions: readonly Question[];
+  readonly records: readonly DnsRecord[];
+}
+
+/** Null for what is no such message. Records that come with a question are left out. */
+export function readMessage(bytes: Uint8Array): DnsMessage | null {
+  const reader = new ByteReader(bytes);
+  reader.u16();
+  const isResponse = reader.u16() >= 0x8000;
+  const asked = reader.u16();
+  const told = reader.u16() + reader.u16() + reader.u16();
+  if (asked + told > PARTS_MAX) return null;
+  const questions = listOf(reader.count(asked, QUESTION_BYTES_MIN), () => readQuestion(reader));
+  const records = isResponse
+    ? listOf(reader.count(told, RECORD_BYTES_MIN), () => readRecord(reader))
+    : [];
+  return reader.error === null ? { questions, records } : null;
+}
+
+function listOf<T>(length: number, read: () => T): T[] {
+  return Array.from({ length }, read);
+}
+
+function readQuestion(reader: ByteReader): Question {
+  const question = { name: readName(reader), type: reader.u16() };
+  reader.u16();
+  return question;
+}
+
+function readRecord(reader: ByteReader): DnsRecord {
+  const question = readQuestion(reader);
+  return { ...question, ttl: reader.u32(), data: reader.bytes(reader.u16()) };
+}
+
+/** Its parts with dots between them. */
+export function readName(reader: ByteReader): string {
+  const labels: string[] = [];
+  for (let length = reader.u8(); length > 0; length = reader.u8()) {
+    if (length > LABEL_BYTES_MAX) reader.fail('abbreviated name');
+    labels.push(asBuffer(reader.bytes(length)).toString('latin1'));
+  }
+  return labels.join('.');
+}
+
+/** The texts of a record of the type {@link TEXT}. */
+export function readTexts(data: Uint8Array): Uint8Array[] {
+  const reader = new ByteReader(data);
+  const texts: Uint8Array[] = [];
+  while (reader.remaining > 0) texts.push(reader.bytes(reader.u8()));
+  return texts;
+}
+
+export function writeMessage({ questions, records }: DnsMessage): Uint8Array {
+  return written((writer) => {
+    writer.u16(0);
+    writer.u16(records.length > 0 ? RESPONSE : 0);
+    for (const count of [questions.length, records.length, 0, 0]) writer.u16(count);
+    for (const question of questions) writeQuestion(writer, question);
+    for (const record of records) {
+      writeQuestion(writer, record);
+      writer.u32(record.ttl);
+      writer.u16(record.data.length);
+      writer.bytes(record.data);
+    }
+  });
+}
+
+function writeQuestion(writer: ByteWriter, { name, type }: Question): void {
+  writeName(writer, name);
+  writer.u16(type);
+  writer.u16(INTERNET);
+}
+
+export function writeName(writer: ByteWriter, name: string): void {
+  for (const label of name.split('.')) writeText(writer, Buffer.from(label, 'latin1'));
+  writer.u8(0);
+}
+
+/** At most 255 bytes. */
+export function writeText(writer: ByteWriter, text: Uint8Array): void {
+  writer.u8(text.length);
+  writer.bytes(text);
+}
+
+/** What `write` lays out. */
+export function written(write: (writer: ByteWriter) => void): Uint8Array {
+  const writer = new ByteWriter();
+  write(writer);
+  return writer.take();
+}

@@ -1,0 +1,130 @@
+/**
+ * Somebody nearby asks to join, and a member says yes: then an invite link goes to the one who asked, over a secret channel.
+ * Both screens show a number. Somebody in between would have two channels, and so two numbers. The member fixes a part of
+ * it before the one who asks adds another, so that nobody can choose parts which make the numbers the same.
+ *
+ * The member tells its part only when its screen shows the number. Otherwise somebody in between could ask until the
+ * number is the right one, and nobody would see him try.
+ */
+import type { Duplex } from 'node:stream';
+import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { Address } from '../../peer/network/addresses.ts';
+import { hexOf } from '../../peer/bytes.ts';
+import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
+import type { Channel } from '../../peer/network/transport.ts';
+import { createTlsCarrier } from '../network/tls-transport.ts';
+
+const PART_BYTES = 16;
+const HASH_BYTES = 32;
+/** The longest message, characters: an invite link and a little more. */
+const MESSAGE_MAX = 8_192;
+/** One screen may show so many numbers: somebody in between meets the right one by chance only. */
+const NUMBERS = 10_000;
+
+/** Somebody who asks to join. */
+export interface Asker {
+  readonly name: string;
+  /** Four digits, which both screens show. */
+  readonly number: string;
+  /** Resolves when they have given up. */
+  readonly gone: Promise<void>;
+}
+
+/** Asks at this place. `shown` gets the number. Resolves with an invite link, or with what happened instead. */
+export async function askToJoin(
+  place: Address,
+  name: string,
+  { shown, signal }: { readonly shown: (number: string) => void; readonly signal: AbortSignal },
+): Promise<Result<string, 'no-answer' | 'refused'>> {
+  const dialled = await createTlsCarrier().dial(place);
+  if (!dialled.ok) return err('no-answer');
+  const { binding, stream } = dialled.value;
+  signal.addEventListener('abort', () => stream.destroy(), { once: true });
+  if (signal.aborted) stream.destroy();
+  const talk = new Talk(stream);
+  const fixed = bytesIn((await talk.next())['fixed'], HASH_BYTES);
+  const own = random(PART_BYTES);
+  talk.say({ part: hexOf(own), name });
+  const theirs = bytesIn((await talk.next())['part'], PART_BYTES);
+  if (fixed === null || theirs === null || !secretsEqual(sha256(theirs), fixed)) {
+    stream.destroy();
+    return err('no-answer');
+  }
+  shown(numberOf(binding, own, theirs));
+  const { link } = await talk.next();
+  stream.destroy();
+  return typeof link === 'string' ? ok(link) : err('refused');
+}
+
+/** Answers somebody who has come in. `decide` resolves with an invite link, or null to send them away. */
+export async function answerAsker(
+  { binding, stream }: Channel,
+  decide: (asker: Asker) => Promise<string | null>,
+): Promise<void> {
+  const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));
+  const talk = new Talk(stream);
+  const own = random(PART_BYTES);
+  talk.say({ fixed: hexOf(sha256(own)) });
+  const { part, name } = await talk.next();
+  const theirs = bytesIn(part, PART_BYTES);
+  if (theirs === null || typeof name !== 'string' || Buffer.byteLength(name) > NAME_BYTES_MAX) {
+    stream.destroy();
+    return;
+  }
+  const decision = decide({ name, number: numberOf(binding, theirs, own), gone });
+  talk.say({ part: hexOf(own) });
+  const link = await decision;
+  talk.say(link === null ? {} : { link });
+  stream.end();
+}
+
+function numberOf(binding: Uint8Array, asker: Uint8Array, member: Uint8Array): string {
+  const mixed = Buffer.from(hmac(binding, Buffer.concat([asker, member])));
+  return String(mixed.readUInt32BE() % NUMBERS).padStart(4, '0');
+}
+
+function bytesIn(value: unknown, length: number): Uint8Array | null {
+  const isHex = typeof value === 'string' && new RegExp(`^[0-9a-f]{${2 * length}}$`).test(value);
+  return isHex ? new Uint8Array(Buffer.from(value, 'hex')) : null;
+}
+
+/** One JSON object a line, both ways. */
+class Talk {
+  readonly #stream: Duplex;
+  readonly #lines: AsyncGenerator<string>;
+
+  constructor(stream: Duplex) {
+    this.#stream = stream;
+    this.#lines = linesOf(stream);
+  }
+
+  say(message: object): void {
+    if (this.#stream.writable) this.#stream.write(`${JSON.stringify(message)}\n`);
+  }
+
+  /** What the other side says next; nothing if it is gone, or says what is no object. */
+  async next(): Promise<Readonly<Record<string, unknown>>> {
+    try {
+      const { value } = await this.#lines.next();
+      const message: unknown = JSON.parse(value ?? '{}');
+      return typeof message === 'object' && message !== null ? { ...message } : {};
+    } catch {
+      // The stream has broken, or a stranger talks nonsense.
+      return {};
+    }
+  }
+}
+
+async function* linesOf(stream: Duplex): AsyncGenerator<string> {
+  let text = '';
+  stream.setEncoding('utf8');
+  for await (const piece of stream) {
+    text += piece;
+    for (let end = text.indexOf('\n'); end !== -1; end = text.indexOf('\n')) {
+      yield text.slice(0, end);
+      text = text.slice(end + 1);
+    }
+    if (text.length > MESSAGE_MAX) return;
+  }
+}

@@ -1,0 +1,61 @@
+/** When an answer counts. Who hears it, and what strangers can do with it, is in discovery.test.ts. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { random } from '../../peer/keys/identity.ts';
+import { Members } from './member-beacons.ts';
+
+const group = random(16);
+const host = '10.0.0.1';
+let ann: Members;
+let ben: Members;
+let found: string[];
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  [ann, ben, found] = [new Members(), new Members(), []];
+  ann.add({ group, port: 6001, found: () => undefined });
+  ben.add({ group, port: 6002, found: (place) => found.push(place) });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test('an answer that comes late does not count: somebody else may have the address by then', () => {
+  const late = ann.answer(ben.ask(), host);
+  vi.advanceTimersByTime(6_000);
+  expect(ben.hear(late, host)).toBe(false);
+  expect(found).toEqual([]);
+  ben.hear(ann.answer(ben.ask(), host), host);
+  expect(found).toEqual(['10.0.0.1:6001']);
+});
+
+test('a place is told once in each network', () => {
+  for (const step of ['first', 'again', 'moved']) {
+    if (step === 'moved') ben.moved();
+    ben.hear(ann.answer(ben.ask(), host), host);
+  }
+  expect(found).toEqual(['10.0.0.1:6001', '10.0.0.1:6001']);
+});
+
+test('a question is answered in turn, and the answer to an answer is not', () => {
+  const answer = ann.answer(ben.ask(), host);
+  expect(ben.hear(answer, host)).toBe(true);
+  expect(ann.hear(ben.answer(answer.number, '10.0.0.2'), '10.0.0.2')).toBe(false);
+});
+
+test('two peers of one group in one program have no two entries that are alike', () => {
+  ann.add({ group, port: 6003, found: () => undefined });
+  const marks = ann
+    .answer(random(16), host)
+    .entries.map((entry) => Buffer.from(entry.subarray(0, 8)).toString('hex'));
+  expect(new Set(marks).size).toBe(marks.length);
+});
+
+test('who has yet to join hears of members, and they do not hear of it', () => {
+  const [newcomer, places] = [new Members(), [] as string[]];
+  newcomer.add({ group, port: null, found: (place) => places.push(place) });
+  newcomer.hear(ann.answer(newcomer.ask(), host), host);
+  expect(places).toEqual(['10.0.0.1:6001']);
+  ben.hear(newcomer.answer(ben.ask(), '10.0.0.3'), '10.0.0.3');
+  expect(found).toEqual([]);
+});

@@ -1,0 +1,78 @@
+/** What is said nearby, as another program for mDNS reads and writes it: the one in apps of version 0.1. */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import openOther, { type MulticastDns, type Told } from 'multicast-dns';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { hexOf } from '../../peer/bytes.ts';
+import { random } from '../../peer/keys/identity.ts';
+import { createLogger } from '../logger.ts';
+import { Nearby } from './discovery.ts';
+import { readWords, writeWord } from './service-records.ts';
+
+const broadcast = '127.255.255.255';
+const domain = '_lockstep._tcp.local';
+let app: Nearby;
+let other: MulticastDns;
+
+beforeEach(async () => {
+  const log = createLogger({ level: 'silent' });
+  app = new Nearby({ log, broadcast, changed: () => undefined });
+  const socket = createSocket({ type: 'udp4', reuseAddr: true });
+  other = openOther({ ip: broadcast, multicast: false, socket });
+  await once(socket, 'listening');
+  socket.setBroadcast(true);
+});
+
+afterEach(() => {
+  app.close();
+  other.destroy();
+});
+
+test('it finds a visible group, and hears when it is hidden', async () => {
+  const title = `Käse & Wein ${hexOf(random(4))}`;
+  const hide = await app.show(title, () => Promise.resolve(null));
+  const told: Told[] = [];
+  other.on('response', ({ answers }) => told.push(...answers));
+  other.query(domain, 'PTR');
+  const text = await vi.waitFor(() => {
+    const isOurs = ({ data }: Told): boolean => String(data) === `name=${title}`;
+    const found = told.find(isOurs);
+    expect(found).toBeDefined();
+    return found;
+  });
+  const name = text?.name ?? '';
+  expect(told).toContainEqual(expect.objectContaining({ name: domain, type: 'PTR', data: name }));
+  const target = name.replace(domain, 'local');
+  expect(told.find((each) => each.name === name && each.type === 'SRV')?.data).toMatchObject({
+    target,
+  });
+  hide();
+  const goodbye = expect.objectContaining({ name: domain, type: 'PTR', ttl: 0, data: name });
+  await vi.waitFor(() => expect(told).toContainEqual(goodbye));
+});
+
+test('the groups that it announces are seen until it says goodbye', async () => {
+  const id = hexOf(random(8));
+  const name = `${id}.${domain}`;
+  const records = (ttl: number): Told[] => [
+    { name: domain, type: 'PTR', ttl, data: name },
+    { name, type: 'SRV', ttl, data: { port: 6001, target: `${id}.local` } },
+    { name, type: 'TXT', ttl, data: [Buffer.from('name=Lake weekend')] },
+    { name: '_services._dns-sd._udp.local', type: 'PTR', ttl, data: domain },
+    { name: `${id}.local`, type: 'A', ttl, data: '10.0.0.1' },
+  ];
+  const seen = () => app.groups().filter((group) => group.id === id);
+  other.respond(records(120));
+  const place = { host: '127.0.0.1', port: 6001 };
+  await vi.waitFor(() => expect(seen()).toEqual([{ id, name: 'Lake weekend', place }]));
+  other.respond(records(0));
+  await vi.waitFor(() => expect(seen()).toEqual([]));
+});
+
+test('an abbreviated name, which makes others read a long one again and again, is not read at all', () => {
+  const question = Buffer.from(writeWord({ kind: 'question', number: null }));
+  expect(readWords(question)).toEqual([{ kind: 'question', number: null }]);
+  // Behind the head stands the name; now it is one that points to itself.
+  question.writeUInt16BE(0xc00c, 12);
+  expect(readWords(question)).toEqual([]);
+});

@@ -1,0 +1,151 @@
+/**
+ * What Lockstep says to all computers of a network, as messages of mDNS (RFC 6762). Visible groups are services of the
+ * type `_lockstep._tcp` (RFC 6763), so that every version sees those of every other.
+ */
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { asBuffer, hexOf } from '../../peer/bytes.ts';
+import {
+  type DnsRecord,
+  POINTER,
+  type Question,
+  readMessage,
+  readName,
+  readTexts,
+  SERVICE,
+  TEXT,
+  writeMessage,
+  writeName,
+  written,
+  writeText,
+} from './dns.ts';
+
+const DOMAIN = '_lockstep._tcp.local';
+const TITLE = 'name=';
+const ID_DIGITS = 16;
+/** How long others may remember a visible group, seconds. */
+const GROUP_TTL = 120;
+
+/** Length of the number in a question and in an answer, bytes. */
+export const NUMBER_BYTES = 16;
+/** Length of an entry in an answer, bytes. */
+export const ENTRY_BYTES = 18;
+
+/** See member-beacons.ts. */
+export interface Answer {
+  readonly kind: 'answer';
+  /** The number that it answers. */
+  readonly to: Uint8Array;
+  /** A number to be answered in turn. */
+  readonly number: Uint8Array;
+  readonly entries: readonly Uint8Array[];
+}
+
+export interface GroupWord {
+  readonly kind: 'group';
+  /** 16 hexadecimal digits. */
+  readonly id: string;
+  readonly name: string;
+  /** Where one can ask to join. */
+  readonly port: number;
+}
+
+export type Word =
+  /** Which groups are visible, and who is a member? Null: only the first of these. */
+  | { readonly kind: 'question'; readonly number: Uint8Array | null }
+  | Answer
+  | GroupWord
+  /** The group with this id is not visible any more. */
+  | { readonly kind: 'goodbye'; readonly id: string };
+
+export function writeWord(word: Word): Uint8Array {
+  if (word.kind !== 'question') return writeMessage({ questions: [], records: recordsOf(word) });
+  const questions = [{ name: DOMAIN, type: POINTER }];
+  if (word.number !== null) questions.push({ name: nameOf(word.number), type: TEXT });
+  return writeMessage({ questions, records: [] });
+}
+
+function recordsOf(word: Exclude<Word, { kind: 'question' }>): DnsRecord[] {
+  if (word.kind === 'answer') {
+    const texts = [word.number, ...word.entries];
+    return [{ name: nameOf(word.to), type: TEXT, ttl: 0, data: textsOf(texts) }];
+  }
+  const name = `${word.id}.${DOMAIN}`;
+  const pointer = { name: DOMAIN, type: POINTER, data: written((w) => writeName(w, name)) };
+  if (word.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
+  const place = written((writer) => {
+    // Priority and weight, which matter to services with several places.
+    writer.u32(0);
+    writer.u16(word.port);
+    writeName(writer, `${word.id}.local`);
+  });
+  return [
+    { ...pointer, ttl: GROUP_TTL },
+    { name, type: SERVICE, ttl: GROUP_TTL, data: place },
+    { name, type: TEXT, ttl: GROUP_TTL, data: textsOf([Buffer.from(TITLE + word.name)]) },
+  ];
+}
+
+function nameOf(number: Uint8Array): string {
+  return `${hexOf(number)}.${DOMAIN}`;
+}
+
+function textsOf(texts: readonly Uint8Array[]): Uint8Array {
+  return written((writer) => {
+    for (const text of texts) writeText(writer, text);
+  });
+}
+
+/** Everything in a datagram that means something to Lockstep. */
+export function readWords(bytes: Uint8Array): Word[] {
+  const message = readMessage(bytes);
+  if (message === null) return [];
+  const { questions, records } = message;
+  // An answer stands alone, so that one datagram is never answered by many.
+  const answers = records.length === 1 ? records.flatMap(readAnswer) : [];
+  return [...readQuestion(questions), ...answers, ...readGroups(records)];
+}
+
+function readQuestion(questions: readonly Question[]): Word[] {
+  const asked = questions.filter(({ name }) => name.endsWith(DOMAIN));
+  if (asked.length === 0) return [];
+  const numbers = asked.map(({ name }) => digitsIn(name, 2 * NUMBER_BYTES));
+  const number = numbers.find((digits) => digits !== null) ?? null;
+  return [{ kind: 'question', number: number === null ? null : Buffer.from(number, 'hex') }];
+}
+
+function readAnswer({ data, name, type }: DnsRecord): Word[] {
+  const to = digitsIn(name, 2 * NUMBER_BYTES);
+  if (type !== TEXT || to === null) return [];
+  const [number, ...entries] = readTexts(data);
+  const isWhole = entries.every(({ length }) => length === ENTRY_BYTES);
+  if (number?.length !== NUMBER_BYTES || !isWhole) return [];
+  return [{ kind: 'answer', to: Buffer.from(to, 'hex'), number, entries }];
+}
+
+function readGroups(records: readonly DnsRecord[]): Word[] {
+  const titles = new Map<string, string>();
+  for (const { data, name, type } of records) {
+    const texts = type === TEXT ? readTexts(data).map((text) => asBuffer(text).toString()) : [];
+    const title = texts.find((text) => text.startsWith(TITLE));
+    if (title !== undefined) titles.set(name, title.slice(TITLE.length));
+  }
+  return records.flatMap(({ data, name, ttl, type }): Word[] => {
+    const reader = new ByteReader(data);
+    if (type === POINTER && ttl === 0) {
+      const id = digitsIn(readName(reader), ID_DIGITS);
+      return id === null ? [] : [{ kind: 'goodbye', id }];
+    }
+    const [id, title] = [digitsIn(name, ID_DIGITS), titles.get(name)];
+    if (type !== SERVICE || ttl === 0 || id === null || title === undefined) return [];
+    // Priority and weight.
+    reader.u32();
+    const port = reader.u16();
+    return port === 0 ? [] : [{ kind: 'group', id, name: title, port }];
+  });
+}
+
+/** The hexadecimal digits in front of the domain; null if they are not `count`. */
+function digitsIn(name: string, count: number): string | null {
+  const digits = name.slice(0, count);
+  return /^[0-9a-f]+$/.test(digits) && name === `${digits}.${DOMAIN}` ? digits : null;
+}

@@ -1,0 +1,60 @@
+/** A stream of HyperDHT with the manners of Node's, as links know them from sockets. */
+import { Duplex } from 'node:stream';
+import type { Stream } from 'hyperdht';
+import { CLOSE_MS, READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
+
+/** Wraps a stream that is open. */
+export class DhtStream extends Duplex {
+  readonly #stream: Stream;
+  /** Told when the stream takes more, or never will. */
+  #onRoom: (() => void) | null = null;
+
+  constructor(stream: Stream) {
+    super({ readableHighWaterMark: READ_AHEAD_BYTES });
+    this.#stream = stream;
+    stream.on('data', (bytes: Uint8Array) => {
+      if (!this.push(bytes)) stream.pause();
+    });
+    stream.on('end', () => this.push(null));
+    stream.on('drain', () => this.#goOn());
+    stream.on('error', (error: Error) => this.destroy(error));
+    stream.on('close', () => {
+      this.#goOn();
+      this.destroy();
+    });
+  }
+
+  override _read(): void {
+    this.#stream.resume();
+  }
+
+  override _write(bytes: Uint8Array, _encoding: string, done: () => void): void {
+    if (this.#stream.write(bytes)) done();
+    else this.#onRoom = done;
+  }
+
+  override _final(done: () => void): void {
+    this.#stream.end();
+    done();
+  }
+
+  /** The last words leave first, as they do from a socket: a stream that is destroyed drops them. */
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    if (this.#stream.destroyed) {
+      done(error);
+      return;
+    }
+    const isEnding = error === null && this.writableFinished;
+    const cut = setTimeout(() => this.#stream.destroy(), isEnding ? CLOSE_MS : 0);
+    this.#stream.once('close', () => {
+      clearTimeout(cut);
+      done(error);
+    });
+  }
+
+  #goOn(): void {
+    const done = this.#onRoom;
+    this.#onRoom = null;
+    done?.();
+  }
+}

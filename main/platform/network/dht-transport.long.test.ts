@@ -1,0 +1,126 @@
+/** The contract of links over a network of its own that never leaves this machine. */
+import { Client } from 'blind-relay';
+import HyperDHT from 'hyperdht';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { type Address, dhtAddress, dhtKeyOf } from '../../peer/network/addresses.ts';
+import { createGroup } from '../../peer/keys/group-id.ts';
+import { createIdentity, random } from '../../peer/keys/identity.ts';
+import { founder } from '../../peer/keys/testing/groups.ts';
+import type { Carrier } from '../../peer/network/transport.ts';
+import { createDhtCarrier, relayKeys } from './dht-transport.ts';
+import { linksAcceptance } from '../../peer/network/connections.acceptance.ts';
+import { createLinks } from '../../peer/network/connection-manager.ts';
+import { openPublicNetwork, type PublicNetwork } from './testing/local-dht.ts';
+
+let network: PublicNetwork;
+beforeAll(async () => {
+  network = await openPublicNetwork();
+});
+afterAll(() => network.close());
+
+test('a member passes bytes on between others, and goes on when one of them vanishes', async () => {
+  const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
+  const { privateKey } = createIdentity();
+  const carrier = createDhtCarrier({ privateKey, bootstrap, group: () => group.id });
+  let [found, at] = [(): void => undefined, dhtAddress('')];
+  const isFound = new Promise<void>((resolve) => (found = resolve));
+  const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
+  const listening = await carrier.listen(at, {
+    ...host,
+    moved: () => undefined,
+    found: () => found(),
+  });
+  if (listening.ok) at = listening.value;
+  await isFound;
+  const place = Buffer.from(dhtKeyOf(at) ?? '', 'hex');
+  const token = Buffer.from(random(32));
+  const options = { bootstrap, ephemeral: true, host: '127.0.0.1', randomPunchInterval: 1 };
+  const members = [true, false].map((isFirst) => {
+    const dht = new HyperDHT(options);
+    const keyPair = relayKeys(group.id);
+    const toRelay = dht.connect(place, { keyPair });
+    const stream = dht.createRawStream({ framed: true }).on('error', () => undefined);
+    toRelay.on('error', () => undefined);
+    const joined = new Promise<void>((resolve) => {
+      const client = Client.from(toRelay, { id: keyPair.publicKey });
+      client.pair(isFirst, token, stream).once('data', (remoteId) => {
+        const { remoteHost = '', remotePort = 0, socket } = toRelay.rawStream ?? {};
+        stream.connect(socket, remoteId, remotePort, remoteHost);
+        resolve();
+      });
+    });
+    return { dht, joined, stream };
+  });
+  const [one, other] = members as [(typeof members)[0], (typeof members)[0]];
+  await Promise.all([one.joined, other.joined]);
+  // Each frame begins with its length. The relay knows where a member is once it has sent one.
+  const heard = new Promise<string>((resolve) => {
+    other.stream.on('data', (bytes: Uint8Array) => resolve(Buffer.from(bytes).toString()));
+  });
+  other.stream.write(Buffer.from('\x05\0\0ready'));
+  one.stream.write(Buffer.from('\x06\0\0sealed'));
+  expect(await heard).toBe('\x06\0\0sealed');
+  const gone = new Promise<void>((resolve) => other.stream.on('close', () => resolve()));
+  one.stream.destroy();
+  await gone;
+  await Promise.all(members.map(({ dht }) => dht.destroy({ force: true })));
+  await carrier.close();
+});
+
+test('the way of a stream that was cut is forgotten', async () => {
+  const connect = vi.spyOn(HyperDHT.prototype, 'connect');
+  const [called, caller] = [0, 1].map(() =>
+    createDhtCarrier({
+      privateKey: createIdentity().privateKey,
+      bootstrap: network.bootstrap,
+      group: () => null,
+    }),
+  ) as [Carrier, Carrier];
+  const at = await new Promise<Address>((resolve) => {
+    const listening = called.listen(dhtAddress(''), {
+      enter: () => ({ leave: () => undefined }),
+      accepted: () => undefined,
+      found: () => void listening.then((place) => place.ok && resolve(place.value)),
+      moved: () => undefined,
+      failed: () => undefined,
+    });
+  });
+  const channel = await caller.dial(at);
+  const { _socketPool: pool } = connect.mock.contexts[0] as HyperDHT;
+  connect.mockRestore();
+  const way = (): unknown => pool.routes.get(Buffer.from(dhtKeyOf(at) ?? '', 'hex'));
+  expect(way()).not.toBeNull();
+  if (!channel.ok) throw new Error(channel.error.why);
+  const { stream } = channel.value;
+  stream.destroy();
+  await new Promise((resolve) => stream.once('close', resolve));
+  expect(way()).toBeNull();
+  await Promise.all([called.close(), caller.close()]);
+});
+
+describe('links through the public network', () => {
+  linksAcceptance(
+    (options) => {
+      const { privateKey } = options.self.identity;
+      const { bootstrap } = network;
+      const carrier = createDhtCarrier({
+        privateKey,
+        bootstrap,
+        group: () => options.group?.id ?? null,
+      });
+      return createLinks(options, {
+        ...carrier,
+        // Others find a peer once it is announced; no test is about the time before.
+        listen: (at, host) =>
+          new Promise((resolve) => {
+            const listening = carrier.listen(at, {
+              ...host,
+              moved: () => undefined,
+              found: () => resolve(listening),
+            });
+          }),
+      });
+    },
+    { isRefused: false },
+  );
+});

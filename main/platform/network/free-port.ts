@@ -1,0 +1,41 @@
+/**
+ * Finds a port that nothing listens on, for the form to propose. It promises nothing about the next moment. Another
+ * program may take the port first, and then the node says PORT_IN_USE.
+ */
+import { createServer } from 'node:net';
+import { bareHost, isEveryInterface } from '../../peer/network/addresses.ts';
+import { asksPeople } from './firewall.ts';
+
+/** Where proposals begin. */
+export const FIRST_PORT = 6001;
+/** How many ports are tried before the system is asked for any. */
+const attemptsMax = 200;
+
+/** The first free port at or above `from` on this host that is not in `except`. */
+export async function nextFreePort(
+  asked: string,
+  from: number,
+  except: ReadonlySet<number> = new Set(),
+  platform: NodeJS.Platform = process.platform,
+): Promise<number> {
+  // Some systems would ask people about this try.
+  const host = isEveryInterface(asked) && asksPeople(platform) ? '127.0.0.1' : asked;
+  for (let port = from; port < Math.min(from + attemptsMax, 65_536); port += 1) {
+    if (!except.has(port) && (await canListen(host, port)) !== null) return port;
+  }
+  // The node refuses an unusable host in better words than we could here. So any number will do.
+  return (await canListen(host, 0)) ?? from;
+}
+
+/** Listens on a port for a moment. Returns the port, or null if that fails. */
+function canListen(host: string, port: number): Promise<number | null> {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.once('error', () => resolve(null));
+    server.listen({ host: bareHost(host), port, exclusive: true }, () => {
+      const address = server.address();
+      const bound = typeof address === 'object' && address !== null ? address.port : port;
+      server.close(() => resolve(bound));
+    });
+  });
+}

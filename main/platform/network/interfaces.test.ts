@@ -1,0 +1,59 @@
+/** Which of its addresses a computer tells others, in networks as people have them. */
+import type { NetworkInterfaceInfo } from 'node:os';
+import { expect, test } from 'vitest';
+import { machineHosts, toldHosts } from './interfaces.ts';
+
+/** Each network with this computer's addresses in it, as the system lists them. */
+function computerIn(
+  networks: Readonly<Record<string, string>>,
+): Record<string, NetworkInterfaceInfo[]> {
+  const rest = { netmask: '', mac: '', cidr: null };
+  const infoOf = (address: string): NetworkInterfaceInfo =>
+    address.includes(':')
+      ? { ...rest, address, internal: address === '::1', family: 'IPv6', scopeid: 0 }
+      : { ...rest, address, internal: address === '127.0.0.1', family: 'IPv4' };
+  return Object.fromEntries(
+    Object.entries(networks).map(([name, addresses]) => [name, addresses.split(' ').map(infoOf)]),
+  );
+}
+
+test.each([
+  [
+    'cable and Wi-Fi, each of them before its IPv6',
+    { lo: '127.0.0.1 ::1', eth0: '10.0.0.5 2001:db8::5 fe80::5', wlan0: '10.1.0.5 2001:db8:1::5' },
+    ['10.0.0.5', '10.1.0.5', '2001:db8::5', '2001:db8:1::5'],
+  ],
+  [
+    'a network with IPv6 only, in which every computer has the same IPv4 address',
+    { lo: '127.0.0.1 ::1', en0: 'fe80::5 2001:db8::5 192.0.0.2' },
+    ['2001:db8::5', '192.0.0.2'],
+  ],
+  [
+    'a VPN after the network that it goes through',
+    { utun3: '100.64.0.7', en0: '192.168.1.5' },
+    ['192.168.1.5', '100.64.0.7'],
+  ],
+  [
+    'networks of containers and virtual machines last',
+    {
+      docker0: '172.17.0.1',
+      'br-5f3c2a917b1e': '172.18.0.1 fd01::1',
+      'vEthernet (Default Switch)': '172.24.0.1',
+      'VMware Network Adapter VMnet8': '192.168.8.1',
+      'Ethernet 2': '169.254.7.7',
+      eth0: '192.168.1.5 fd00::5',
+    },
+    ['192.168.1.5', 'fd00::5', '172.17.0.1', '172.18.0.1', '172.24.0.1', '192.168.8.1'],
+  ],
+])('others are told the addresses of %s', (_, networks, told) => {
+  expect(toldHosts(computerIn(networks)).slice(0, told.length)).toEqual(told);
+});
+
+test('of the IPv6 addresses in one network others are told the oldest, and this computer knows all', () => {
+  const [today, yesterday, lasting] = ['2001:db8::7:1', '2001:db8:0:0:6::', '2001:db8::5'];
+  const linux = computerIn({ eth0: `${today} ${yesterday} ${lasting} fd00::5` });
+  expect(toldHosts(linux, true)).toEqual(['fd00::5', lasting]);
+  const mac = computerIn({ en0: `${lasting} ${yesterday} ${today}` });
+  expect(toldHosts(mac, false)).toEqual([lasting]);
+  expect(machineHosts(linux)).toEqual([today, yesterday, lasting, 'fd00::5']);
+});

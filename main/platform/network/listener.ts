@@ -1,0 +1,106 @@
+/**
+ * The TCP sockets at which a peer listens. `0.0.0.0` means all addresses of this computer, those of IPv6 too. They have a
+ * socket of their own: some systems would let another program take the IPv4 half of a common one.
+ */
+import { createServer, isIPv6, type ListenOptions, type Server, type Socket } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { Address } from '../../peer/network/addresses.ts';
+import type { CarrierOwner } from '../../peer/network/transport.ts';
+import { NETWORK_LOOK_MS } from '../../peer/network/limits.ts';
+
+/** What the system says where this computer does not have an address, or does not know a name yet. */
+const MISSING: ReadonlySet<string> = new Set(['EADDRNOTAVAIL', 'ENOTFOUND', 'EAI_AGAIN']);
+
+type Opened = Result<Server, NodeJS.ErrnoException>;
+
+export class Listener {
+  readonly #accept: (socket: Socket) => void;
+  readonly #owner: Pick<CarrierOwner, 'failed' | 'missing'>;
+  readonly #servers: Server[] = [];
+  /** Another program may have the port for IPv6 only. */
+  #hasIPv6 = true;
+  #isClosed = false;
+
+  constructor(accept: (socket: Socket) => void, owner: Pick<CarrierOwner, 'failed' | 'missing'>) {
+    this.#accept = accept;
+    this.#owner = owner;
+  }
+
+  /** Begins to listen; resolves with the port. If the owner can wait, so does this for an address that is missing. */
+  async listen(at: Address): Promise<Result<number, NodeJS.ErrnoException>> {
+    const opened = await this.#listen(at);
+    if (opened.ok) return ok(portOf(opened.value));
+    const { missing } = this.#owner;
+    if (missing === undefined || at.port === 0 || !isMissing(opened.error)) return opened;
+    void this.#listenLater(at, missing);
+    return ok(at.port);
+  }
+
+  /** Whether somebody who dials this address of this computer is heard. */
+  hears(host: string): boolean {
+    return this.#hasIPv6 || !isIPv6(host);
+  }
+
+  /** Stops to listen. Resolves when those who came in are gone, too. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(
+      this.#servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))),
+    );
+  }
+
+  async #listen(at: Address): Promise<Opened> {
+    const opened = await this.#open(at);
+    if (opened.ok && at.host === '0.0.0.0') {
+      const also = { host: '::', port: portOf(opened.value), ipv6Only: true };
+      this.#hasIPv6 = (await this.#open(also)).ok;
+    }
+    return opened;
+  }
+
+  /** The address may come in a moment, as that of a VPN does when the computer has started. */
+  async #listenLater(at: Address, missing: () => void): Promise<void> {
+    let told = '';
+    for (;;) {
+      await pause(NETWORK_LOOK_MS, undefined, { ref: false });
+      if (this.#isClosed) return;
+      const opened = await this.#listen(at);
+      if (opened.ok) return;
+      const { code = '', message } = opened.error;
+      if (code === told) continue;
+      told = code;
+      if (isMissing(opened.error)) missing();
+      else this.#owner.failed(message);
+    }
+  }
+
+  #open(options: ListenOptions): Promise<Opened> {
+    const server = createServer({ noDelay: true }, this.#accept);
+    return new Promise((resolve) => {
+      const refused = (error: NodeJS.ErrnoException): void => resolve(err(error));
+      server.once('error', refused);
+      const listening = (): void => {
+        server.off('error', refused);
+        server.on('error', (error) => this.#owner.failed(error.message));
+        this.#servers.push(server);
+        if (this.#isClosed) server.close();
+        resolve(ok(server));
+      };
+      try {
+        server.listen(options, listening);
+      } catch (error) {
+        refused(error as NodeJS.ErrnoException);
+      }
+    });
+  }
+}
+
+function isMissing({ code = '' }: NodeJS.ErrnoException): boolean {
+  return MISSING.has(code);
+}
+
+function portOf(server: Server): number {
+  const bound = server.address();
+  return typeof bound === 'object' && bound !== null ? bound.port : 0;
+}

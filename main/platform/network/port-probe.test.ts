@@ -1,0 +1,53 @@
+/** What the systems say of a closed port, and of a network that a program may not use. No socket is opened. */
+import { EventEmitter } from 'node:events';
+import { networkInterfaces } from 'node:os';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { examine } from './port-probe.ts';
+
+/** The system's answer to the next call, and after how many milliseconds it comes. */
+let answer = { code: '', afterMs: 0 };
+
+vi.mock('node:net', async (original) => ({
+  ...(await original<typeof import('node:net')>()),
+  connect: () => {
+    const socket = new EventEmitter();
+    const failed = setTimeout(() => {
+      socket.emit('error', Object.assign(new Error(answer.code), { code: answer.code }));
+      socket.emit('close');
+    }, answer.afterMs);
+    return Object.assign(socket, {
+      destroy: () => {
+        clearTimeout(failed);
+        socket.emit('close');
+      },
+    });
+  },
+}));
+
+vi.mock('node:os', async (original) => ({
+  ...(await original<typeof import('node:os')>()),
+  networkInterfaces: vi.fn<typeof networkInterfaces>(),
+}));
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  const own = { address: '192.168.1.5', netmask: '255.255.255.0', cidr: '192.168.1.5/24' };
+  const ethernet = { ...own, family: 'IPv4', mac: '', internal: false } as const;
+  vi.mocked(networkInterfaces).mockReturnValue({ ethernet: [ethernet] });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test.each([
+  ['win32', 'ECONNREFUSED', 2_000, 'not-running'],
+  ['win32', 'ETIMEDOUT', 21_000, 'silent'],
+  ['linux', 'EHOSTUNREACH', 0, 'silent'],
+  ['darwin', 'EHOSTUNREACH', 0, 'kept-away'],
+] as const)('on %s, %s after %i ms means %s', async (platform, code, afterMs, expected) => {
+  answer = { code, afterMs };
+  const examined = examine({ host: '192.168.1.9', port: 6001 }, platform);
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(await examined).toBe(expected);
+});

@@ -1,0 +1,63 @@
+/** Tries to reach a place as a link would, and says what stands in the way. It proves nothing and says nothing there. */
+import { BlockList, isIP } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import type { Answer } from '../../../shared/diagnostics/findings.ts';
+import type { Address } from '../../peer/network/addresses.ts';
+import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
+import { createTlsCarrier } from './tls-transport.ts';
+
+/** Networks that every home and office may have, and VPNs. */
+const PRIVATE = [
+  '10.0.0.0/8',
+  '172.16.0.0/12',
+  '192.168.0.0/16',
+  '169.254.0.0/16',
+  '100.64.0.0/10',
+  'fc00::/7',
+  'fe80::/10',
+];
+
+/** What is at this place. */
+export async function examine(
+  address: Address,
+  platform: NodeJS.Platform = process.platform,
+): Promise<Answer> {
+  const { host } = address;
+  const carrier = createTlsCarrier(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
+  const tried = await carrier.dial(address);
+  if (tried.ok) {
+    tried.value.stream.destroy();
+    return 'answers';
+  }
+  const { kind, why } = tried.error;
+  if (kind === 'refused') return 'not-running';
+  if (kind === 'cut' || kind === 'foreign') return 'other-program';
+  if (why === 'ENOTFOUND' || why === 'EAI_AGAIN') return 'no-name';
+  if (isIn(ownNetworks(), host)) {
+    // macOS says so at once of whatever is in the network, if it keeps a program from there.
+    return platform === 'darwin' && why === 'EHOSTUNREACH' ? 'kept-away' : 'silent';
+  }
+  return isIn(subnets(PRIVATE), host) ? 'other-network' : 'behind-router';
+}
+
+function ownNetworks(): BlockList {
+  const addresses = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  return subnets(addresses.flatMap(({ cidr }) => (cidr === null ? [] : [cidr])));
+}
+
+function subnets(cidrs: readonly string[]): BlockList {
+  const list = new BlockList();
+  for (const cidr of cidrs) {
+    const [network = '', bits] = cidr.split('/');
+    list.addSubnet(network, Number(bits), typeOf(network));
+  }
+  return list;
+}
+
+function isIn(list: BlockList, host: string): boolean {
+  return isIP(host) !== 0 && list.check(host, typeOf(host));
+}
+
+function typeOf(host: string): 'ipv4' | 'ipv6' {
+  return isIP(host) === 6 ? 'ipv6' : 'ipv4';
+}

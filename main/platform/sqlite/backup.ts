@@ -1,0 +1,84 @@
+/**
+ * Copies the database of a data folder for a backup. In WAL mode only checkpoints write to the database file, so the file
+ * is a consistent snapshot while checkpoints are held off. The process that makes the backup reads it: unlike SQLite's backup
+ * API, this needs neither disk space nor rights of the running peer, and never stalls its writes.
+ */
+import SqliteDatabase from 'better-sqlite3';
+import { copyFileSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { addonError } from './addon-error.ts';
+import {
+  configure,
+  corrupt,
+  lastingWalDamage,
+  LOCK_WAIT_MS,
+  LogDatabase,
+  openingError,
+} from '../../peer/storage/database.ts';
+import { JOURNAL_BYTES, JOURNAL_FILE, readJournal } from './legacy-journal.ts';
+import type { Staleness } from '../../peer/storage/log-store.ts';
+import { DATABASE_FILE } from './data-files.ts';
+import type { StateRow } from '../../peer/storage/state-row.ts';
+import { walBeside } from './wal-check.ts';
+
+/**
+ * Copies the database of a folder on which no peer runs. It is not migrated, so the program that wrote it can still open
+ * it, unless it has to be marked as stale. Throws if the copy can't be written.
+ */
+export function copyClosedDatabase(folder: string, to: string): NodeError | null {
+  const file = join(folder, DATABASE_FILE);
+  const missing = addonError();
+  if (missing !== null) return missing;
+  const wal = walBeside(file);
+  let db: SqliteDatabase.Database | null = null;
+  try {
+    const damage = lastingWalDamage(file);
+    if (damage !== null) return corrupt(folder, damage);
+    db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS, fileMustExist: true });
+    configure(db);
+    if (wal !== 'none' && lacksJournal(db, folder)) {
+      // Closing removes the write-ahead log, which alone shows that the journal had something. So the mark is made now.
+      db.close();
+      const marked = LogDatabase.open(folder, wal);
+      if (!marked.ok) return marked.error;
+      marked.value.close();
+      return copyClosedDatabase(folder, to);
+    }
+    db.pragma('wal_checkpoint(TRUNCATE)');
+  } catch (error) {
+    db?.close();
+    return openingError(error, folder);
+  }
+  try {
+    // The database comes last: closing any descriptor of it ends this process's POSIX lock.
+    for (const name of [JOURNAL_FILE, DATABASE_FILE]) {
+      if (existsSync(join(folder, name))) copyFileSync(join(folder, name), join(to, name));
+    }
+    return null;
+  } finally {
+    db.close();
+  }
+}
+
+/** Checks a copied database and its whole hash chain, and marks it as stale (S12). Returns why its source was stale already. */
+export function markAsBackup(folder: string): Result<Staleness | null, NodeError> {
+  const opened = LogDatabase.open(folder);
+  if (!opened.ok) return opened;
+  const db = opened.value;
+  try {
+    const { stale } = db;
+    const failure =
+      db.checkWholeLog() ?? db.transaction(() => db.markStale('backup')) ?? db.checkpoint();
+    return failure === null ? ok(stale) : err(failure);
+  } finally {
+    db.close();
+  }
+}
+
+/** True for a folder of layout 10 or 11 whose journal is gone or cut short. */
+function lacksJournal(db: SqliteDatabase.Database, folder: string): boolean {
+  const state = db.prepare('SELECT * FROM state').get() as Partial<StateRow>;
+  return typeof state.journal_key === 'number' && readJournal(folder).length < JOURNAL_BYTES;
+}

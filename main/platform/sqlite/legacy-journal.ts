@@ -1,0 +1,58 @@
+/**
+ * Reads the journal that data layouts 10 and 11 kept beside the database. After a crash it holds acknowledged writes that
+ * the database lacks; database.ts replays them once.
+ *
+ * Records stand one behind the other from the start of the file: key 8 · length 4 · CRC 4 · packed operations. Only records
+ * with the key that the database names count.
+ */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { patientlyNow } from '../fs/retry-busy.ts';
+
+/** Name of the journal in its data folder. */
+export const JOURNAL_FILE = 'lockstep.journal';
+
+/** A whole journal always has this size. */
+export const JOURNAL_BYTES = 256 * 1024;
+
+const KEY_BYTES = 8;
+const RECORD_HEAD_BYTES = KEY_BYTES + 8;
+
+/** The bytes of a folder's journal; none if it has no such file. */
+export function readJournal(folder: string): Buffer {
+  const file = join(folder, JOURNAL_FILE);
+  return existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
+}
+
+/** The database must no longer name the journal's key. */
+export function removeJournal(folder: string): void {
+  patientlyNow(() => rmSync(join(folder, JOURNAL_FILE), { force: true }));
+}
+
+/**
+ * The packed operations in a journal, or its damage in words. Each record is on disk before the next one begins. So a crash
+ * can tear only the last one, and a bad record before another one is damage.
+ */
+export function writesIn(journal: Buffer, key: number): Result<readonly Buffer[], string> {
+  const mark = Buffer.alloc(KEY_BYTES);
+  mark.writeDoubleBE(key);
+  const writes: Buffer[] = [];
+  let at = 0;
+  for (let next = packedAt(journal, at, mark); next !== null; next = packedAt(journal, at, mark)) {
+    writes.push(next);
+    at += RECORD_HEAD_BYTES + next.length;
+  }
+  const goesOn = journal.includes(mark, at + 1);
+  return goesOn ? err(`record ${writes.length + 1} of the journal does not hold`) : ok(writes);
+}
+
+/** The operations of the record at this place; null if no whole record with this key stands there. */
+function packedAt(journal: Buffer, at: number, mark: Buffer): Buffer | null {
+  const from = at + RECORD_HEAD_BYTES;
+  if (from > journal.length || !mark.equals(journal.subarray(at, at + KEY_BYTES))) return null;
+  const packed = journal.subarray(from, from + journal.readUInt32BE(at + KEY_BYTES));
+  const holds = packed.length > 0 && crc32(packed) === journal.readUInt32BE(at + KEY_BYTES + 4);
+  return holds ? packed : null;
+}

@@ -1,0 +1,115 @@
+/**
+ * The storage threads of this process. The first folders on a disk get a thread each, and further ones share these threads.
+ * Folders on different disks never share one, so a disk that is slow or hangs holds up only its own folders.
+ */
+import { stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import type { TailLimits } from '../../peer/storage/log-store.ts';
+import type { Order } from './storage-worker.ts';
+
+/** A thread takes 7 MB, and a tenth of a second of a processor to start. A few keep one busy group from delaying all others. */
+export const THREADS_A_DISK = 4;
+
+/** Young generation of a thread's heap, MB: it handles packed bytes and makes few objects. */
+const WORKER_YOUNG_MB = 16;
+
+/** One folder's connection to its thread. */
+export interface Line {
+  /** Takes the requests of storage-server.ts, and brings its replies. */
+  readonly port: MessagePort;
+  /** Resolves when the folder is closed. The thread has ended by then, unless it serves other folders. */
+  readonly closed: Promise<void>;
+  /** Ends the thread at once, unless it serves other folders. */
+  readonly cut: () => void;
+}
+
+interface Thread {
+  readonly worker: Worker;
+  readonly disk: number;
+  readonly exited: Promise<void>;
+  folders: number;
+}
+
+const threads = new Set<Thread>();
+/** Runs already, and has no disk yet. */
+let spare: Worker | null = null;
+
+/** Starts the first thread, for a folder that is about to be opened. It gets ready while the caller does other work. */
+export function prepareThread(): void {
+  spare ??= startWorker();
+}
+
+/** Lets a thread open a folder. `disk`: from {@link diskOf}. */
+export function openLine(folder: string, tail: TailLimits, disk: number): Line {
+  const thread = threadFor(disk);
+  thread.folders += 1;
+  const { port1: port, port2 } = new MessageChannel();
+  const order: Order = { kind: 'open', folder, tail, port: port2 };
+  thread.worker.postMessage(order, [port2]);
+  const closed = new Promise<void>((resolve) => {
+    port.once('close', () => resolve(release(thread)));
+  });
+  const cut = (): void => {
+    if (thread.folders > 1) return;
+    threads.delete(thread);
+    void thread.worker.terminate();
+  };
+  return { port, closed, cut };
+}
+
+/** The number of the disk on which a folder is, or will be made. */
+export async function diskOf(folder: string): Promise<number> {
+  try {
+    return (await stat(folder)).dev;
+  } catch {
+    // Opening the folder tells what is wrong with it.
+    return dirname(folder) === folder ? 0 : diskOf(dirname(folder));
+  }
+}
+
+/** How many storage threads take folders. */
+export function countThreads(): number {
+  return threads.size;
+}
+
+function threadFor(disk: number): Thread {
+  const ofDisk = [...threads].filter((thread) => thread.disk === disk);
+  if (ofDisk.length < THREADS_A_DISK) return startThread(disk);
+  return ofDisk.reduce((least, thread) => (thread.folders < least.folders ? thread : least));
+}
+
+function startThread(disk: number): Thread {
+  const worker = spare ?? startWorker();
+  spare = null;
+  const exited = new Promise<void>((resolve) => {
+    worker.once('exit', () => resolve());
+  });
+  const thread = { worker, disk, exited, folders: 0 };
+  threads.add(thread);
+  return thread;
+}
+
+function startWorker(): Worker {
+  // The worker lies beside this module, as source in development and as a bundle in dist.
+  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+  const file = `./storage-worker.${extension}`;
+  const worker = new Worker(new URL(file, import.meta.url), {
+    resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MB },
+  });
+  // A thread that ends by an exception met a bug of ours; the process ends with it.
+  worker.once('error', (error) => {
+    throw error;
+  });
+  return worker;
+}
+
+/** A thread ends with its last folder. */
+async function release(thread: Thread): Promise<void> {
+  thread.folders -= 1;
+  if (thread.folders > 0) return;
+  threads.delete(thread);
+  const order: Order = { kind: 'end' };
+  thread.worker.postMessage(order, []);
+  await thread.exited;
+}

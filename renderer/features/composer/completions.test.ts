@@ -1,0 +1,42 @@
+/** What the message field offers to finish. */
+import { expect, test } from 'vitest';
+import { status } from '../../testing/samples.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { begunIn, completionsFor } from './completions.ts';
+
+const names = ['Zoë', 'דנה', '小明', 'Łucja', 'สมชาย'];
+const members = names.map((name, i) => {
+  return { id: i + 10, key: name, name, address: '', voter: true };
+});
+
+test.each([
+  ['hello @zo', 'Zoë'],
+  ['שאלתי את @דנ', 'דנה'],
+  ['请@小', '小明'],
+  ['@luc', 'Łucja'],
+  ['ถาม@สม', 'สมชาย'],
+])('after %s somebody is offered', (typed, name) => {
+  const begun = begunIn(typed);
+  expect(begun?.kind).toBe('name');
+  const offered = begun && completionsFor({ status: status({ members }) } as ChatState, begun, []);
+  expect(offered).toEqual([{ kind: 'name', name, who: name }]);
+});
+
+test('everybody is offered first, then people by name, and nobody who has gone', () => {
+  const [zoe, dana, , lucja, gone] = members;
+  const left = [
+    zoe,
+    dana,
+    lucja,
+    { ...gone, name: 'Ben', removed: true as const },
+  ] as typeof members;
+  const begun = { kind: 'name', from: 0, typed: '' } as const;
+  const offered = completionsFor({ status: status({ members: left }) } as ChatState, begun, []);
+  expect(offered.map((one) => one.kind === 'name' && one.name)).toEqual([
+    ...['all', 'Łucja', 'Zoë', 'דנה'],
+  ]);
+});
+
+test.each(['ada@zo', 'example.org/@zo'])('%s begins no name', (typed) => {
+  expect(begunIn(typed)).toBeNull();
+});

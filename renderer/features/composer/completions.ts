@@ -1,0 +1,107 @@
+/**
+ * What the composer offers for what stands before the cursor: names behind an `@`, emoji behind a `:`, and commands behind
+ * a `/` with which the text begins. Pure.
+ */
+import type { Command } from '../../../shared/ui-commands.ts';
+import { isThere, type Mention } from '../../../shared/model.ts';
+import { callable } from '../../../shared/names.ts';
+import { plainLetters } from '../../../shared/markup/fold-case.ts';
+import { BEGINNING } from '../../../shared/markup/word-boundaries.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { isSelf } from '../../store/selectors.ts';
+import { commandsFor } from '../shell/palette-items.ts';
+
+/** Something that somebody has begun to type, and may let the app finish. */
+export interface Begun {
+  readonly kind: 'name' | 'emoji' | 'command';
+  /** Where its sign stands in the text. */
+  readonly from: number;
+  /** What stands behind that. */
+  readonly typed: string;
+}
+
+export type Completion =
+  | ({ readonly kind: 'name' } & Mention)
+  | {
+      readonly kind: 'emoji';
+      readonly emoji: string;
+      readonly name: string;
+      /** Enter takes it. Else what is typed may be a smiley or a time, and Enter sends that. */
+      readonly isMeant: boolean;
+    }
+  | { readonly kind: 'command'; readonly command: Command; readonly words: string };
+
+/** An emoji with everything that it is called, the code of other chats first. */
+export interface NamedEmoji {
+  readonly emoji: string;
+  readonly label: string;
+  readonly tags: readonly string[];
+}
+
+/** `:lol` and `:30` are as short as this, and may be meant as they are. */
+const SMILEY_MAX = 3;
+
+/** More than this is not offered at once. */
+const OFFERED_MAX = 30;
+
+/** Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
+const SIGNS = [
+  ['name', new RegExp(String.raw`${BEGINNING}@([^@\n]{0,40})$`, 'u')],
+  ['emoji', /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,40})$/u],
+  ['command', /^\/([^/\n]{0,40})$/u],
+] as const;
+
+/** What is begun at the end of this text. */
+export function begunIn(text: string): Begun | null {
+  for (const [kind, sign] of SIGNS) {
+    const found = sign.exec(text);
+    if (found !== null) return { kind, from: found.index, typed: (found[1] ?? '').toLowerCase() };
+  }
+  return null;
+}
+
+/** What it may become, the likeliest first. */
+export function completionsFor(
+  state: ChatState,
+  { kind, typed }: Begun,
+  emojis: readonly NamedEmoji[],
+): readonly Completion[] {
+  if (kind === 'name') return namesFor(state, typed).slice(0, OFFERED_MAX);
+  if (kind === 'emoji') return emojisFor(typed, emojis).slice(0, OFFERED_MAX);
+  return commandsFor(state, typed);
+}
+
+/** Everybody at once first, then people by name. Nobody needs to call those who have gone. */
+function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
+  const wanted = plainLetters(typed);
+  const members = status?.members ?? [];
+  const gone = new Set(members.flatMap((member) => (isThere(member) ? [] : [member.key])));
+  const names = callable(members)
+    .filter(({ who }) => who === null || !(isSelf(status, who) || gone.has(who)))
+    .filter(({ name }) => ` ${plainLetters(name)}`.includes(` ${wanted}`))
+    .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)));
+  // Somebody who has typed the whole name needs no help.
+  if (names.length === 1 && plainLetters(names[0]?.name ?? '') === wanted) return [];
+  return names.map((mention) => ({ kind: 'name', ...mention }));
+}
+
+function emojisFor(typed: string, emojis: readonly NamedEmoji[]): readonly Completion[] {
+  const rankOf = ({ label, tags }: NamedEmoji): number => {
+    const [code = ''] = tags;
+    const name = label.toLowerCase();
+    const others = [...tags, ...name.split(' ')];
+    if (code === typed) return 0;
+    if (others.includes(typed)) return 1;
+    if (code.startsWith(typed) || name.startsWith(typed)) return 2;
+    return others.some((other) => other.startsWith(typed)) ? 3 : 4;
+  };
+  return emojis
+    .map((one) => ({ ...one, rank: rankOf(one) }))
+    .filter(({ rank }) => rank < 4)
+    .toSorted((a, b) => a.rank - b.rank)
+    .map(({ emoji, label, rank }) => ({
+      ...{ kind: 'emoji', emoji, name: label },
+      isMeant: rank === 0 || typed.length > SMILEY_MAX,
+    }));
+}

@@ -1,0 +1,217 @@
+/** What is typed is never lost, sent too early, or put in the wrong place. */
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, describe, expect, test } from 'vitest';
+import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { SendOutcome } from '../../../shared/model.ts';
+import { err } from '../../../shared/result.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { conversationOf, openPhase, snapshot, textRow } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const conversation = snapshot({ conversation: conversationOf([textRow(1)]) });
+
+function field(): Promise<HTMLTextAreaElement> {
+  return screen.findByRole('textbox', { name: 'Message' });
+}
+
+test('Enter chooses a candidate while an input method composes, and sends afterwards', async () => {
+  const fake = createFakeBridge({ snapshot: conversation });
+  renderApp(fake);
+  const composer = await field();
+  const sent = (): readonly unknown[] =>
+    fake.requests.filter(({ name }) => name === 'sendMessage').map(({ args }) => args);
+  await userEvent.type(composer, '日本');
+  fireEvent.keyDown(composer, { key: 'Enter', isComposing: true });
+  expect([sent(), composer.value]).toEqual([[], '日本']);
+  fireEvent.keyDown(composer, { key: 'Enter' });
+  expect([sent(), composer.value]).toMatchObject([[{ text: '日本' }], '']);
+});
+
+test('refused texts return in the order of their writing, above what was typed since', async () => {
+  const refusals: (() => void)[] = [];
+  const fake = createFakeBridge({ snapshot: conversation });
+  const error = { code: 'NOT_READY', message: 'It was not sent.', fatal: false } as const;
+  const sendMessage = () =>
+    new Promise<Extract<SendOutcome, { ok: false }>>((resolve) => {
+      refusals.push(() => resolve(err(error)));
+    });
+  renderApp({ ...fake, bridge: { ...fake.bridge, sendMessage } });
+  const composer = await field();
+  await userEvent.type(composer, 'one{Enter}two{Enter}three');
+  for (const refuse of refusals) await act(async () => refuse());
+  expect(composer.value).toBe('one\ntwo\nthree');
+});
+
+test('an emoji is put where the cursor is, and one goes on writing behind it', async () => {
+  renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So good' } }));
+  const composer = await field();
+  composer.setSelectionRange(2, 2);
+  await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
+  await userEvent.click(await screen.findByRole('button', { name: '🎉' }));
+  expect(composer.value).toBe('So🎉 good');
+  await waitFor(() => expect(document.activeElement).toBe(composer));
+  await waitFor(() => expect(composer.selectionStart).toBe('So🎉'.length));
+});
+
+test('the letter after a chosen name stands behind it, however soon it comes', async () => {
+  renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So @be it is' } }));
+  const composer = await field();
+  composer.setSelectionRange(6, 6);
+  fireEvent.select(composer);
+  fireEvent.keyDown(composer, { key: 'Enter' });
+  expect(composer.value).toBe('So @Ben Okafor it is');
+  expect(composer.selectionStart).toBe('So @Ben Okafor '.length);
+});
+
+test('an emoji is found by the code of other chats, and by its name; the second colon takes it', async () => {
+  renderApp(createFakeBridge({ snapshot: conversation }));
+  const composer = await field();
+  await userEvent.type(composer, 'Done :tada');
+  // All their names have to be read first.
+  const offers = await screen.findByRole('listbox', { name: 'Emoji' });
+  expect(within(offers).getAllByRole('option')[0]?.textContent).toBe('🎉party popper');
+  await userEvent.type(composer, ': at 12:30 :sloth{Enter}');
+  expect(composer.value).toBe('Done 🎉 at 12:30 🦥');
+});
+
+test('Enter sends a smiley or a time as it is; Tab takes what the list offers for it', async () => {
+  const fake = createFakeBridge({ snapshot: conversation });
+  renderApp(fake);
+  const composer = await field();
+  for (const text of ['well :lol', 'at 10 :30', 'oh :)']) {
+    await userEvent.type(composer, text);
+    if (text !== 'oh :)') await screen.findByRole('listbox', { name: 'Emoji' });
+    await userEvent.keyboard('{Enter}');
+    expect(fake.requests.findLast(({ name }) => name === 'sendMessage')?.args).toMatchObject({
+      text,
+    });
+  }
+  await userEvent.type(composer, 'well :lol{Tab}');
+  expect(composer.value).toBe('well 😄');
+});
+
+test('cells of a spreadsheet leave no empty line', async () => {
+  renderApp(createFakeBridge({ snapshot: conversation }));
+  const composer = await field();
+  const paste = (text: string): void => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    fireEvent.paste(composer, { clipboardData });
+  };
+  paste('Ada\t12\nBen\t7\r\n');
+  expect(composer.value).toBe('Ada\t12\nBen\t7');
+});
+
+test('a slash at the beginning offers commands; what is none is sent as it is', async () => {
+  const fake = createFakeBridge({ snapshot: conversation });
+  renderApp(fake);
+  const composer = await field();
+  await userEvent.type(composer, '/inv{Enter}');
+  await screen.findByRole('dialog', { name: 'Invite people' });
+  expect(composer.value).toBe('');
+  await userEvent.keyboard('{Escape}');
+  await userEvent.type(composer, '/usr is full{Enter}');
+  expect(fake.requests.findLast(({ name }) => name === 'sendMessage')?.args).toMatchObject({
+    text: '/usr is full',
+  });
+});
+
+test('a draft that comes after the first key does not undo what was typed', async () => {
+  const opening = snapshot({ phase: { kind: 'opening' }, status: null });
+  const fake = createFakeBridge({ snapshot: opening });
+  let arrive: (late: Snapshot) => void = () => undefined;
+  let asked = 0;
+  const getSnapshot: typeof fake.bridge.getSnapshot = (args) => {
+    asked += 1;
+    if (asked === 1) return fake.bridge.getSnapshot(args);
+    return new Promise((resolve) => {
+      arrive = resolve;
+    });
+  };
+  renderApp({ ...fake, bridge: { ...fake.bridge, getSnapshot } });
+  await screen.findByText('Opening…');
+  act(() => fake.emit('phase-changed', openPhase()));
+  const composer = await field();
+  await userEvent.type(composer, 'new words');
+  await act(async () => arrive({ ...conversation, draft: 'old words' }));
+  expect(composer.value).toBe('new words');
+});
+
+describe('letters that are typed elsewhere', () => {
+  test('land in the message, the first one included', async () => {
+    renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So ' } }));
+    const composer = await field();
+    act(() => screen.getByRole('log', { name: 'Conversation' }).focus());
+    await userEvent.keyboard('it is');
+    act(() => screen.getByRole('button', { name: 'Invite' }).focus());
+    await userEvent.keyboard('!');
+    expect([composer.value, document.activeElement]).toEqual(['So it is!', composer]);
+  });
+
+  test('leave shortcuts, other fields and what the keyboard has chosen alone', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    const invite = screen.getByRole('button', { name: 'Invite' });
+    act(() => invite.focus());
+    await userEvent.keyboard('{Control>}j{/Control}{Shift}{ArrowDown}');
+    expect(document.activeElement).toBe(invite);
+    await userEvent.keyboard(' ');
+    const dialog = screen.getByRole('dialog', { name: 'Invite people' });
+    act(() =>
+      within(dialog)
+        .getByRole('button', { name: /^Here with me/ })
+        .focus(),
+    );
+    await userEvent.keyboard('a');
+    expect(composer.value).toBe('');
+  });
+
+  test('Enter takes the emoji that was typed, also before the search is loaded', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
+    const quick = await screen.findByRole('button', { name: '🎉' });
+    act(() => quick.focus());
+    for (const key of ['s', 'l', 'o', 't', 'h', 'Enter']) {
+      fireEvent.keyDown(document.activeElement ?? quick, { key });
+    }
+    await waitFor(() => expect(composer.value).toBe('🦥'));
+  });
+
+  test('look for an emoji while the choice of them is open', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
+    const quick = await screen.findByRole('button', { name: '🎉' });
+    act(() => quick.focus());
+    await userEvent.keyboard('sl');
+    const search = await screen.findByRole<HTMLInputElement>('searchbox', { name: 'Search emoji' });
+    await userEvent.keyboard('oth');
+    expect([search.value, composer.value]).toEqual(['sloth', '']);
+  });
+
+  test('Enter takes the emoji that was typed, also before the list shows it', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
+    await userEvent.click(await screen.findByRole('button', { name: 'All emoji' }));
+    const search = await screen.findByRole('searchbox', { name: 'Search emoji' });
+    fireEvent.change(search, { target: { value: 'qqq' } });
+    await screen.findByText('No emoji found.');
+    fireEvent.change(search, { target: { value: 'sloth' } });
+    fireEvent.keyDown(search, { key: 'Enter' });
+    expect(composer.value).toBe('🦥');
+  });
+
+  test('a click on a button leaves the composer its place', async () => {
+    renderApp(createFakeBridge({ snapshot: conversation }));
+    const composer = await field();
+    await userEvent.click(screen.getByRole('button', { name: 'Invite' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Close' }));
+    await userEvent.keyboard('Hello all');
+    expect([composer.value, screen.queryByRole('dialog')]).toEqual(['Hello all', null]);
+  });
+});

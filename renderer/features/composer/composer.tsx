@@ -1,0 +1,363 @@
+/**
+ * Where messages are written. Enter sends, Shift+Enter breaks the line. It is never blocked: a message that
+ * cannot become final yet is taken all the same, and the line below says what it waits for. A text that is
+ * not accepted yet stays in sight; a refused one comes back into the field.
+ */
+import { Hourglass, SendHorizontal, X } from 'lucide-react';
+import { useEffect, useId, useRef, useState } from 'react';
+import type { ClipboardEvent, KeyboardEvent, RefObject } from 'react';
+import { keysOf } from '../../../shared/ui-commands.ts';
+import type { Aim } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { type PersonKey, TEXT_BYTES_MAX } from '../../../shared/model.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import type { Completion } from './completions.ts';
+import { colourIn, describeNamesake, describeWriters, groupTitle } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isInClosedTopic, shownTopic } from '../../store/topics.ts';
+import { isOnlyAddress, pastedFilesIn } from '../../store/files/dropped-files.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { EmojiButton } from '../emoji/emoji-button.tsx';
+import { FileButton } from './file-button.tsx';
+import { FileCards, useOwnFiles } from './file-cards.tsx';
+import { Keys } from '../../ui/keys.tsx';
+import { OfferedLinkPreview } from '../message/link-preview.tsx';
+import { OfferedLine } from '../../ui/combobox-option.tsx';
+import { putText } from '../../ui/insert-text.ts';
+import { Quote } from '../message/quote.tsx';
+import { TogetherButton } from './create-menu.tsx';
+import { type Leaving, NEARLY_FULL, useCompose } from './use-compose.ts';
+import { useCompletion } from './use-completion.ts';
+import { useHeldBack } from '../../hooks/use-delayed-value.ts';
+import { useStrayTyping } from './use-type-to-focus.ts';
+import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
+import './composer.css';
+
+/** A text that is accepted within this time is not shown as waiting for it, milliseconds. */
+const ACCEPT_MS = 300;
+
+/** A longer title of the group would be cut off in the empty field, UTF-16 units. */
+const TITLE_LENGTH = 32;
+
+/** The composer of one topic; `hint` says what new messages wait for, empty when for nothing. */
+export function Composer({ hint }: { readonly hint: string }) {
+  const files = useOwnFiles();
+  const waiting = files.filter(({ taken }) => taken === null);
+  const compose = useCompose(waiting.length > 0);
+  const id = useId();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const completion = useCompletion(field, compose.text);
+  const { aim, text } = compose;
+  const [recording, setRecording] = useState<'held' | 'pressed' | null>(null);
+  const isRecording = recording !== null;
+  // A draft stays within reach when its topic is closed.
+  const isEmpty = text === '' && files.length === 0;
+  const isAside = useChat((state) => state.choice !== null || (isEmpty && isInClosedTopic(state)));
+
+  useStrayTyping(field);
+
+  // While a text is edited, each key makes a new aim. The message in it stays the same.
+  const aimed = aim?.kind === 'edit' ? aim.message : aim;
+  useEffect(() => {
+    if (isAside) return;
+    field.current?.focus();
+    // A draft, and a text that is edited, go on where they end.
+    field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
+  }, [aimed, isAside, isRecording]);
+
+  return (
+    <form
+      className="composer"
+      aria-label={t.composer.title}
+      // Nobody may be recorded out of sight.
+      hidden={isAside && !isRecording}
+      onSubmit={(event) => {
+        event.preventDefault();
+        compose.send();
+        field.current?.focus();
+      }}
+    >
+      <NotSentYet texts={compose.leaving} />
+      <Completions id={`${id}-offers`} {...completion} />
+      {aim !== null && <AimLine aim={aim} />}
+      <DiscardedRecording goOn={() => field.current?.focus()} />
+      <FileCards files={files} />
+      <OfferedLinkPreview of={compose.link} goOn={() => field.current?.focus()} />
+      {isRecording && (
+        <VoiceRecorder
+          isHeld={recording === 'held'}
+          re={aim?.kind === 'reply' ? aim.message : null}
+          onEnd={() => setRecording(null)}
+        />
+      )}
+      <div className="composer-box" data-invalid={compose.error !== null} hidden={isRecording}>
+        <FileButton />
+        <TogetherButton />
+        <Field field={field} id={id} compose={compose} completion={completion} />
+        <EmojiButton field={field} />
+        {text === '' && waiting.length === 0 && aim?.kind !== 'edit' ? (
+          <VoiceButton start={setRecording} />
+        ) : (
+          <SendButton isReady={text.trim() !== '' || waiting.length > 0} />
+        )}
+      </div>
+      <div className="composer-line" id={`${id}-line`}>
+        <ComposerLine error={compose.error} hint={hint} bytes={compose.bytes} />
+      </div>
+    </form>
+  );
+}
+
+function Field(props: {
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+  /** The ids of its offers and of the line below it begin with this. */
+  readonly id: string;
+  readonly compose: ReturnType<typeof useCompose>;
+  readonly completion: ReturnType<typeof useCompletion>;
+}) {
+  const { completion, compose, field, id } = props;
+  const group = useChat((state) => oneLine(shownTopic(state)?.name ?? '') || groupTitle(state));
+  const onKeyDown = useKeys(compose, completion.takeKey);
+  const onPaste = usePaste();
+  return (
+    <textarea
+      ref={field}
+      className="composer-field"
+      rows={1}
+      dir="auto"
+      aria-label={t.composer.field}
+      aria-describedby={`${id}-line`}
+      aria-invalid={compose.error === null ? undefined : true}
+      aria-autocomplete="list"
+      aria-controls={`${id}-offers`}
+      aria-activedescendant={
+        completion.chosen < 0 ? undefined : `${id}-offers-${completion.chosen}`
+      }
+      placeholder={placeholderIn(group)}
+      value={compose.text}
+      onChange={({ target }) => {
+        compose.change(target.value);
+        completion.look(target.selectionStart);
+      }}
+      onSelect={({ currentTarget }) => completion.look(currentTarget.selectionStart)}
+      onKeyDown={onKeyDown}
+      onPaste={onPaste}
+    />
+  );
+}
+
+export function SendButton({ isReady }: { readonly isReady: boolean }) {
+  return (
+    <button
+      type="submit"
+      className="icon-button composer-send"
+      aria-label={t.composer.send}
+      title={t.composer.sendHint}
+      data-ready={isReady}
+    >
+      <SendHorizontal size={18} aria-hidden />
+    </button>
+  );
+}
+
+/** Pastes files, and cells of a table. Of a picture that only has an address nothing can be sent but that. */
+function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
+  const { attachFiles, report } = useActions();
+  return (event) => {
+    const { clipboardData, currentTarget } = event;
+    const cells = cellsIn(clipboardData);
+    if (cells !== null) {
+      event.preventDefault();
+      const { selectionEnd, selectionStart } = currentTarget;
+      putText(currentTarget, { from: selectionStart, to: selectionEnd, text: cells });
+      return;
+    }
+    const { files, hasFolder } = pastedFilesIn(clipboardData);
+    const isNothing = clipboardData.getData('text/plain') === '' && isOnlyAddress(clipboardData);
+    if (isNothing) report(t.files.onlyAddress);
+    if (files.length === 0 && !hasFolder) return;
+    event.preventDefault();
+    if (hasFolder) report(t.files.noFolders);
+    attachFiles(files);
+  };
+}
+
+/** Cells of a spreadsheet without the line break that it puts behind the last one; null for everything else. */
+function cellsIn(clipboard: DataTransfer): string | null {
+  const cells = clipboard.getData('text/plain').replace(/\r?\n$/, '');
+  const isTable = clipboard.getData('text/html').includes('<table') || /\S\t/.test(cells);
+  return isTable && cells !== '' ? cells : null;
+}
+
+export function placeholderIn(group: string): string {
+  return group.length > TITLE_LENGTH ? t.composer.write : t.composer.writeTo(group);
+}
+
+/** What keys do in the field, after the list of offers had its turn. */
+function useKeys(
+  { aim, send, text }: ReturnType<typeof useCompose>,
+  takeKey: (event: KeyboardEvent) => boolean,
+): (event: KeyboardEvent) => void {
+  const { aimAt, editLast } = useActions();
+  return (event) => {
+    // While an input method composes, Enter chooses a candidate.
+    if (event.nativeEvent.isComposing || takeKey(event)) return;
+    if (event.key === 'Escape' && aim !== null) aimAt(null);
+    else if (event.key === 'ArrowUp' && text === '' && aim === null) editLast();
+    else if (event.key === 'Enter' && !event.shiftKey) send();
+    else return;
+    event.preventDefault();
+  };
+}
+
+/** What the text will be, if it is more than a plain message. */
+function AimLine({ aim }: { readonly aim: Aim }) {
+  const { aimAt } = useActions();
+  return (
+    <div className="composer-aim">
+      {aim.kind === 'edit' ? (
+        <span>{t.composer.editing}</span>
+      ) : (
+        <Quote id={aim.message} isReachable />
+      )}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={aim.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
+        title={t.composer.cancelHint}
+        onClick={() => aimAt(null)}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </div>
+  );
+}
+
+/** What the field offers to finish. The focus stays in it. */
+function Completions(props: {
+  readonly id: string;
+  readonly offered: readonly Completion[];
+  readonly chosen: number;
+  readonly choose: (completion: Completion) => void;
+}) {
+  const { choose, chosen, id, offered } = props;
+  const [first] = offered;
+  return (
+    <div
+      className="composer-offers menu"
+      id={id}
+      role="listbox"
+      aria-label={first === undefined ? t.palette.offers : OFFERS[first.kind]()}
+      hidden={first === undefined}
+    >
+      {offered.map((completion, index) => (
+        <OfferedLine
+          key={keyOf(completion)}
+          id={`${id}-${index}`}
+          className="menu-item"
+          isChosen={index === chosen}
+          onChoose={() => choose(completion)}
+        >
+          <CompletionWords of={completion} />
+        </OfferedLine>
+      ))}
+    </div>
+  );
+}
+
+const OFFERS = {
+  name: () => t.composer.names,
+  emoji: () => t.emoji.title,
+  command: () => t.palette.commands,
+};
+
+/** A member may have the same name as the word for everybody. */
+function keyOf(completion: Completion): string {
+  if (completion.kind === 'command') return completion.command;
+  return completion.kind === 'name' ? (completion.who ?? '') : completion.emoji;
+}
+
+function CompletionWords({ of }: { readonly of: Completion }) {
+  switch (of.kind) {
+    case 'name':
+      return of.who === null ? (
+        <>
+          <bdi>@{of.name}</bdi>
+          <span className="composer-quiet">{t.composer.everybody}</span>
+        </>
+      ) : (
+        <MemberWords name={of.name} who={of.who} />
+      );
+    case 'emoji':
+      return (
+        <>
+          <span className="composer-sign">{of.emoji}</span>
+          <bdi>{of.name}</bdi>
+        </>
+      );
+    case 'command': {
+      const [chord] = keysOf(of.command);
+      return (
+        <>
+          <bdi>{of.words}</bdi>
+          {chord !== undefined && <Keys chord={chord} />}
+        </>
+      );
+    }
+  }
+}
+
+/** The face, as it stands beside what they say: with it people are told apart who have the same name. */
+function MemberWords({ name, who }: { readonly name: string; readonly who: PersonKey }) {
+  const colour = useChat(({ status }) => colourIn(status, who));
+  const namesake = useChat(({ status }) => describeNamesake(status, who));
+  return (
+    <>
+      <Avatar name={name} colour={colour} size="small" />
+      <bdi>@{name}</bdi>
+      {namesake !== '' && <span className="composer-quiet">{namesake}</span>}
+    </>
+  );
+}
+
+/** Texts that have left the field and are no messages yet: nobody may think them sent, or lost. */
+function NotSentYet({ texts }: { readonly texts: readonly Leaving[] }) {
+  const shown = useHeldBack(texts, (next, before) =>
+    next.length > 0 && before.length === 0 ? ACCEPT_MS : 0,
+  );
+  if (shown.length === 0) return null;
+  return (
+    <section className="composer-leaving" aria-label={t.composer.notSentYet}>
+      <p>{t.composer.notSentYetKept}</p>
+      <ul>
+        {shown.map(({ key, text }) => (
+          <li key={key}>
+            <Hourglass size={12} aria-hidden />
+            <span dir="auto">{text}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** One line of fixed height: an error, the room left, who is writing, or what messages wait for. Mostly it is empty. */
+function ComposerLine(props: {
+  readonly error: string | null;
+  readonly hint: string;
+  readonly bytes: number;
+}) {
+  const writers = useChat(describeWriters);
+  if (props.error !== null) {
+    return (
+      <p className="composer-error" role="alert">
+        {props.error}
+      </p>
+    );
+  }
+  if (props.bytes > NEARLY_FULL) {
+    return <p>{t.composer.bytes(props.bytes, TEXT_BYTES_MAX)}</p>;
+  }
+  if (writers !== '') return <p>{writers}</p>;
+  return props.hint === '' ? null : <p title={props.hint}>{props.hint}</p>;
+}

@@ -1,0 +1,33 @@
+/** The composer's menu: a poll, a task, a list, a queue or a topic. */
+import { Menu } from '@base-ui/react/menu';
+import { ChartBarBig, CircleCheck, Hand, Hash, ListChecks, Plus } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { MenuButton } from '../../ui/menu-button.tsx';
+
+const ITEMS = [
+  ['poll', ChartBarBig],
+  ['task', CircleCheck],
+  ['list', ListChecks],
+  ['queue', Hand],
+  ['topic', Hash],
+] as const;
+
+export function TogetherButton() {
+  const { run } = useActions();
+  return (
+    <MenuButton
+      className="composer-together"
+      label={t.lists.add}
+      icon={<Plus size={18} aria-hidden />}
+      isAbove
+    >
+      {ITEMS.map(([command, Icon]) => (
+        <Menu.Item key={command} className="menu-item" onClick={() => run(command)}>
+          <Icon size={16} aria-hidden />
+          {t.commands[command]}
+        </Menu.Item>
+      ))}
+    </MenuButton>
+  );
+}

@@ -1,0 +1,93 @@
+/** Whatever is dropped or pasted is taken, or somebody is told why not. */
+import { cleanup, createEvent, fireEvent, screen } from '@testing-library/react';
+import { afterEach, expect, test } from 'vitest';
+import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { appView, conversationOf, groupCard, snapshot, textRow } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const groups = [groupCard({ name: 'Lake weekend' }), groupCard({ ref: 'lab', name: 'Lab' })];
+
+async function open(): Promise<FakeBridge> {
+  const fake = createFakeBridge({
+    app: appView({
+      groups: [...groups, groupCard({ ref: 'new', name: 'Club', state: 'joining' })],
+    }),
+    snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
+  });
+  renderApp(fake);
+  await screen.findByRole('textbox', { name: 'Message' });
+  return fake;
+}
+
+function transferOf(files: readonly File[], words: Record<string, string> = {}): object {
+  const items = files.map((file) => ({
+    kind: 'file',
+    getAsFile: () => file,
+    webkitGetAsEntry: () => ({ isDirectory: file.type === 'folder' }),
+  }));
+  const types = [...(files.length > 0 ? ['Files'] : []), ...Object.keys(words)];
+  return { items, types, getData: (type: string) => words[type] ?? '' };
+}
+
+const list = new File(['milk'], 'list.txt');
+
+/** What stands over the window meanwhile. */
+function drag(target: Element, transfer: object): string | undefined {
+  fireEvent.dragOver(target, { dataTransfer: transfer });
+  return document.querySelector('.drop-zone')?.textContent;
+}
+
+function drop(target: Element, transfer: object): void {
+  fireEvent(target, createEvent.drop(target, { dataTransfer: transfer }));
+}
+
+function line(name: string): HTMLElement {
+  return screen.getByRole('button', { name: new RegExp(name) });
+}
+
+test('files that are dropped on a group in the list are for that group', async () => {
+  const fake = await open();
+  expect(drag(document.body, transferOf([list]))).toMatch(/Lake weekend$/);
+  expect(drag(line('Lab'), transferOf([list]))).toMatch(/to Lab$/);
+  drop(line('Lab'), transferOf([list]));
+  expect(fake.requests).toContainEqual({ name: 'selectGroup', args: { group: 'lab' } });
+  expect(await screen.findByRole('button', { name: 'Do not send list.txt' })).toBeTruthy();
+});
+
+test('whoever joins a group hears that files have to wait', async () => {
+  await open();
+  expect(drag(line('Club'), transferOf([list]))).toMatch(/as soon as the group is open/);
+  drop(line('Club'), transferOf([list]));
+  expect(screen.queryByRole('button', { name: 'Do not send list.txt' })).toBeNull();
+});
+
+test('so does whoever looks at a group that is not open yet', async () => {
+  const phase = { kind: 'joining', target: 'a:1', notice: null } as const;
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByRole('main');
+  expect(drag(document.body, transferOf([list]))).toMatch(/as soon as the group is open/);
+});
+
+test.each([
+  ['a folder', transferOf([new File([], 'Photos', { type: 'folder' })]), /^Folders can’t be sent/],
+  [
+    'the address of a picture',
+    transferOf([], { 'text/html': '<img src="https://a.example/x.png">' }),
+    /^Only the address of this picture/,
+  ],
+])('%s can’t be sent, and somebody hears why', async (_, transfer, words) => {
+  await open();
+  drop(document.body, transfer);
+  expect(await screen.findByText(words)).toBeTruthy();
+});
+
+test('a link from elsewhere is written wherever it is dropped, and a file can be pasted into the search', async () => {
+  await open();
+  drop(document.body, transferOf([], { 'text/plain': 'https://a.example' }));
+  const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Message' });
+  expect(field.value).toBe('https://a.example');
+  fireEvent.paste(document.body, { clipboardData: transferOf([list]) });
+  expect(await screen.findByRole('button', { name: 'Do not send list.txt' })).toBeTruthy();
+});

@@ -1,0 +1,159 @@
+/**
+ * Takes what somebody drops on the window, or pastes outside the composer. It is for the group on screen, or for the one in
+ * the list on which it is dropped.
+ */
+import { Ban, Upload } from 'lucide-react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { removerIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { filesIn, isOnlyAddress, pastedFilesIn } from '../../store/files/dropped-files.ts';
+import { putText } from '../../ui/insert-text.ts';
+import './drop-zone.css';
+
+/** Where somebody holds files over the window. */
+interface Over {
+  /** The group in the list below them; null anywhere else. */
+  readonly listed: GroupRef | null;
+}
+
+export function DropZone() {
+  const [over, setOver] = useState<Over | null>(null);
+  const group = useChat(({ app }) => over?.listed ?? app.selected);
+  const refusal = useChat((state) => refusalIn(state, group));
+  const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
+  useDrops({ group, isTaken: refusal === null, setOver });
+  usePastes(refusal === null);
+  if (over === null) return null;
+  const Sign = refusal === null ? Upload : Ban;
+  return (
+    <div className="drop-zone" data-refused={refusal !== null}>
+      <Sign size={32} aria-hidden />
+      <p>{refusal ?? t.files.dropFor(oneLine(title))}</p>
+    </div>
+  );
+}
+
+/** Why no files can be sent to a group now; null if they can. */
+function refusalIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
+  const group = app.groups.find((one) => one.ref === ref);
+  if (group === undefined) return t.files.noGroup;
+  const isShown = ref === app.selected;
+  if (isShown && removerIn(status) !== null) return t.files.closed;
+  const state = isShown ? phase.kind : group.state;
+  if (state === 'open') return null;
+  return state === 'ended' ? t.files.closed : t.files.notOpenYet;
+}
+
+interface Drops {
+  readonly group: GroupRef | null;
+  readonly isTaken: boolean;
+  readonly setOver: (over: Over | null) => void;
+}
+
+function useDrops({ group, isTaken, setOver }: Drops): void {
+  const { attachFiles, endChoice, report, selectGroup } = useActions();
+  const isOwn = useOwnDrag();
+  useEffect(() => {
+    function onDragOver(event: DragEvent): void {
+      const transfer = event.dataTransfer;
+      if (transfer === null || isOwn.current) return;
+      const hasFiles = transfer.types.includes('Files');
+      if (!hasFiles && isField(event.target)) return;
+      event.preventDefault();
+      transfer.dropEffect = isTaken ? 'copy' : 'none';
+      if (hasFiles) setOver({ listed: groupBelow(event.target) });
+    }
+    /** Nothing is below the pointer once it has left the window. */
+    function onDragLeave(event: DragEvent): void {
+      if (event.relatedTarget === null) setOver(null);
+    }
+    function onDrop(event: DragEvent): void {
+      const transfer = event.dataTransfer;
+      setOver(null);
+      if (transfer === null || isOwn.current) return;
+      if (isOnlyAddress(transfer)) report(t.files.onlyAddress);
+      if (!transfer.types.includes('Files')) {
+        if (!isField(event.target)) write(event, transfer.getData('text/plain'));
+        return;
+      }
+      event.preventDefault();
+      if (group === null || !isTaken) return;
+      const { files, hasFolder } = filesIn(transfer);
+      if (hasFolder) report(t.files.noFolders);
+      else if (files.length === 0) report(t.files.noFile);
+      // They stand above the composer, which has gone while somebody chooses messages.
+      endChoice();
+      attachFiles(files, group);
+      if (groupBelow(event.target) !== null) void selectGroup({ group });
+    }
+    window.addEventListener('dragover', onDragOver);
+    window.addEventListener('dragleave', onDragLeave);
+    window.addEventListener('drop', onDrop);
+    return () => {
+      window.removeEventListener('dragover', onDragOver);
+      window.removeEventListener('dragleave', onDragLeave);
+      window.removeEventListener('drop', onDrop);
+    };
+  }, [attachFiles, endChoice, group, isOwn, isTaken, report, selectGroup, setOver]);
+}
+
+/** Whether what is dragged comes from this page: only the system's own way is right for that. */
+function useOwnDrag(): RefObject<boolean> {
+  const isOwn = useRef(false);
+  useEffect(() => {
+    const end = new AbortController();
+    const { signal } = end;
+    const note = ({ type }: Event): void => {
+      isOwn.current = type === 'dragstart';
+    };
+    // The drag of a file is the main process's, and has no `dragend` here. It is over when the pointer is free again, or
+    // the user has turned to another window.
+    for (const type of ['dragstart', 'dragend', 'blur']) {
+      window.addEventListener(type, note, { signal });
+    }
+    window.addEventListener('pointermove', (event) => event.buttons === 0 && note(event), {
+      signal,
+    });
+    return () => end.abort();
+  }, []);
+  return isOwn;
+}
+
+/** Files that are pasted into a search or a dialog are for the conversation, too. */
+function usePastes(isTaken: boolean): void {
+  const { attachFiles, report } = useActions();
+  useEffect(() => {
+    function onPaste(event: ClipboardEvent): void {
+      const clipboard = event.clipboardData;
+      if (clipboard === null || event.defaultPrevented || !isTaken) return;
+      const { files, hasFolder } = pastedFilesIn(clipboard);
+      if (files.length === 0 && !hasFolder) return;
+      event.preventDefault();
+      if (hasFolder) report(t.files.noFolders);
+      attachFiles(files);
+    }
+    window.addEventListener('paste', onPaste);
+    return () => window.removeEventListener('paste', onPaste);
+  }, [attachFiles, isTaken, report]);
+}
+
+/** Words from elsewhere go where they would be written, wherever they are dropped. */
+function write(event: DragEvent, text: string): void {
+  event.preventDefault();
+  const field = document.querySelector<HTMLTextAreaElement>('.composer-field');
+  if (field === null || text === '') return;
+  putText(field, { from: field.selectionStart, to: field.selectionEnd, text });
+}
+
+function isField(target: EventTarget | null): boolean {
+  return target instanceof Element && target.matches('input, textarea');
+}
+
+function groupBelow(target: EventTarget | null): GroupRef | null {
+  const line = target instanceof Element ? target.closest<HTMLElement>('[data-ref]') : null;
+  return line?.dataset['ref'] ?? null;
+}

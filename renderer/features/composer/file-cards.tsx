@@ -1,0 +1,146 @@
+/** What will be sent with the next message, above the field of the composer. Each file can be taken off again. */
+import { File as FileIcon, Files, X } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { MANY, type OwnFile } from '../../store/files/draft-attachments.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isDraftShown } from '../../store/topics.ts';
+import { dataOf, FileName } from '../files/file-parts.tsx';
+import { OwnSound } from '../media/audio-player.tsx';
+import './file-cards.css';
+
+/** The files of the draft on screen that are not sent yet. */
+export function useOwnFiles(): readonly OwnFile[] {
+  return useChat(useShallow((state) => state.ownFiles.filter((file) => isDraftShown(state, file))));
+}
+
+export function FileCards({ files }: { readonly files: readonly OwnFile[] }) {
+  if (files.length === 0) return null;
+  const waiting = files.filter(({ taken }) => taken === null);
+  return (
+    <>
+      <ul className="file-cards" aria-label={t.files.toSend}>
+        {files.length > MANY ? (
+          <CommonCard files={files} />
+        ) : (
+          files.map((file) => <FileCard key={file.id} of={file} />)
+        )}
+      </ul>
+      <Place files={waiting} />
+    </>
+  );
+}
+
+/** Whether the files tell where they were taken, and a way to let photos do that. */
+function Place({ files }: { readonly files: readonly OwnFile[] }) {
+  const { keepUnchanged } = useActions();
+  const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
+  const changed = files.filter(
+    ({ facts }) => facts?.media === 'picture' || facts?.metadata === 'stripped',
+  );
+  const isUnchanged = changed.some((file) => file.isUnchanged);
+  const [kept, ...more] = files.filter(({ facts }) => facts?.metadata === 'kept');
+  return (
+    <div className="file-place">
+      {changed.length > 0 && (
+        <label>
+          <input
+            type="checkbox"
+            checked={isUnchanged}
+            onChange={({ target }) => keepUnchanged(target.checked)}
+          />
+          {hasPictures ? t.files.unchanged : t.files.allUnchanged}
+        </label>
+      )}
+      {isUnchanged && <span>{t.files.tellsPlace}</span>}
+      {kept !== undefined && (
+        <span role="alert">{t.files.keepsPlace(oneLine(kept.file.name), more.length)}</span>
+      )}
+    </div>
+  );
+}
+
+/** One card for many files. */
+function CommonCard({ files }: { readonly files: readonly OwnFile[] }) {
+  const { detachFile } = useActions();
+  const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
+  const isSending = files.some(({ taken }) => taken !== null);
+  const lost = files.find(({ isLost }) => isLost);
+  return (
+    <li className="file-card" data-lost={lost !== undefined}>
+      <Files size={20} aria-hidden />
+      <span className="file-words">
+        <span className="file-name">{t.files.many.count(files.length)}</span>
+        <span className="file-size">
+          {lost === undefined ? t.files.size(bytes) : t.files.lost(oneLine(lost.file.name))}
+        </span>
+      </span>
+      {isSending && <progress aria-label={t.files.many.count(files.length)} />}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.files.many.takeOff}
+        title={t.files.many.takeOff}
+        onClick={() => {
+          for (const { id } of files) detachFile(id);
+        }}
+      >
+        <X size={14} aria-hidden />
+      </button>
+    </li>
+  );
+}
+
+function FileCard({ of }: { readonly of: OwnFile }) {
+  const { facts, file, id, isLost, taken } = of;
+  const { detachFile } = useActions();
+  return (
+    <li
+      className="file-card"
+      data-media={isLost ? undefined : facts?.media}
+      data-lost={isLost}
+      title={isLost ? t.files.unreadable(oneLine(file.name)) : file.name}
+    >
+      <CardBody {...of} />
+      {taken !== null && (
+        <progress
+          aria-label={t.files.sending(file.name)}
+          max={Math.max(1, file.size)}
+          value={taken}
+        />
+      )}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.files.takeOff(file.name)}
+        title={t.files.takeOff(oneLine(file.name))}
+        onClick={() => detachFile(id)}
+      >
+        <X size={14} aria-hidden />
+      </button>
+    </li>
+  );
+}
+
+function CardBody({ facts, file, isLost }: OwnFile) {
+  if (isLost) return <NamedFile name={file.name} words={t.files.isLost} />;
+  if (facts?.media === 'sound') return <OwnSound facts={facts} file={file} />;
+  if (facts !== null && facts.preview.length > 0) {
+    const words = t.files.named(t.files.media[facts.media], file.name);
+    return <img src={dataOf(facts.preview)} alt={words} />;
+  }
+  return <NamedFile name={file.name} words={t.files.size(file.size)} />;
+}
+
+function NamedFile({ name, words }: { readonly name: string; readonly words: string }) {
+  return (
+    <>
+      <FileIcon size={20} aria-hidden />
+      <span className="file-words">
+        <FileName name={name} />
+        <span className="file-size">{words}</span>
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,83 @@
+/** Each topic has its own draft in the composer. */
+import { act, cleanup, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  changeTo,
+  conversationOf,
+  keyOf,
+  snapshot,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
+
+const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
+const topics = [
+  { id: TRIP, name: 'Trip', by: keyOf(2), isClosed: false },
+  { id: FOOD, name: 'Food', by: keyOf(2), isClosed: true },
+];
+
+let fake: FakeBridge;
+
+afterEach(cleanup);
+
+const field = () => screen.findByRole<HTMLTextAreaElement>('textbox', { name: t.composer.field });
+const cards = () => screen.queryByRole('list', { name: t.files.toSend });
+const asked = (name: string) =>
+  fake.requests.filter((request) => request.name === name).map(({ args }) => args);
+
+function show(part: Partial<Snapshot> = {}): void {
+  const conversation = conversationOf([textRow(1, { id: 'm1' })]);
+  fake = createFakeBridge({
+    snapshot: snapshot({ status: status({ topics }), conversation, ...part }),
+  });
+  renderApp(fake);
+}
+
+/** As the main process does it: with a new numbering, and then a snapshot. */
+async function turnTo(topic: string | null, part: Partial<Snapshot> = {}): Promise<void> {
+  const numbering = fake.answers.snapshot.conversation.numbering + 1;
+  const conversation = { ...conversationOf([]), numbering, ...(topic !== null && { topic }) };
+  fake.answers.snapshot = snapshot({ status: status({ topics }), conversation, ...part });
+  await act(async () => fake.emit('rows-changed', { ...changeTo(), numbering }));
+}
+
+test('text and aim are saved for the topic in which they were typed, and do not follow', async () => {
+  show({ aim: { kind: 'reply', message: 'm1' } });
+  await userEvent.type(await field(), 'Yes');
+  await turnTo(TRIP, { draft: 'The tent' });
+  expect(asked('saveDraft').at(-1)).toEqual({ group: 'here', text: 'Yes' });
+  expect(screen.queryByRole('button', { name: t.composer.answerNobody })).toBeNull();
+  await userEvent.type(await field(), ' is');
+  await turnTo(null, { draft: 'Yes' });
+  expect(asked('saveDraft').at(-1)).toEqual({ group: 'here', text: 'The tent is', topic: TRIP });
+  expect((await field()).value).toBe('Yes');
+  expect(asked('saveAim')).toEqual([]);
+});
+
+test('a file waits in its topic, which is marked, and is not sent from another one', async () => {
+  show();
+  await field();
+  await turnTo(TRIP);
+  const chooser = document.querySelector<HTMLInputElement>('input[type=file]')!;
+  await userEvent.upload(chooser, new File(['pegs'], 'list.txt'));
+  await turnTo(null);
+  expect(cards()).toBeNull();
+  screen.getByRole('button', { name: new RegExp(`Trip ?${t.groups.draft}`) });
+  await userEvent.type(await field(), 'Hello{Enter}');
+  expect(asked('sendFile')).toEqual([]);
+  await turnTo(TRIP);
+  await userEvent.type(await field(), '{Enter}');
+  await expect.poll(() => asked('sendFile')).toMatchObject([{ name: 'list.txt', topic: TRIP }]);
+});
+
+test('the draft of a closed topic stays within reach', async () => {
+  show();
+  await field();
+  await turnTo(FOOD, { draft: 'A long recipe' });
+  expect((await field()).value).toBe('A long recipe');
+});

@@ -1,0 +1,201 @@
+/** Records a voice message in the place of the field. It can be sent at once, or heard before that. */
+import { Mic, SendHorizontal, Square, Trash2 } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { MessageId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { takeTurn } from '../media/audio/player.ts';
+import { LEVELS_A_SECOND, Recording } from '../media/audio/recording.ts';
+import { onLastWords } from '../../store/before-unload.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isDraftShown } from '../../store/topics.ts';
+import { formatLength } from '../../text/duration.ts';
+import { ComposerNote } from './composer-note.tsx';
+import './voice-recorder.css';
+
+/** As many tenths of a second are shown. */
+const SHOWN_LEVELS = 60;
+
+/** Whoever holds the microphone for longer sends the recording by letting it go, milliseconds. */
+const HOLD_MS = 500;
+
+export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed') => void }) {
+  return (
+    <button
+      type="button"
+      className="icon-button composer-send"
+      aria-label={t.voice.record}
+      title={t.voice.record}
+      onPointerDown={({ button, pointerType }) => {
+        if (pointerType === 'mouse' && button === 0) start('held');
+      }}
+      onClick={() => start('pressed')}
+    >
+      <Mic size={18} aria-hidden />
+    </button>
+  );
+}
+
+interface VoiceRecorderProps {
+  /** The mouse is still down on the microphone. */
+  readonly isHeld: boolean;
+  /** The message that it answers. */
+  readonly re: MessageId | null;
+  readonly onEnd: () => void;
+}
+
+export function VoiceRecorder(props: VoiceRecorderProps) {
+  const { levels, cancel, send, stop } = useRecording(props);
+  const stopButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => stopButton.current?.focus(), []);
+  return (
+    <div
+      className="composer-box voice"
+      role="group"
+      aria-label={t.voice.recording}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.preventDefault();
+        cancel();
+      }}
+    >
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.voice.cancel}
+        title={t.voice.cancelHint}
+        onClick={cancel}
+      >
+        <Trash2 size={18} aria-hidden />
+      </button>
+      <span className="voice-time" role="timer">
+        {formatLength(levels.length / LEVELS_A_SECOND)}
+      </span>
+      <div className="voice-levels" aria-hidden>
+        {levels.slice(-SHOWN_LEVELS).map((level, index) => (
+          <span key={index} style={{ height: `${Math.round(100 * level)}%` }} />
+        ))}
+      </div>
+      <button
+        ref={stopButton}
+        type="button"
+        className="icon-button"
+        aria-label={t.voice.stop}
+        title={t.voice.stop}
+        onClick={stop}
+      >
+        <Square size={16} aria-hidden />
+      </button>
+      <button
+        type="button"
+        className="icon-button composer-send"
+        aria-label={t.composer.send}
+        title={t.composer.send}
+        data-ready
+        onClick={send}
+      >
+        <SendHorizontal size={18} aria-hidden />
+      </button>
+    </div>
+  );
+}
+
+/** What becomes of a recording when it ends. */
+type Fate =
+  | { readonly kind: 'kept' | 'discarded' }
+  | { readonly kind: 'sent'; readonly re: MessageId | null };
+
+/** Records while it is on screen. Unless it is sent or discarded, it waits in the draft of its topic afterwards. */
+function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
+  const actions = useActions();
+  const group = useChat(({ app }) => app.selected) ?? '';
+  const topic = useChat(({ conversation }) => conversation.topic);
+  const [levels, setLevels] = useState<readonly number[]>([]);
+  const recording = useRef<Recording | null>(null);
+  const fate = useRef<Fate>({ kind: 'kept' });
+  const end = useRef(onEnd);
+  useEffect(() => {
+    // The microphone would hear it.
+    takeTurn(null);
+    const now = new Recording(setLevels);
+    recording.current = now;
+    const handled = now.ended.then((ended) => {
+      end.current();
+      if (!ended.ok) actions.report(t.voice[ended.error]);
+      if (!ended.ok || ended.value === null) return;
+      const recorded = { group, topic, ...ended.value };
+      const chosen = fate.current;
+      if (chosen.kind === 'sent') void actions.sendRecording({ ...recorded, re: chosen.re });
+      else if (chosen.kind === 'kept') actions.keepRecording(recorded);
+      else actions.noteDiscarded(recorded);
+    });
+    const stopLastWords = onLastWords(() => {
+      now.stop();
+      return handled.then(actions.untilFilesStored);
+    });
+    return () => {
+      stopLastWords();
+      now.stop();
+    };
+  }, [actions, group, topic]);
+  const finish = (chosen: Fate): void => {
+    // The first choice counts: the mouse may be let go after Escape.
+    if (fate.current.kind === 'kept') fate.current = chosen;
+    recording.current?.stop();
+  };
+  const send = (): void => {
+    finish({ kind: 'sent', re });
+    if (re !== null) actions.aimAt(null);
+  };
+  useLetGo(isHeld, send);
+  return {
+    levels,
+    cancel: (): void => finish({ kind: 'discarded' }),
+    stop: (): void => finish({ kind: 'kept' }),
+    send,
+  };
+}
+
+/** Offers to bring back the recording that was discarded last. */
+export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
+  const { keepRecording, noteDiscarded } = useActions();
+  const recorded = useChat((state) =>
+    state.discarded !== null && isDraftShown(state, state.discarded) ? state.discarded : null,
+  );
+  if (recorded === null) return null;
+  const end = (): void => {
+    noteDiscarded(null);
+    goOn();
+  };
+  return (
+    <ComposerNote Icon={Trash2} onClose={end}>
+      {t.voice.discarded}{' '}
+      <button
+        type="button"
+        className="link-button"
+        onClick={() => {
+          keepRecording(recorded);
+          end();
+        }}
+      >
+        {t.voice.undo}
+      </button>
+    </ComposerNote>
+  );
+}
+
+/** Sends when the mouse is let go, unless that was a short click. */
+function useLetGo(isHeld: boolean, send: () => void): void {
+  const latest = useRef(send);
+  useEffect(() => {
+    latest.current = send;
+  });
+  useEffect(() => {
+    if (!isHeld) return undefined;
+    const since = performance.now();
+    const letGo = (): void => {
+      if (performance.now() - since >= HOLD_MS) latest.current();
+    };
+    window.addEventListener('pointerup', letGo, { once: true });
+    return () => window.removeEventListener('pointerup', letGo);
+  }, [isHeld]);
+}

@@ -1,0 +1,68 @@
+/** What a screen reader is told of new messages, and what not. */
+import { act, cleanup, screen } from '@testing-library/react';
+import { afterEach, expect, test } from 'vitest';
+import type { Row } from '../../../shared/view/row.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  changeTo,
+  conversationOf,
+  joinedRow,
+  snapshot,
+  keyOf,
+  textRow,
+  textRows,
+  waitingMessage,
+} from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const before = snapshot({ conversation: conversationOf(textRows(1, 2)) });
+
+/** What is said aloud at the next occasion: the text of every live region that is not the list itself. */
+function said(): string {
+  const regions = screen.getAllByRole('status');
+  return regions
+    .filter((region) => region.getAttribute('aria-live') === 'polite')
+    .map((region) => region.textContent)
+    .join();
+}
+
+test.each<[string, readonly Row[], string]>([
+  ['one message', [textRow(3, { text: 'hello' })], 'Ben Okafor: hello'],
+  [
+    'a few, each by its author',
+    [textRow(3, { text: 'hello' }), textRow(4, { author: keyOf(3), text: 'hi' })],
+    'Ben Okafor: hello. Chiara: hi',
+  ],
+  [
+    'a long one, which is cut',
+    [textRow(3, { text: 'x'.repeat(301) })],
+    `Ben Okafor: ${'x'.repeat(300)}`,
+  ],
+  ['more than a few, by their number', textRows(3, 6), '4 new messages'],
+  ['very many, and nobody who joined', [...textRows(3, 33), joinedRow(34, [3])], '31 new messages'],
+  ['own words, not at all', [textRow(3, { author: keyOf(1) })], ''],
+  ['somebody who joins, not at all', [joinedRow(3, [3])], ''],
+])('tells of %s', async (_what, news, words) => {
+  const fake = createFakeBridge({ snapshot: before });
+  renderApp(fake);
+  const list = await screen.findByRole('log', { name: 'Conversation' });
+  // Rows that come and go while scrolling are no news, nor is the conversation as it was found.
+  expect([list.getAttribute('aria-live'), said()]).toEqual(['off', '']);
+  act(() => fake.emit('rows-changed', changeTo(...news)));
+  expect(said()).toBe(words);
+});
+
+test('tells of a message when it appears, not again when it is final', async () => {
+  const fake = createFakeBridge({ snapshot: before });
+  renderApp(fake);
+  await screen.findByRole('log', { name: 'Conversation' });
+  const message = waitingMessage('morning', { author: keyOf(2), n: 1 });
+  act(() => fake.emit('message-ordered', message));
+  expect(said()).toBe('Ben Okafor: morning');
+  act(() => fake.emit('rows-changed', changeTo(textRow(3, { text: 'and hello' }))));
+  expect(said()).toBe('Ben Okafor: and hello');
+  act(() => fake.emit('rows-changed', changeTo(textRow(4, { id: message.id, text: 'morning' }))));
+  expect(said()).toBe('Ben Okafor: and hello');
+});

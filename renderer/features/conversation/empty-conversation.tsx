@@ -1,0 +1,40 @@
+/** What stands above the notes where nothing has been said yet; it takes room and covers nothing. */
+import { UserPlus } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Conversation } from '../../store/conversation/conversation.ts';
+import { rowAt, rowCount } from '../../store/conversation/rows.ts';
+import { useChat } from '../../store/store-context.tsx';
+
+/** More notes than this fill the screen. The list keeps so many rows beyond it that what stands above hides none. */
+const NOTES_MAX = 12;
+
+export function EmptyConversation(props: {
+  readonly conversation: Conversation;
+  readonly onInvite: () => void;
+}) {
+  const hasOthers = useChat(({ status }) => status !== null && status.members.length > 1);
+  if (!isEmpty(props.conversation)) return null;
+  const words = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;
+  return (
+    <div className="list-empty">
+      <h2>{words.title}</h2>
+      <p>{words.words}</p>
+      <button
+        type="button"
+        className={hasOthers ? 'button' : 'button button-primary'}
+        onClick={props.onInvite}
+      >
+        <UserPlus size={16} aria-hidden />
+        {t.invite.title}
+      </button>
+    </div>
+  );
+}
+
+function isEmpty(conversation: Conversation): boolean {
+  const total = rowCount(conversation);
+  const kinds = Array.from({ length: Math.min(total, NOTES_MAX + 1) }, (_, i) => {
+    return rowAt(conversation, i + 1).kind;
+  });
+  return total <= NOTES_MAX && kinds.every((kind) => kind === 'note');
+}

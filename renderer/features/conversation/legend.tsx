@@ -1,0 +1,38 @@
+/** Explains ticks, numbers and the leader's badge after a click, during somebody's first day in a group. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { useToday } from './conversation-hooks.ts';
+import { TickSign } from './row-number.tsx';
+import { selectedGroup } from '../../store/selectors.ts';
+
+const EXAMPLE = '#12';
+
+export function SignsKey() {
+  const today = useToday();
+  const isNeeded = useChat(({ app }) => {
+    const group = selectedGroup(app);
+    return group !== undefined && group.newest !== null && group.joinedAt >= today;
+  });
+  if (!isNeeded) return null;
+  return (
+    <details className="signs-key">
+      <summary>{t.signs.title}</summary>
+      <p>
+        <TickSign tick="arrived" />
+        {t.signs.arrived}
+      </p>
+      <p>
+        <TickSign tick="read" />
+        {t.signs.read}
+      </p>
+      <p>
+        <span>{EXAMPLE}</span>
+        {t.signs.number}
+      </p>
+      <p>
+        <span className="signs-badge">{t.people.leads}</span>
+        {t.signs.leads}
+      </p>
+    </details>
+  );
+}

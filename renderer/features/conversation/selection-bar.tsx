@@ -1,0 +1,131 @@
+/** What can be done with the chosen messages. It stands in the place of the composer while somebody chooses them. */
+import { Copy, Forward, Trash2, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { chosenIn } from '../../store/conversation/selection.ts';
+import { forwardOf, isChangeable } from '../../store/conversation/references.ts';
+import { otherGroups } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { transcriptOf } from '../../store/conversation/transcript.ts';
+import { useToday } from './conversation-hooks.ts';
+import { DeletionDialog } from '../message/deletion-dialog.tsx';
+import './selection-bar.css';
+
+export function ChoiceBar() {
+  const { copyText, endChoice, openDialog } = useActions();
+  const [isDeleting, setDeleting] = useState(false);
+  const state = useChat((now) => now);
+  const { status } = state;
+  const today = useToday();
+  const chosen = chosenIn(state);
+  const isNone = chosen.length === 0;
+  const canDelete = chosen.some((message) => isChangeable(status, message));
+
+  async function copy(): Promise<void> {
+    if (isNone) return;
+    if (await copyText({ text: transcriptOf(chosen, status, today) })) endChoice();
+  }
+
+  useFirstBox();
+  useKeys({ end: endChoice, copy: () => void copy() });
+
+  return (
+    <section className="choice" aria-label={t.choice.title}>
+      <div className="choice-bar">
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={t.words.cancel}
+          title={t.composer.cancelHint}
+          onClick={endChoice}
+        >
+          <X size={18} aria-hidden />
+        </button>
+        <p role="status">{t.choice.chosen(chosen.length)}</p>
+        <Act words={t.words.copy} isPossible={!isNone} onClick={() => void copy()}>
+          <Copy size={16} aria-hidden />
+        </Act>
+        {otherGroups(state).length > 0 && (
+          <Act
+            words={t.message.forward}
+            isPossible={!isNone}
+            onClick={() => openDialog(forwardOf(chosen, status))}
+          >
+            <Forward size={16} aria-hidden />
+          </Act>
+        )}
+        <Act
+          words={t.message.delete}
+          isPossible={canDelete}
+          hint={isNone || canDelete ? undefined : t.choice.onlyOwn}
+          onClick={() => setDeleting(true)}
+        >
+          <Trash2 size={16} aria-hidden />
+        </Act>
+      </div>
+      {isDeleting && canDelete && (
+        <DeletionDialog messages={chosen} onDelete={endChoice} onClose={() => setDeleting(false)} />
+      )}
+    </section>
+  );
+}
+
+function Act(props: {
+  readonly words: string;
+  /** Why it is not possible, where that is not plain to see. */
+  readonly hint?: string | undefined;
+  readonly isPossible: boolean;
+  readonly onClick: () => void;
+  /** Its sign, which stands alone in a narrow window. */
+  readonly children: ReactNode;
+}) {
+  const { children, hint, isPossible, onClick, words } = props;
+  return (
+    <button
+      type="button"
+      className="button"
+      title={hint ?? words}
+      disabled={!isPossible}
+      onClick={onClick}
+    >
+      {children}
+      <span className="choice-words">{words}</span>
+    </button>
+  );
+}
+
+/** The keyboard begins at the message that is chosen already, or else at the last one on the screen. */
+function useFirstBox(): void {
+  useEffect(() => {
+    const boxes = [...document.querySelectorAll<HTMLInputElement>('.choice-box')];
+    const bottom = document.querySelector('.list')?.getBoundingClientRect().bottom ?? 0;
+    const isOnScreen = (box: HTMLElement): boolean => box.getBoundingClientRect().bottom <= bottom;
+    const first = boxes.find(({ checked }) => checked) ?? boxes.findLast(isOnScreen);
+    first?.focus({ preventScroll: true });
+  }, []);
+}
+
+/** Escape ends the choice, and copying copies it, unless the keyboard is busy with something else. */
+function useKeys({ copy, end }: { readonly copy: () => void; readonly end: () => void }): void {
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      const { ctrlKey, key, metaKey, target } = event;
+      if (event.defaultPrevented || !belongsHere(target)) return;
+      const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
+      if (key !== 'Escape' && !isCopy) return;
+      event.preventDefault();
+      if (isCopy) copy();
+      else end();
+    }
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  });
+}
+
+/** What lies over the conversation, and the search above it, have keys of their own. */
+function belongsHere(target: EventTarget | null): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.closest('dialog, [role="menu"], [role="dialog"]') !== null) return false;
+  return target === document.body || target.closest('main') !== null;
+}

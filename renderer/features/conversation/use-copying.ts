@@ -1,0 +1,82 @@
+/**
+ * Copies what somebody has selected in the conversation. The browser knows only the rows that are drawn, so the text of
+ * several messages is made of the rows themselves. Within one message the browser copies.
+ */
+import { useEffect } from 'react';
+import type { RefObject } from 'react';
+import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Asks } from '../../store/requests.ts';
+import { type Conversation, within } from '../../store/conversation/conversation.ts';
+import { rowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
+import type { ShownRow, Span } from '../../store/conversation/rows.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { transcriptOf } from '../../store/conversation/transcript.ts';
+import { selectedIn } from './text-selection.ts';
+
+/** Rows that are asked for at once. */
+const LOADED_AT_ONCE = 500;
+
+export function useCopying(list: RefObject<HTMLElement | null>, conversation: Conversation): void {
+  const { copyText, loadRows, report } = useActions();
+  const status = useChat((state) => state.status);
+
+  useEffect(() => {
+    const inWords = (rows: readonly ShownRow[]): string => transcriptOf(rows, status, Date.now());
+
+    async function copyLater(span: Span): Promise<void> {
+      const rows = await load(conversation, span, loadRows);
+      const isCopied = rows !== null && (await copyText({ text: inWords(rows) }));
+      if (!isCopied) report(t.conversation.notCopied);
+    }
+
+    function onCopy(event: ClipboardEvent): void {
+      const span = isInField(event) ? null : selectedIn(list.current, rowCount(conversation));
+      if (span === null) return;
+      event.preventDefault();
+      const rows = rowsBetween(conversation, span);
+      if (rows === null) void copyLater(span);
+      else event.clipboardData?.setData('text/plain', inWords(rows));
+    }
+
+    document.addEventListener('copy', onCopy);
+    return () => document.removeEventListener('copy', onCopy);
+  }, [conversation, copyText, list, loadRows, report, status]);
+
+  useEffect(() => {
+    /** Who selects everything means the conversation, and not what stands around it. */
+    function keepToList(): void {
+      const selection = document.getSelection();
+      if (list.current === null || selection?.containsNode(list.current) !== true) return;
+      if (document.querySelector('dialog[open]') === null)
+        selection.selectAllChildren(list.current);
+    }
+    document.addEventListener('selectionchange', keepToList);
+    return () => document.removeEventListener('selectionchange', keepToList);
+  }, [list]);
+}
+
+function isInField({ target }: ClipboardEvent): boolean {
+  return target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
+}
+
+/** Asks for all rows of a span: null if some can't be had, or if they say more than can be copied. */
+async function load(
+  conversation: Conversation,
+  { from, to }: Span,
+  loadRows: Asks['loadRows'],
+): Promise<readonly ShownRow[] | null> {
+  const rows: ShownRow[] = [];
+  const final = Math.min(to, conversation.places);
+  let length = 0;
+  while (from + rows.length <= final) {
+    const next = from + rows.length;
+    const limit = Math.min(LOADED_AT_ONCE, final - next + 1);
+    const loaded = await loadRows({ from: next, limit, ...within(conversation) });
+    for (const row of loaded) if (row.kind === 'text') length += row.text.length;
+    if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;
+    rows.push(...loaded.map((row) => rowShown(conversation, row)));
+  }
+  const waiting = rowsBetween(conversation, { from: Math.max(from, final + 1), to });
+  return waiting === null ? null : [...rows, ...waiting];
+}

@@ -1,0 +1,182 @@
+/** The rows that the virtual list (message-list.tsx) has on the screen or near it, each at its offset. */
+import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
+import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import type { PersonKey } from '../../../shared/model.ts';
+import type { Place } from '../../../shared/view/row.ts';
+import { ALONE, tilesIn } from '../../store/conversation/albums.ts';
+import type { Band } from '../../store/conversation/virtual-range.ts';
+import type { Destination } from '../../store/chat-state.ts';
+import type { Conversation } from '../../store/conversation/conversation.ts';
+import {
+  newestAbove,
+  newestMessagePlace,
+  rowCount,
+  rowInPlace,
+} from '../../store/conversation/rows.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { dayAfter } from '../../text/dates.ts';
+import { Boundary } from '../../ui/error-boundary.tsx';
+import { useToday } from './conversation-hooks.ts';
+import { BrokenLine, ConversationRow, type ConversationRowProps } from './conversation-row.tsx';
+import { useShift } from './use-row-offset.ts';
+
+export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
+
+/** This many rows at the end of the conversation move to their places when they come. */
+const MOVING_ROWS = 3;
+
+export function ListRows(props: {
+  readonly list: {
+    readonly items: readonly VirtualItem[];
+    readonly band: Band;
+    readonly virtualizer: RowVirtualizer;
+    readonly leaveEnd: () => void;
+  };
+  readonly conversation: Conversation;
+  readonly self: PersonKey;
+}) {
+  const { conversation, list } = props;
+  const { items, band, virtualizer } = list;
+  const freshFrom = useChat((state) => state.attention.freshFrom);
+  const { protocol } = useChat((state) => state.app.settings);
+  const { toggle, unfolded } = useUnfolded(list.leaveEnd);
+  const today = useToday();
+  const { fade, sought } = useSought();
+  const measure = useMeasure(virtualizer);
+  const height = virtualizer.getTotalSize();
+  const shift = useShift(items, height);
+  const from = band.from + (items[0]?.index ?? 0);
+  const to = band.from + (items.at(-1)?.index ?? -1);
+  const newest = newestAbove(conversation, { from, to, until: dayAfter(today) });
+  const tiles = tilesIn(conversation, {
+    ...{ from, to },
+    // A line above a row ends the album before it.
+    isApart: (row, place) =>
+      place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),
+  });
+  const lastMessage = newestMessagePlace(conversation);
+  const ids = new Set<string>();
+  const slots = items.map(({ index, start }) => {
+    const place = band.from + index;
+    const inPlace = rowInPlace(conversation, place);
+    const id = inPlace.row.kind === 'gap' ? null : inPlace.row.id;
+    // A leader may lie, and use an id twice; of two elements with one key the first would never go away.
+    const isRepeated = id !== null && ids.has(id);
+    if (id !== null) ids.add(id);
+    return (
+      <Slot
+        // A message keeps its element while it turns from pending to final.
+        key={id === null || isRepeated ? place : id}
+        index={index}
+        place={place}
+        isNearEnd={place > rowCount(conversation) - MOVING_ROWS}
+        top={start - shift}
+        measure={measure}
+        fade={place === sought ? fade : null}
+        {...inPlace}
+        newestAbove={newest[place - from] ?? 0}
+        tile={tiles[place - from] ?? ALONE}
+        today={today}
+        self={props.self}
+        fresh={place === freshFrom}
+        protocol={protocol}
+        unfolded={id !== null && unfolded.has(id)}
+        onToggle={toggle}
+        isLast={place === lastMessage}
+      />
+    );
+  });
+  return (
+    <div className="list-sizer" style={{ height }}>
+      <div style={{ transform: `translateY(${shift}px)` }}>{slots}</div>
+    </div>
+  );
+}
+
+interface SlotProps extends ConversationRowProps {
+  /** The row's index in the band. */
+  readonly index: number;
+  readonly place: Place;
+  readonly isNearEnd: boolean;
+  /** Offset from the top of the element that holds all slots, px. */
+  readonly top: number;
+  readonly measure: (slot: HTMLDivElement | null) => void;
+  /** Ends the highlight of the row that somebody was taken to; null for every other row. */
+  readonly fade: (() => void) | null;
+}
+
+/** Scrolling draws the list again and again, and leaves the props of most slots as they are. */
+const Slot = memo(function Slot(props: SlotProps) {
+  const { fade, index, isNearEnd, measure, place, top, ...shown } = props;
+  const { row } = shown;
+  return (
+    <div
+      // An unmeasured gap leaves the first measurement, which keeps the place, to the loaded row.
+      ref={row.kind === 'gap' ? undefined : measure}
+      className="list-slot"
+      data-index={index}
+      data-place={place}
+      data-sought={fade === null ? undefined : true}
+      data-near-end={isNearEnd ? true : undefined}
+      onAnimationEnd={({ animationName }) => {
+        if (animationName === 'sought') fade?.();
+      }}
+      style={{ transform: `translateY(${top}px)` }}
+    >
+      <Boundary instead={<BrokenLine seq={row.kind === 'gap' ? null : row.seq} />}>
+        <ConversationRow {...shown} />
+      </Boundary>
+    </div>
+  );
+});
+
+/** The place of the row that somebody was taken to, for a moment; `fade` ends it. */
+function useSought(): { readonly sought: Place | null; readonly fade: () => void } {
+  const destination = useChat((state) => state.destination);
+  const [faded, setFaded] = useState<Destination | null>(null);
+  const isNew = destination !== faded && destination?.kind === 'row';
+  return { sought: isNew ? destination.place : null, fade: () => setFaded(destination) };
+}
+
+/** The long texts that are shown in full. */
+function useUnfolded(leaveEnd: () => void) {
+  const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(new Set());
+  const toggle = useCallback(
+    (id: string) => {
+      // People read an unfolded text from its beginning, so the list must not follow its end.
+      leaveEnd();
+      setUnfolded((ids) => {
+        const next = new Set(ids);
+        if (!next.delete(id)) next.add(id);
+        return next;
+      });
+    },
+    [leaveEnd],
+  );
+  return { toggle, unfolded };
+}
+
+/** Rounds of measuring in one frame. React gives up a page that draws itself anew fifty times in a row. */
+const ROUNDS_MAX = 16;
+
+/**
+ * Measures rows as they come. Where hundreds come at once, each round may bring further rows on the screen, whose heights
+ * bring others. After some rounds the next one waits for the next frame.
+ */
+function useMeasure(virtualizer: RowVirtualizer): (row: HTMLDivElement | null) => void {
+  const rounds = useRef(0);
+  useLayoutEffect(() => {
+    rounds.current += 1;
+    if (rounds.current > 1) return;
+    requestAnimationFrame(() => {
+      rounds.current = 0;
+    });
+  });
+  return useCallback(
+    (row) => {
+      if (row === null || rounds.current < ROUNDS_MAX) virtualizer.measureElement(row);
+      else requestAnimationFrame(() => row.isConnected && virtualizer.measureElement(row));
+    },
+    [virtualizer],
+  );
+}

@@ -1,0 +1,19 @@
+/** Somebody who types fast gets the emoji that they have typed. */
+import { expect, test } from 'vitest';
+import { meantEmoji } from './best-match.ts';
+
+const all = [
+  { emoji: '😀', label: 'grinning face', tags: ['happy'], category: 0 },
+  { emoji: '🚤', label: 'speedboat', tags: ['sailboat race'], category: 5 },
+  { emoji: '⛵', label: 'sailboat', tags: ['yacht'], category: 5 },
+];
+
+test.each([
+  ['', '😀', '😀'],
+  ['happy', '😀', '😀'],
+  ['Sailboat ', '😀', '⛵'],
+  ['sailboat', '🚤', '🚤'],
+  ['zebra', '😀', null],
+])('“%s”, and %s is offered still', (typed, chosen, meant) => {
+  expect(meantEmoji(typed, chosen, all)).toBe(meant);
+});

@@ -1,0 +1,55 @@
+/** Emoji for the text that is being written. */
+import { Popover } from '@base-ui/react/popover';
+import { Smile } from 'lucide-react';
+import { useRef, useState } from 'react';
+import type { RefObject } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { EmojiChoice } from './quick-reactions.tsx';
+import { putText } from '../../ui/insert-text.ts';
+
+export function EmojiButton(props: {
+  /** Gets the emoji, and then the focus. */
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+}) {
+  const { field } = props;
+  const [isOpen, setOpen] = useState(false);
+  // The choice stays in the part of the page that it belongs to.
+  const home = useRef<HTMLSpanElement>(null);
+  return (
+    <span ref={home} className="composer-emoji">
+      <Popover.Root open={isOpen} onOpenChange={setOpen}>
+        <Popover.Trigger className="icon-button" aria-label={t.emoji.title} title={t.emoji.title}>
+          <Smile size={18} aria-hidden />
+        </Popover.Trigger>
+        <Popover.Portal container={home}>
+          <Popover.Positioner
+            className="menu-place"
+            positionMethod="fixed"
+            side="top"
+            align="end"
+            sideOffset={8}
+          >
+            <Popover.Popup
+              className="menu reaction-choice"
+              aria-label={t.emoji.title}
+              finalFocus={field}
+            >
+              <EmojiChoice
+                onChoose={(emoji) => {
+                  insert(field.current, emoji);
+                  setOpen(false);
+                }}
+              />
+            </Popover.Popup>
+          </Popover.Positioner>
+        </Popover.Portal>
+      </Popover.Root>
+    </span>
+  );
+}
+
+/** Puts something where the cursor is, in the place of what is selected. */
+function insert(field: HTMLTextAreaElement | null, text: string): void {
+  if (field === null) return;
+  putText(field, { from: field.selectionStart, to: field.selectionEnd, text });
+}

@@ -1,0 +1,62 @@
+/**
+ * All emoji with their names in the language of the window, and the codes that people know from other chats. They are half
+ * a megabyte for each language, and come with the app.
+ */
+import type { EmojiData } from 'frimousse';
+import { language } from '../../../shared/i18n/texts.ts';
+import type { Language } from '../../../shared/i18n/texts.ts';
+
+/** Parts of others, which nobody sends alone. */
+const COMPONENTS = 2;
+
+const FILES = {
+  en: () =>
+    Promise.all([
+      import('emojibase-data/en/compact.json'),
+      import('emojibase-data/en/messages.json'),
+    ]),
+  de: () =>
+    Promise.all([
+      import('emojibase-data/de/compact.json'),
+      import('emojibase-data/de/messages.json'),
+    ]),
+};
+
+const loaded = new Map<Language, Promise<EmojiData>>();
+
+/** The same promise each time, so that a component can wait for it. */
+export function loadEmojis(): Promise<EmojiData> {
+  const known = loaded.get(language) ?? load(language);
+  loaded.set(language, known);
+  return known;
+}
+
+async function load(wanted: Language): Promise<EmojiData> {
+  const [{ default: emojis }, { default: names }] = await FILES[wanted]();
+  const { default: codes } = await import('emojibase-data/en/shortcodes/github.json');
+  const codesOf = (hexcode: string): readonly string[] =>
+    [(codes as Readonly<Record<string, string | string[]>>)[hexcode] ?? []].flat();
+  const { groups, skinTones } = names;
+  return {
+    locale: wanted,
+    emojis: emojis.flatMap(({ group, hexcode, label, tags = [], unicode }) =>
+      group === undefined || group === COMPONENTS
+        ? []
+        : [
+            {
+              emoji: unicode,
+              category: group,
+              label,
+              tags: [...codesOf(hexcode), ...tags],
+              version: 0,
+            },
+          ],
+    ),
+    categories: groups
+      .filter(({ order }) => order !== COMPONENTS)
+      .map(({ message, order }) => ({ index: order, label: message })),
+    skinTones: Object.fromEntries(
+      skinTones.map(({ key, message }) => [key, message]),
+    ) as EmojiData['skinTones'],
+  };
+}

@@ -1,0 +1,101 @@
+/** All emoji, by group and by name. Their list comes with the app: the page loads nothing from elsewhere. */
+import { type EmojiData, EmojiPicker as Picker } from 'frimousse';
+import { type RefObject, use, useEffect, useRef } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { loadEmojis } from './emoji-data.ts';
+import { firstEmoji, meantEmoji } from './best-match.ts';
+
+/** In one row. */
+const COLUMNS = 8;
+
+export function EmojiPicker(props: {
+  /** What the search begins with. */
+  readonly typed: string;
+  readonly onChoose: (emoji: string) => void;
+}) {
+  const { onChoose, typed } = props;
+  const data = use(loadEmojis());
+  const search = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    search.current?.focus();
+    search.current?.setSelectionRange(typed.length, typed.length);
+    // oxlint-disable-next-line react/exhaustive-deps -- Once, when it opens.
+  }, []);
+  useEarlyEnter(search, data, onChoose);
+  return (
+    <Picker.Root
+      className="emoji-picker"
+      columns={COLUMNS}
+      resolveEmojiData={() => data}
+      onEmojiSelect={({ emoji }) => {
+        const meant = meantEmoji(search.current?.value ?? '', emoji, data.emojis);
+        if (meant !== null) onChoose(meant);
+      }}
+    >
+      <Picker.Search
+        className="field-input"
+        aria-label={t.emoji.search}
+        placeholder={t.words.search}
+        // It may stand inside the form of the message, which Enter would send.
+        form=""
+        defaultValue={typed}
+        ref={search}
+      />
+      <Picker.Viewport className="emoji-list">
+        <Picker.Empty className="emoji-note">{t.emoji.nothing}</Picker.Empty>
+        <Picker.List
+          components={{
+            CategoryHeader: ({ category, ...props }) => (
+              <div {...props} className="emoji-group">
+                {category.label}
+              </div>
+            ),
+            Row: (props) => (
+              <div
+                {...props}
+                className="emoji-row"
+                aria-rowindex={fromOne(props['aria-rowindex'])}
+              />
+            ),
+            Emoji: ({ emoji, ...props }) => (
+              <button
+                {...props}
+                type="button"
+                role="gridcell"
+                aria-colindex={fromOne(props['aria-colindex'])}
+                data-active={emoji.isActive || undefined}
+              >
+                {emoji.emoji}
+              </button>
+            ),
+          }}
+        />
+      </Picker.Viewport>
+    </Picker.Root>
+  );
+}
+
+/** The picker ignores Enter while its list is not drawn. Then Enter takes the emoji that will be the first. */
+function useEarlyEnter(
+  search: RefObject<HTMLInputElement | null>,
+  data: EmojiData,
+  onChoose: (emoji: string) => void,
+): void {
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      const { defaultPrevented, isComposing, key, target } = event;
+      if (key !== 'Enter' || isComposing || defaultPrevented || target !== search.current) return;
+      event.preventDefault();
+      const first = firstEmoji(search.current?.value ?? '', data.emojis);
+      if (first !== null) onChoose(first);
+    }
+    // The picker listens on the document, so the window hears the key after it.
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [data, onChoose, search]);
+}
+
+/** The picker counts rows and columns from 0, and screen readers from 1. */
+function fromOne(index = 0): number {
+  return index + 1;
+}

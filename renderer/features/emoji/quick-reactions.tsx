@@ -1,0 +1,80 @@
+/** A few emoji at hand, and all others behind a button. */
+import { Plus } from 'lucide-react';
+import { lazy, Suspense, useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { loadEmojis } from './emoji-data.ts';
+import { firstEmoji } from './best-match.ts';
+import { useMounted } from '../../hooks/use-mounted.ts';
+import { isTyping } from '../composer/use-type-to-focus.ts';
+import '../message/reactions.css';
+
+const QUICK = ['👍', '❤️', '😂', '🎉', '😮', '😢', '🙏'];
+
+/** Half a megabyte, loaded only when somebody wants to choose among all. */
+const EmojiPicker = lazy(async () => {
+  const { EmojiPicker: picker } = await import('./emoji-picker.tsx');
+  return { default: picker };
+});
+
+export function EmojiChoice({ onChoose }: { readonly onChoose: (emoji: string) => void }) {
+  const [hasAll, setHasAll] = useState(false);
+  const [typed, setTyped] = useState('');
+  const mounted = useMounted();
+
+  async function chooseTyped(): Promise<void> {
+    setTyped('');
+    setHasAll(false);
+    const first = firstEmoji(typed, (await loadEmojis()).emojis);
+    if (first !== null && mounted.current) onChoose(first);
+  }
+
+  /** Whoever types looks for an emoji. The search has the letters also if it is still being loaded. */
+  function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
+    const search = event.currentTarget.querySelector('input');
+    if (event.key === 'Enter' && search === null && typed !== '') {
+      // Enter would press the quick emoji that has the focus.
+      event.preventDefault();
+      void chooseTyped();
+    }
+    if (event.target === search || !isTyping(event.nativeEvent)) return;
+    if (search !== null) {
+      // The letter itself arrives after this event.
+      search.focus();
+      return;
+    }
+    event.preventDefault();
+    if (event.key.length === 1 && !event.ctrlKey) setTyped(typed + event.key);
+    setHasAll(true);
+  }
+
+  return (
+    <div role="group" onKeyDown={onKeyDown}>
+      <div className="reaction-quick">
+        {QUICK.map((emoji) => (
+          <button key={emoji} type="button" onClick={() => onChoose(emoji)}>
+            {emoji}
+          </button>
+        ))}
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={t.emoji.all}
+          title={t.emoji.all}
+          aria-expanded={hasAll}
+          onClick={() => {
+            setTyped('');
+            setHasAll(!hasAll);
+          }}
+        >
+          <Plus size={18} aria-hidden />
+        </button>
+      </div>
+      {hasAll && (
+        <Suspense fallback={<span className="emoji-note">{t.emoji.loading}</span>}>
+          <EmojiPicker typed={typed} onChoose={onChoose} />
+        </Suspense>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+/**
+ * The file that came with a message. A picture has its place before it is here, so that nothing jumps: first stands its
+ * small copy there, then the picture itself. Sounds and videos play, and every other file is a line with its name.
+ */
+import { useState } from 'react';
+import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { addressOf } from '../../store/files/file-url.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { FileLine } from './file-line.tsx';
+import { dataOf, frameOf } from './file-parts.tsx';
+import { Sound } from '../media/audio-player.tsx';
+import {
+  type AttachmentProps,
+  isWhole,
+  SaveButton,
+  type StatedProps,
+  Transfer,
+  useFileState,
+} from './transfer.tsx';
+import { useDragOut } from './use-drag-out.ts';
+import { useMoving } from '../media/use-animation.ts';
+import { Video } from '../media/video.tsx';
+import './attachment.css';
+
+export function AttachedFile(props: AttachmentProps) {
+  const { file, message } = props;
+  const state = useFileState(message, file);
+  const Player = PLAYERS[file.media];
+  return <Player {...props} state={state} />;
+}
+
+const PLAYERS = { picture: Picture, file: FileLine, sound: Sound, video: Video };
+
+function Picture(props: StatedProps) {
+  const { file, isReachable, message, state } = props;
+  const { openDialog } = useActions();
+  const group = useChat(({ app }) => app.selected);
+  const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
+  const words = t.files.named(t.files.media.picture, file.name);
+  const { isAnimated, isMoving, ...signs } = useMoving(props);
+  const dragOut = useDragOut(props);
+  // The viewer shows it all the same.
+  const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
+  // The headless peers of older versions tell neither size nor thumbnail.
+  const isUnsized = file.width === 0 || file.height === 0;
+  if (isUnsized && (drawn === 'never' || (state !== undefined && !isWhole(state))))
+    return <FileLine {...props} />;
+  return (
+    <figure
+      data-unsized={isUnsized}
+      className="picture"
+      style={props.isTile === true ? undefined : frameOf(file)}
+      {...dragOut}
+    >
+      {(drawn !== 'yes' || !isWhole(state)) && file.preview.length > 0 && (
+        <img className="picture-preview" src={dataOf(file.preview)} alt="" />
+      )}
+      {isWhole(state) && drawn !== 'never' && (
+        <button
+          type="button"
+          className="picture-open"
+          tabIndex={isReachable ? 0 : -1}
+          title={t.files.open}
+          onClick={() => openDialog({ kind: 'picture', message })}
+          {...signs}
+        >
+          {isLarge ? (
+            <span className="sr-only">{words}</span>
+          ) : (
+            <img
+              data-drawn={drawn === 'yes'}
+              src={addressOf(group, message, isMoving ? ['moving'] : [])}
+              alt={words}
+              decoding="async"
+              draggable={false}
+              onLoad={() => setDrawn('yes')}
+              onError={() => setDrawn('never')}
+            />
+          )}
+          {isAnimated && !isMoving && (
+            <span className="picture-moves" aria-hidden>
+              {t.files.gif}
+            </span>
+          )}
+        </button>
+      )}
+      {(drawn === 'never' || (state !== undefined && !isWhole(state))) && (
+        <div className="picture-state">
+          {isWhole(state) ? (
+            <SaveButton {...props} />
+          ) : (
+            state !== undefined && <Transfer {...props} state={state} />
+          )}
+        </div>
+      )}
+    </figure>
+  );
+}

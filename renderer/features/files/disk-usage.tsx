@@ -1,0 +1,51 @@
+/** How much the files of all groups take on this computer, and may take. */
+import { useEffect, useState } from 'react';
+import { FILE_ROOMS, type FileRoom, type Settings } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Select } from '../../ui/select.tsx';
+
+export function FileRoomPart(props: {
+  readonly settings: Settings;
+  readonly choose: (part: Partial<Settings>) => void;
+}) {
+  const { choose, settings } = props;
+  const room = useFileRoom(settings.fileRoom);
+  const words = t.settings.files;
+  return (
+    <fieldset className="settings-part">
+      <legend className="section-title">{words.title}</legend>
+      <div className="settings-choice">
+        <Select
+          label={words.room}
+          chosen={settings.fileRoom}
+          choices={FILE_ROOMS}
+          describe={(size) => t.files.size(size * 1e9)}
+          onChoose={(fileRoom) => choose({ fileRoom })}
+        />
+      </div>
+      {room !== null && (
+        <p className="field-hint" role="status">
+          {room.isFull ? words.full(room.bytes) : words.taken(room.bytes)}
+        </p>
+      )}
+    </fieldset>
+  );
+}
+
+/** Asked anew when files come or go, and when they may take another amount. */
+function useFileRoom(limit: number): FileRoom | null {
+  const { getFileRoom } = useActions();
+  const files = useChat((state) => state.files);
+  const [room, setRoom] = useState<FileRoom | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    void getFileRoom().then((answer) => {
+      if (isCurrent) setRoom(answer);
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [files, getFileRoom, limit]);
+  return room;
+}

@@ -1,0 +1,53 @@
+/** A file as a line with its name, its size, and what can be done with it. */
+import { File, Film, Music } from 'lucide-react';
+import { canBeOpened } from '../../../shared/files/names.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { FileName } from './file-parts.tsx';
+import {
+  isWhole,
+  SaveButton,
+  type StatedProps,
+  TransferButton,
+  TransferWords,
+} from './transfer.tsx';
+import { useDragOut } from './use-drag-out.ts';
+
+const ICONS = { file: File, picture: File, sound: Music, video: Film };
+
+/** `note` says why it is only a line. */
+export function FileLine(props: StatedProps & { readonly note?: string }) {
+  const { file, isReachable, message, note, state } = props;
+  const { openFileOf } = useActions();
+  const dragOut = useDragOut(props);
+  const Icon = ICONS[file.media];
+  return (
+    <div
+      className="file"
+      role="group"
+      aria-label={t.files.named(t.files.media[file.media], file.name)}
+      {...dragOut}
+    >
+      {isWhole(state) && canBeOpened(file.name) && (
+        <button
+          type="button"
+          className="file-open"
+          tabIndex={isReachable ? 0 : -1}
+          aria-label={t.files.openNamed(file.name)}
+          title={t.files.openIt}
+          onClick={() => void openFileOf(message)}
+        />
+      )}
+      <Icon className="file-icon" size={20} aria-hidden />
+      <div className="file-words">
+        <FileName name={file.name} />
+        <span className="file-size">
+          {state?.isWanted === true ? <TransferWords of={state} /> : t.files.size(file.size)}
+        </span>
+      </div>
+      {isWhole(state) && <SaveButton {...props} />}
+      {state !== undefined && !isWhole(state) && <TransferButton {...props} state={state} />}
+      {note !== undefined && <span className="file-note">{note}</span>}
+    </div>
+  );
+}

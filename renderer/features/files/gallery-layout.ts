@@ -1,0 +1,52 @@
+/** What the gallery of a group shows: its files by month, in lines of as many as fit beside each other. Pure. */
+import type { Attachment, Media } from '../../../shared/record/attachment.ts';
+import { isGone } from '../../../shared/view/row.ts';
+import type { Conversation } from '../../store/conversation/conversation.ts';
+import { finalRowAt } from '../../store/conversation/conversation.ts';
+import type { AnyHit } from '../search/new-hits.ts';
+
+/** A message with a file. */
+export type SentFile = AnyHit['row'] & { readonly kind: 'text'; readonly file: Attachment };
+
+export type GalleryLine =
+  | { readonly kind: 'month'; readonly at: number }
+  | { readonly kind: 'files'; readonly files: readonly SentFile[] };
+
+/** What somebody would type to find files of these kinds. */
+export function searchFor(kinds: readonly Media[]): string {
+  return kinds.map((kind) => `has:${kind}`).join(' ');
+}
+
+/** The files among what was found, without those that were deleted or hidden since. */
+export function filesIn(conversation: Conversation, hits: readonly AnyHit[]): readonly SentFile[] {
+  return hits
+    .map(({ row }) => row)
+    .filter(hasFile)
+    .filter((row) => !('place' in row && isGone(finalRowAt(conversation, row.place) ?? row)));
+}
+
+function hasFile(row: AnyHit['row']): row is SentFile {
+  return row.kind === 'text' && row.file !== undefined;
+}
+
+export function linesOf(files: readonly SentFile[], columns: number): readonly GalleryLine[] {
+  const lines: GalleryLine[] = [];
+  let month = '';
+  let line: SentFile[] = [];
+  for (const file of files) {
+    const its = monthOf(file.sentAt);
+    if (its !== month) lines.push({ kind: 'month', at: file.sentAt });
+    if (its !== month || line.length === columns) {
+      line = [];
+      lines.push({ kind: 'files', files: line });
+    }
+    month = its;
+    line.push(file);
+  }
+  return lines;
+}
+
+function monthOf(at: number): string {
+  const date = new Date(at);
+  return `${date.getFullYear()} ${date.getMonth()}`;
+}

@@ -1,0 +1,257 @@
+/**
+ * Everything that was sent with the messages of a group: pictures and videos as a grid, other files as lists. Only what is
+ * on screen is drawn, and older files come when somebody gets near to the last.
+ */
+import { Tabs } from '@base-ui/react/tabs';
+import { useVirtualizer } from '@tanstack/react-virtual';
+import { Film, Image } from 'lucide-react';
+import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { KeyboardEvent, RefObject } from 'react';
+import type { MessageId } from '../../../shared/model.ts';
+import type { Media } from '../../../shared/record/attachment.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { filesIn, linesOf, searchFor, type SentFile } from './gallery-layout.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
+import { AttachedFile } from './attachment.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { dataOf } from './file-parts.tsx';
+import { useHits } from '../search/use-search.ts';
+import { Viewer } from '../media/lightbox.tsx';
+import './gallery.css';
+
+const TABS = {
+  pictures: ['picture', 'video'],
+  files: ['file'],
+  sound: ['sound'],
+} as const satisfies Readonly<Record<string, readonly Media[]>>;
+
+/** A picture in the grid is at least this wide, px; between two stands a gap. */
+const TILE_MIN = 128;
+const GAP = 4;
+/** Heights before anything is measured, px. */
+const MONTH_HEIGHT = 48;
+const FILE_HEIGHT = 96;
+/** Older files are looked for when so few lines are left below the screen. */
+const LINES_LEFT = 10;
+/** So many come at a time. */
+const FILES_AT_ONCE = 200;
+
+export function Gallery({ onClose }: { readonly onClose: () => void }) {
+  return (
+    <Dialog title={t.gallery.title} isLarge onClose={onClose}>
+      <Tabs.Root className="gallery" defaultValue="pictures">
+        <Tabs.List className="gallery-tabs" aria-label={t.gallery.title} activateOnFocus>
+          {Object.keys(TABS).map((tab) => (
+            <Tabs.Tab key={tab} className="tab" value={tab}>
+              {t.gallery[tab as keyof typeof TABS]}
+            </Tabs.Tab>
+          ))}
+        </Tabs.List>
+        {Object.entries(TABS).map(([tab, kinds]) => (
+          <Tabs.Panel key={tab} className="gallery-panel" value={tab}>
+            <Files kinds={kinds} isGrid={tab === 'pictures'} onClose={onClose} />
+          </Tabs.Panel>
+        ))}
+      </Tabs.Root>
+    </Dialog>
+  );
+}
+
+interface FilesProps {
+  readonly kinds: readonly Media[];
+  readonly isGrid: boolean;
+}
+
+function Files(props: FilesProps & { readonly onClose: () => void }) {
+  const { isGrid, onClose } = props;
+  const { goTo, goToMessage } = useActions();
+  const { columns, files, lines, month, result, scroller, tile, virtualizer } = useLines(props);
+  const [shown, setShown] = useState<MessageId | null>(null);
+  const goToFile = (sent: SentFile): void => {
+    onClose();
+    if ('seq' in sent) goTo(sent.seq);
+    else goToMessage(sent.id);
+  };
+  return (
+    <div ref={scroller} className="gallery-scroller">
+      {month !== null && (
+        <p className="gallery-month" aria-hidden>
+          {formatMonth(month)}
+        </p>
+      )}
+      {result !== null && files.length === 0 && (
+        <p className="gallery-nothing">
+          {result.isComplete ? t.gallery.nothing : t.search.stillReading}
+        </p>
+      )}
+      <div className="gallery-lines" style={{ height: `${virtualizer.getTotalSize()}px` }}>
+        {virtualizer.getVirtualItems().map(({ index, key, start }) => (
+          <div
+            key={key}
+            ref={isGrid ? undefined : virtualizer.measureElement}
+            data-index={index}
+            className="gallery-line"
+            style={{ transform: `translateY(${start}px)` }}
+          >
+            {lines[index]?.kind === 'month' && <h3>{formatMonth(lines[index].at)}</h3>}
+            {lines[index]?.kind === 'files' &&
+              lines[index].files.map((sent) =>
+                isGrid ? (
+                  <Tile
+                    key={sent.id}
+                    {...{ sent, columns, size: tile - GAP, isFirst: sent === files[0] }}
+                    onChoose={setShown}
+                  />
+                ) : (
+                  <Line key={sent.id} sent={sent} onChoose={goToFile} />
+                ),
+              )}
+          </div>
+        ))}
+      </div>
+      {shown !== null && <GalleryViewer {...{ files, shown }} onShow={setShown} onGo={goToFile} />}
+    </div>
+  );
+}
+
+/** The viewer over the gallery, which leads to the pictures and videos around one. */
+function GalleryViewer(props: {
+  /** The newest stands first. */
+  readonly files: readonly SentFile[];
+  readonly shown: MessageId;
+  readonly onShow: (message: MessageId | null) => void;
+  readonly onGo: (sent: SentFile) => void;
+}) {
+  const { files, onGo, onShow, shown } = props;
+  const at = files.findIndex(({ id }) => id === shown);
+  return (
+    <Viewer
+      message={shown}
+      before={files[at + 1]?.id ?? null}
+      after={files[at - 1]?.id ?? null}
+      onShow={onShow}
+      onGo={() => {
+        const sent = files[at];
+        if (sent !== undefined) onGo(sent);
+      }}
+      onClose={() => onShow(null)}
+    />
+  );
+}
+
+/** The files in lines that fill the width, of which only those on screen are drawn. */
+function useLines({ isGrid, kinds }: FilesProps) {
+  const { findOlder, hits, result } = useHits(searchFor(kinds), FILES_AT_ONCE);
+  const conversation = useChat((state) => state.conversation);
+  const files = useMemo(() => filesIn(conversation, hits), [conversation, hits]);
+  const scroller = useRef<HTMLDivElement>(null);
+  const width = useWidth(scroller);
+  const columns = isGrid ? Math.max(2, Math.floor((width + GAP) / (TILE_MIN + GAP))) : 1;
+  const lines = useMemo(() => linesOf(files, columns), [columns, files]);
+  const tile = (width + GAP) / columns;
+  const virtualizer = useVirtualizer({
+    count: lines.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: (index) => {
+      if (lines[index]?.kind === 'month') return MONTH_HEIGHT;
+      return isGrid ? tile : FILE_HEIGHT;
+    },
+    overscan: 4,
+  });
+  const last = virtualizer.getVirtualItems().at(-1)?.index ?? 0;
+  useLayoutEffect(() => virtualizer.measure(), [tile, virtualizer]);
+  useLayoutEffect(() => {
+    if (last + LINES_LEFT >= lines.length) findOlder();
+  }, [findOlder, last, lines.length]);
+  // Where the heading of a month is above the screen, this takes its place.
+  const first = virtualizer.range?.startIndex ?? 0;
+  const heading = lines.findLast((line, index) => index < first && line.kind === 'month');
+  const month = heading?.kind === 'month' ? heading.at : null;
+  return { columns, files, lines, month, result, scroller, tile, virtualizer };
+}
+
+/** The width inside of an element, px; 0 before it is there. */
+function useWidth(of: RefObject<HTMLElement | null>): number {
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const element = of.current;
+    if (element === null) return undefined;
+    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
+    observer.observe(element);
+    setWidth(element.clientWidth);
+    return () => observer.disconnect();
+  }, [of]);
+  return width;
+}
+
+/** The arrows lead from picture to picture. */
+function move(event: KeyboardEvent<HTMLElement>, columns: number): void {
+  const { currentTarget, key } = event;
+  const steps: Readonly<Record<string, number>> = {
+    ...{ ArrowLeft: -1, ArrowRight: 1, ArrowUp: -columns, ArrowDown: columns },
+  };
+  const step = steps[key];
+  if (step === undefined) return;
+  event.preventDefault();
+  const all = currentTarget.closest('.gallery-lines');
+  const tiles = [...(all?.querySelectorAll<HTMLElement>('.gallery-tile') ?? [])];
+  const at = tiles.indexOf(currentTarget);
+  tiles[Math.min(tiles.length - 1, Math.max(0, at + step))]?.focus();
+}
+
+const Tile = memo(function Tile(props: {
+  readonly sent: SentFile;
+  /** Of each side, px. */
+  readonly size: number;
+  /** Tiles in a line. */
+  readonly columns: number;
+  /** The keyboard comes here first, and from here to the others. */
+  readonly isFirst: boolean;
+  readonly onChoose: (message: MessageId) => void;
+}) {
+  const { columns, isFirst, onChoose, sent, size } = props;
+  const { file, id } = sent;
+  const words = useWords(sent);
+  const Icon = file.media === 'video' ? Film : Image;
+  return (
+    <button
+      type="button"
+      className="gallery-tile"
+      style={{ width: `${size}px`, height: `${size}px` }}
+      tabIndex={isFirst ? 0 : -1}
+      aria-label={`${t.files.named(t.files.media[file.media], file.name)}, ${words}`}
+      title={`${words}\n${formatFull(sent.sentAt)}`}
+      onClick={() => onChoose(id)}
+      onKeyDown={(event) => move(event, columns)}
+    >
+      {file.preview.length > 0 && <img src={dataOf(file.preview)} alt="" draggable={false} />}
+      {(file.preview.length === 0 || file.media === 'video') && <Icon size={20} aria-hidden />}
+    </button>
+  );
+});
+
+function Line(props: { readonly sent: SentFile; readonly onChoose: (sent: SentFile) => void }) {
+  const { file, id } = props.sent;
+  return (
+    <div className="gallery-file">
+      <AttachedFile message={id} file={file} isReachable />
+      <button
+        type="button"
+        className="gallery-from"
+        title={t.message.show}
+        onClick={() => props.onChoose(props.sent)}
+      >
+        {useWords(props.sent)}
+      </button>
+    </div>
+  );
+}
+
+/** Who has sent it, and when. */
+function useWords({ author, sentAt }: SentFile): string {
+  const name = useChat(({ status }) => authorIn(status, author));
+  return `${name} · ${formatShortDay(sentAt, useToday())}`;
+}

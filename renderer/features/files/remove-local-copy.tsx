@@ -1,0 +1,55 @@
+/** Takes a file off this computer. Others keep it, so it can be fetched again; where nobody does, somebody is asked first. */
+import { Menu } from '@base-ui/react/menu';
+import { HardDrive } from 'lucide-react';
+import type { MessageId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+
+/** Offered while something of the file is here. */
+export function FreeItem(props: {
+  readonly message: MessageId;
+  readonly digest: string;
+  readonly onLast: () => void;
+}) {
+  const { digest, message, onLast } = props;
+  const { freeFile } = useActions();
+  const isHere = useChat(({ files }) => (files.get(digest)?.here ?? 0) > 0);
+  if (!isHere) return null;
+  const free = async (): Promise<void> => {
+    if (!(await freeFile({ message, evenLast: false }))) onLast();
+  };
+  return (
+    <Menu.Item className="menu-item" onClick={() => void free()}>
+      <HardDrive size={16} aria-hidden />
+      {t.files.free}
+    </Menu.Item>
+  );
+}
+
+export function LastCopyDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {
+  const { message, onClose } = props;
+  const { freeFile } = useActions();
+  const words = t.files.last;
+  return (
+    <Dialog title={words.title} onClose={onClose}>
+      <p>{words.words}</p>
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {words.keep}
+        </button>
+        <button
+          type="button"
+          className="button button-alarm"
+          onClick={() => {
+            void freeFile({ message: message.id, evenLast: true });
+            onClose();
+          }}
+        >
+          {words.remove}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,110 @@
+/** How much is here of a file that came with a message, and the buttons that fetch, stop and save it. */
+import { ArrowDownToLine, X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import type { FileState, MessageId } from '../../../shared/model.ts';
+import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { awaitedHolders } from '../../store/conversation/holders.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+
+/** Pictures and voice messages come when their row is on screen, if they are not larger than this, bytes. */
+const AUTO_BYTES_MAX = 10 * 1024 * 1024;
+
+export interface AttachmentProps {
+  readonly message: MessageId;
+  readonly file: Attachment;
+  /** The keyboard reaches its buttons; otherwise only from its message. */
+  readonly isReachable: boolean;
+  /** It stands beside other pictures, which gives it its size. */
+  readonly isTile?: boolean;
+}
+
+/** How much of it is here; undefined until that is known. */
+export function useFileState(message: MessageId, file: Attachment): FileState | undefined {
+  const { fetchFile, needFile } = useActions();
+  const state = useChat(({ files }) => files.get(file.digest));
+  const hasAsked = useRef(false);
+  // A snapshot forgets all files, and the row may stay on screen through it. It brings a new phase each time.
+  const phase = useChat((chat) => chat.phase);
+  useEffect(() => needFile(message), [message, needFile, phase]);
+  const isMissing =
+    state !== undefined && state.here < state.size && !state.isWanted && !state.isHeldBack;
+  const comesAlone = (file.media === 'picture' || isVoice(file)) && file.size <= AUTO_BYTES_MAX;
+  useEffect(() => {
+    if (!isMissing || !comesAlone || hasAsked.current) return;
+    hasAsked.current = true;
+    void fetchFile({ message, isOn: true });
+  }, [comesAlone, fetchFile, isMissing, message]);
+  return state;
+}
+
+export type StatedProps = AttachmentProps & { readonly state: FileState | undefined };
+
+export function isWhole(state: FileState | undefined): boolean {
+  return state !== undefined && state.here === state.size;
+}
+
+export function SaveButton({ isReachable, message }: AttachmentProps) {
+  const { saveFileOf } = useActions();
+  return (
+    <button
+      type="button"
+      className="button"
+      tabIndex={isReachable ? 0 : -1}
+      onClick={() => void saveFileOf(message)}
+    >
+      {t.files.save}
+    </button>
+  );
+}
+
+type TransferProps = AttachmentProps & { readonly state: FileState };
+
+/** Fetching a picture, and how far that is. */
+export function Transfer(props: TransferProps) {
+  return (
+    <div className="transfer">
+      {props.state.isWanted && <TransferWords of={props.state} />}
+      <TransferButton {...props} />
+    </div>
+  );
+}
+
+export function TransferWords({ of }: { readonly of: FileState }) {
+  const { here, size, sources } = of;
+  const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
+  // Somebody may answer in a moment.
+  if (sources === 0) {
+    return (
+      <span className="transfer-nobody" title={t.files.nobodyHint}>
+        {awaited === '' ? t.files.nobody : t.delivery.waitsFor(awaited)}
+      </span>
+    );
+  }
+  return <span>{t.files.coming(here, size)}</span>;
+}
+
+export function TransferButton({ isReachable, message, state: { isWanted, size } }: TransferProps) {
+  const { fetchFile } = useActions();
+  const common = { type: 'button', tabIndex: isReachable ? 0 : -1 } as const;
+  const change = (): void => void fetchFile({ message, isOn: !isWanted });
+  if (!isWanted) {
+    return (
+      <button {...common} className="button" onClick={change}>
+        <ArrowDownToLine size={16} aria-hidden />
+        {t.files.fetch(size)}
+      </button>
+    );
+  }
+  return (
+    <button
+      {...common}
+      className="icon-button"
+      aria-label={t.files.stop}
+      title={t.files.stop}
+      onClick={change}
+    >
+      <X size={16} aria-hidden />
+    </button>
+  );
+}

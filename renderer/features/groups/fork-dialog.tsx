@@ -1,0 +1,38 @@
+/** Asks once before the group goes on without people who never come back. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { lostVoters } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+
+export function GoOnDialog({ onClose }: { readonly onClose: () => void }) {
+  const { goOn } = useActions();
+  const names = useChat((state) => t.and(lostVoters(state, Date.now())));
+  const isStale = useChat(({ status }) => status?.stale === true && !status.established);
+  const [problem, setProblem] = useState<string | null>(null);
+  // Somebody has come.
+  if (names === '' && !isStale) return null;
+  return (
+    <Dialog title={isStale ? t.goingOn.oldCopyTitle : t.goingOn.title(names)} onClose={onClose}>
+      <p>{isStale ? t.goingOn.oldCopyWords : t.goingOn.words}</p>
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {t.words.cancel}
+        </button>
+        <button
+          type="button"
+          className="button button-alarm"
+          onClick={() =>
+            void goOn({ how: 'alone' }).then((answer) => {
+              if (answer.ok) onClose();
+              else setProblem(answer.error.message);
+            })
+          }
+        >
+          {t.goingOn.goOn}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,170 @@
+/** The groups of this app: what was said last in each, and how much of it nobody has looked at. */
+import { ContextMenu } from '@base-ui/react/context-menu';
+import { BellOff, Plus, Settings } from 'lucide-react';
+import { useMemo, useRef } from 'react';
+import type { GroupCard } from '../../../shared/ipc/contract.ts';
+import { groupColours, isQuiet, unreadIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatBrief } from '../../text/dates.ts';
+import { PreviewLine } from '../../text/preview-line.tsx';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { shortened } from '../../../shared/markup/truncate.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { GroupMenuItems } from './group-menu.tsx';
+import { UpdateLine } from '../settings/update-dialog.tsx';
+import { useBorrowedFocus } from '../../hooks/use-modal-focus.ts';
+import { withKeys } from '../../hooks/use-shortcuts.ts';
+import type { Sides } from '../shell/use-sidebars.ts';
+import './group-list.css';
+
+/** More than this is not told apart at a glance. */
+const UNREAD_SHOWN_MAX = 99;
+
+/** Longest part of a name in the line of a group, UTF-16 units. */
+const NAME_LENGTH = 14;
+
+/** The left side; nothing before there is a first group. */
+export function GroupList({ sides }: { readonly sides: Sides }) {
+  const { groups, selected } = useChat((state) => state.app);
+  const { run, selectGroup } = useActions();
+  const { over } = sides.groups;
+  const side = useBorrowedFocus(over);
+  const colours = useMemo(() => groupColours(groups), [groups]);
+  function choose(ref: GroupCard['ref'] | null): void {
+    void selectGroup({ group: ref });
+    sides.closeOver();
+  }
+  return (
+    <nav ref={side} tabIndex={-1} className="groups" data-over={over} aria-label={t.groups.title}>
+      <header className="groups-head">
+        <strong>Lockstep</strong>
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={t.words.newGroup}
+          title={withKeys(t.words.newGroup, 'new-group')}
+          aria-current={selected === null ? 'page' : undefined}
+          onClick={() => choose(null)}
+        >
+          <Plus size={18} aria-hidden />
+        </button>
+      </header>
+      <ul className="groups-list">
+        {groups.map((group) => (
+          <GroupLine
+            key={group.ref}
+            group={group}
+            colour={colours.get(group.ref) ?? 0}
+            isSelected={group.ref === selected}
+            onChoose={() => choose(group.ref)}
+          />
+        ))}
+      </ul>
+      <footer className="groups-foot">
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={t.settings.title}
+          title={withKeys(t.settings.title, 'settings')}
+          onClick={() => run('settings')}
+        >
+          <Settings size={18} aria-hidden />
+        </button>
+        <UpdateLine />
+      </footer>
+    </nav>
+  );
+}
+
+function GroupLine(props: {
+  readonly group: GroupCard;
+  readonly colour: number;
+  readonly isSelected: boolean;
+  readonly onChoose: () => void;
+}) {
+  const { group, isSelected } = props;
+  const { newest, trouble } = group;
+  const muted = isQuiet(group);
+  const unread = useChat((state) => unreadIn(state, group));
+  const hasFiles = useChat(({ ownFiles }) => ownFiles.some((file) => file.group === group.ref));
+  const today = useToday();
+  const name = oneLine(group.name);
+  const home = useRef<HTMLLIElement>(null);
+  return (
+    <li ref={home}>
+      <ContextMenu.Root>
+        <ContextMenu.Trigger>
+          <button
+            type="button"
+            className="group"
+            aria-current={isSelected ? 'page' : undefined}
+            data-ref={group.ref}
+            data-muted={muted}
+            data-trouble={trouble !== null}
+            onClick={props.onChoose}
+          >
+            <Avatar name={name} colour={props.colour} size="large" isGroup />
+            <span className="group-top">
+              <bdi className="group-name">{name}</bdi>
+              {muted && <BellOff size={12} aria-label={t.groups.muted} />}
+              {newest !== null && (
+                <time className="group-time">{formatBrief(newest.sentAt, today)}</time>
+              )}
+            </span>
+            <span className="group-bottom">
+              {(group.hasDraft || hasFiles) && !isSelected && (
+                <span className="group-draft">{t.groups.draft}</span>
+              )}
+              <GroupWords group={group} />
+              {unread > 0 && group.calls > 0 && (
+                <span className="group-calls" title={t.groups.called}>
+                  @<span className="sr-only"> {t.groups.calledAloud}</span>
+                </span>
+              )}
+              {unread > 0 && (
+                <span className="group-unread">
+                  {unread > UNREAD_SHOWN_MAX ? `${UNREAD_SHOWN_MAX}+` : unread}
+                  <span className="sr-only"> {t.groups.newAloud}</span>
+                </span>
+              )}
+            </span>
+          </button>
+        </ContextMenu.Trigger>
+        <ContextMenu.Portal container={home}>
+          <ContextMenu.Positioner className="menu-place" positionMethod="fixed">
+            <ContextMenu.Popup className="menu">
+              <GroupMenuItems group={group} />
+            </ContextMenu.Popup>
+          </ContextMenu.Positioner>
+        </ContextMenu.Portal>
+      </ContextMenu.Root>
+    </li>
+  );
+}
+
+/** What is wrong, else what was said last. Words in another direction end at the other side, and are cut there. */
+function GroupWords({ group: { newest, state, trouble } }: { readonly group: GroupCard }) {
+  if (trouble !== null || newest === null) {
+    return (
+      <span className="group-line">{trouble === null ? stateOf(state) : oneLine(trouble)}</span>
+    );
+  }
+  return (
+    <span className="group-line group-said">
+      <span>{t.groups.says(newest.isSelf ? t.groups.you : shortName(newest.author))}</span>
+      <PreviewLine className="group-words" text={newest.text} />
+    </span>
+  );
+}
+
+function stateOf(state: GroupCard['state']): string {
+  if (state === 'opening') return t.cards.opening;
+  return state === 'joining' ? t.joining.inList : t.groups.noMessages;
+}
+
+/** Leaves room for what was said. A name is isolated after it is cut, because half an isolate turns all that follows. */
+function shortName(name: string): string {
+  return oneLine(shortened(name, NAME_LENGTH));
+}

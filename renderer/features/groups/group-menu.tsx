@@ -1,0 +1,186 @@
+/** What can be done with a whole group: from its line in the list, and from the head of its conversation. */
+import { Menu } from '@base-ui/react/menu';
+import {
+  Bell,
+  BellOff,
+  Check,
+  ChevronRight,
+  Download,
+  Ellipsis,
+  Images,
+  LogOut,
+  PenLine,
+  UserPen,
+} from 'lucide-react';
+import type { Announced, GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { Dialog as OpenedDialog } from '../../store/chat-state.ts';
+import { companyIn, isOnlyAdmin, removerIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { MenuButton } from '../../ui/menu-button.tsx';
+import { NameDialog } from '../people/name-dialog.tsx';
+import '../../ui/menu.css';
+
+/** What is asked before it is done. */
+type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>['kind'], 'export'>;
+
+/** The button that opens the menu of a group. */
+export function GroupMenu({ group }: { readonly group: GroupCard }) {
+  return (
+    <MenuButton label={t.words.more} icon={<Ellipsis size={18} aria-hidden />}>
+      <GroupMenuItems group={group} />
+    </MenuButton>
+  );
+}
+
+export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
+  const { ref } = group;
+  const { openDialog } = useActions();
+  const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
+  const isSelected = useChat((state) => state.app.selected === ref);
+  const isOpen = group.state === 'open';
+  return (
+    <>
+      {isOpen && (
+        <Menu.Item className="menu-item" onClick={() => ask('name-group')}>
+          <PenLine size={16} aria-hidden />
+          {t.group.rename}
+        </Menu.Item>
+      )}
+      {isOpen && isSelected && (
+        <Menu.Item className="menu-item" onClick={() => ask('name-self')}>
+          <UserPen size={16} aria-hidden />
+          {t.group.changeName}
+        </Menu.Item>
+      )}
+      {isOpen && isSelected && (
+        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: 'gallery' })}>
+          <Images size={16} aria-hidden />
+          {t.gallery.title}
+        </Menu.Item>
+      )}
+      <NotificationsMenu group={group} />
+      {isOpen && (
+        <Menu.Item className="menu-item" onClick={() => ask('export')}>
+          <Download size={16} aria-hidden />
+          {t.group.export}
+        </Menu.Item>
+      )}
+      <Menu.Item className="menu-item" data-danger onClick={() => ask('leave-group')}>
+        <LogOut size={16} aria-hidden />
+        {t.group.leave}
+      </Menu.Item>
+    </>
+  );
+}
+
+const CHOICES: readonly (Announced | null)[] = [null, 'all', 'calls', 'off'];
+
+/** Which messages of the group the system announces. */
+function NotificationsMenu({ group: { announced, ref } }: { readonly group: GroupCard }) {
+  const { announceGroup } = useActions();
+  const general = useChat(({ app }) => app.settings.notifications);
+  const Icon = (announced ?? general) === 'all' ? Bell : BellOff;
+  return (
+    <Menu.SubmenuRoot>
+      <Menu.SubmenuTrigger className="menu-item">
+        <Icon size={16} aria-hidden />
+        {t.settings.notifications}
+        <ChevronRight className="menu-more" size={16} aria-hidden />
+      </Menu.SubmenuTrigger>
+      <Menu.Positioner className="menu-place" positionMethod="fixed" alignOffset={-5}>
+        <Menu.Popup className="menu">
+          <Menu.RadioGroup
+            value={announced}
+            onValueChange={(next) => void announceGroup({ group: ref, announced: next })}
+          >
+            {CHOICES.map((choice) => (
+              <Menu.RadioItem
+                key={choice}
+                className="menu-item menu-choice"
+                value={choice}
+                closeOnClick
+              >
+                <Menu.RadioItemIndicator className="menu-chosen">
+                  <Check size={16} aria-hidden />
+                </Menu.RadioItemIndicator>
+                {choice === null
+                  ? t.group.likeSettings(t.settings.notify[general])
+                  : t.settings.notify[choice]}
+              </Menu.RadioItem>
+            ))}
+          </Menu.RadioGroup>
+        </Menu.Popup>
+      </Menu.Positioner>
+    </Menu.SubmenuRoot>
+  );
+}
+
+export function GroupDialog(props: {
+  readonly group: GroupCard;
+  readonly question: GroupQuestion;
+  readonly onClose: () => void;
+}) {
+  const { group, onClose, question } = props;
+  const { nameGroup, nameSelf } = useActions();
+  const ownName = useChat(
+    ({ status }) => status?.members.find(({ key }) => key === status.key)?.name ?? '',
+  );
+  switch (question) {
+    case 'name-group':
+      return (
+        <NameDialog
+          {...t.renaming.group}
+          name={group.name}
+          onSave={(name) => nameGroup({ group: group.ref, name })}
+          onClose={onClose}
+        />
+      );
+    case 'name-self':
+      return (
+        <NameDialog
+          {...t.renaming.self}
+          name={ownName}
+          onSave={(name) => nameSelf({ group: group.ref, name })}
+          onClose={onClose}
+        />
+      );
+    case 'leave-group':
+      return <LeaveDialog group={group} onClose={onClose} />;
+  }
+}
+
+/** There is no way back but a new invitation, so it is asked once. */
+function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
+  const { group, onClose } = props;
+  const { leaveGroup } = useActions();
+  // Of another group than the one on screen it is not known who is there.
+  const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
+  const company = status === null ? 'here' : companyIn(status);
+  const isRemoved = removerIn(status) !== null;
+  const words = isRemoved ? t.leaving.removed : t.leaving;
+  return (
+    <Dialog title={words.title(oneLine(group.name))} onClose={onClose}>
+      <p>{company === 'none' ? t.leaving.last : words.words}</p>
+      {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
+      {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {words.stay}
+        </button>
+        <button
+          type="button"
+          className="button button-alarm"
+          onClick={() => {
+            void leaveGroup({ group: group.ref });
+            onClose();
+          }}
+        >
+          {words.leave}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,202 @@
+/** How others get in: first where they are, then an invitation that works there. Everything else is out of the way. */
+import { Check, Copy } from 'lucide-react';
+import { useId, useState } from 'react';
+import type { Friends, Identity, Phase } from '../../../shared/ipc/contract.ts';
+import type { PeerId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { nameOf } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isNear, seedsIn } from '../../text/invite-link.ts';
+import { leadsElsewhere, reachOf } from '../../text/reach.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { FriendsQuestion } from './location-question.tsx';
+import { NotElsewhere, OnlyThisComputer, UnderWay } from './invite-reach.tsx';
+import { TermsLine } from './invite-terms.tsx';
+import { JoinByAddress } from './join-code.tsx';
+import { VisibleNearby } from './nearby.tsx';
+import { OpenInvites } from './open-invites.tsx';
+import { QrCode } from '../../ui/qr-code.tsx';
+import { WithComputerOption } from '../settings/staying-online.tsx';
+import { useFriends } from './use-invite-location.ts';
+import { useInvitationCopy } from './use-invitation-copy.ts';
+import { firstTerms, useInvites } from './use-invites.ts';
+import './invite-dialog.css';
+
+export function InviteDialog(props: {
+  readonly phase: Extract<Phase, { readonly kind: 'open' }>;
+  readonly onClose: () => void;
+}) {
+  const { self } = props.phase;
+  const { choose, friends, isBusy, problem } = useFriends(self);
+  // Somebody who has kept other computers out may want to invite from this one.
+  const isShut = reachOf([self.host]) === 'computer';
+  return (
+    <Dialog title={t.invite.title} onClose={props.onClose}>
+      <Newcomers />
+      <FriendsQuestion answer={friends} isBusy={isBusy} onAnswer={(where) => void choose(where)} />
+      {problem !== '' && <p role="alert">{problem}</p>}
+      {isBusy && <UnderWay friends={friends} />}
+      {!isBusy && (friends !== null || isShut) && <Invitation friends={friends} self={self} />}
+      {/* A code ends when the group is opened anew for other computers. */}
+      {!isBusy && <JoinByAddress />}
+    </Dialog>
+  );
+}
+
+/** Says who has joined since the dialog was opened. */
+function Newcomers() {
+  const status = useChat((state) => state.status);
+  const [known] = useState(() => new Set(status?.members.map(({ key }) => key)));
+  const names = (status?.members ?? [])
+    .filter(({ key }) => !known.has(key))
+    .map(({ name }) => name);
+  return (
+    <p className="invite-newcomers" role="status">
+      {names.length > 0 && (
+        <>
+          <Check size={18} aria-hidden />
+          {t.invite.newcomers(names)}
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The invitation to send now, and what can be done about it and the others. */
+function Invitation({
+  friends,
+  self,
+}: {
+  readonly friends: Friends | null;
+  readonly self: Identity;
+}) {
+  const { openDialog } = useActions();
+  const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites();
+  const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
+  // The dialog covers the notice, and a wrong clock matters most here.
+  const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
+  const works =
+    own !== null &&
+    (friends !== 'elsewhere' || leadsElsewhere(seedsIn(own.link), self.id, anywhere));
+  return (
+    <>
+      {friends === 'here' && <VisibleNearby />}
+      {clock !== null && (
+        <p className="dialog-note" role="alert">
+          {clock}
+        </p>
+      )}
+      {works && <ToSend friends={friends} link={own.link} self={self} onCopy={keep} />}
+      {own !== null && !works && <NotElsewhere isBlocked={anywhere === 'blocked'} />}
+      {own === null && isMaking && <UnderWay friends={friends} />}
+      {problem !== null && <p role="alert">{problem}</p>}
+      {own === null && !isMaking && (
+        <button
+          type="button"
+          className="button button-primary"
+          onClick={() => void make(firstTerms())}
+        >
+          {t.invite.renew}
+        </button>
+      )}
+      <details className="invites">
+        <summary>{t.invite.more}</summary>
+        <div className="invite-more">
+          {works && <LinkField link={own.link} />}
+          {own !== null && <TermsLine invite={own} onChange={make} />}
+          {invites !== null && invites.length > 0 && (
+            <OpenInvites invites={invites} onTakeBack={takeBack} />
+          )}
+          <div className="invite-others">
+            <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
+              {t.ways.title}
+            </button>
+          </div>
+          {works && <QrCode text={own.link} />}
+        </div>
+      </details>
+    </>
+  );
+}
+
+/** An invitation that works where the friends are. */
+function ToSend(props: {
+  readonly friends: Friends | null;
+  readonly link: string;
+  readonly self: Identity;
+  readonly onCopy: () => void;
+}) {
+  const { friends, link, onCopy, self } = props;
+  const isLocal = reachOf(seedsIn(link)) === 'computer';
+  return (
+    <>
+      {isLocal && <OnlyThisComputer isOffline={reachOf([self.host]) !== 'computer'} />}
+      <CopyButton link={link} isOfUse={!isLocal} onCopy={onCopy} />
+      <div className="invite-hosts">
+        <p>
+          <Hosts link={link} self={self.id} />
+        </p>
+        {friends === 'elsewhere' && <WithComputerOption words={t.invite.stayOnline} />}
+      </div>
+    </>
+  );
+}
+
+/** The people of whom one has to be online for the link to work. Any of them can make another link. */
+function Hosts({ link, self }: { readonly link: string; readonly self: PeerId }) {
+  const status = useChat((state) => state.status);
+  const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));
+  const others = [...ids].filter((id) => id !== self).map((id) => nameOf(status, id));
+  return others.length === 0
+    ? t.invite.onlyYou(isNear(link))
+    : t.invite.hosts(others, isNear(link));
+}
+
+function CopyButton(props: {
+  readonly link: string;
+  /** Somebody on another computer can join with it. */
+  readonly isOfUse: boolean;
+  readonly onCopy: () => void;
+}) {
+  const { isOfUse, link, onCopy } = props;
+  const { copied, copy, done } = useInvitationCopy(link);
+  return (
+    <div className="invite-link">
+      <button
+        type="button"
+        className={isOfUse ? 'button button-primary' : 'button'}
+        onClick={() => {
+          onCopy();
+          void copy();
+        }}
+      >
+        {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+        {t.invite.copy}
+      </button>
+      <p className="invite-copied" role="status">
+        {copied === 'yes' && done}
+        {copied === 'failed' && t.invite.notCopied}
+      </p>
+      <p className="field-hint">{t.invite.trust}</p>
+    </div>
+  );
+}
+
+/** The bare link. It is long and tells people nothing, so it stands among the other options. */
+function LinkField({ link }: { readonly link: string }) {
+  const id = useId();
+  return (
+    <div className="invite-link">
+      <label className="field-label" htmlFor={id}>
+        {t.invite.link}
+      </label>
+      <input
+        id={id}
+        className="field-input mono"
+        readOnly
+        value={link}
+        onFocus={(event) => event.target.select()}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+/** Reminds somebody who is alone in a group of the invitation that nobody has used yet, and copies it again. */
+import { Check, Copy } from 'lucide-react';
+import { useState } from 'react';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { seedsIn } from '../../text/invite-link.ts';
+import { leadsElsewhere, reachOf } from '../../text/reach.ts';
+import { describeTerms } from './invite-terms.tsx';
+import { useInvitationCopy } from './use-invitation-copy.ts';
+import { useOpenInvites } from './use-invites.ts';
+import './invite-reminder.css';
+
+export function OpenInvitation({ status }: { readonly status: NodeStatus }) {
+  const { own } = useOpenInvites();
+  const [now] = useState(() => Date.now());
+  const { copied, copy, done } = useInvitationCopy(own?.link ?? '');
+  if (own === null || own.used > 0 || !isOfUse(own.link, status)) return null;
+  return (
+    <section className="open-invitation" aria-label={t.invite.yours}>
+      <p>{t.invite.isOpen(describeTerms(own, now).time)}</p>
+      <button type="button" className="button" onClick={() => void copy()}>
+        {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+        {t.invite.copyAgain}
+      </button>
+      <p className="field-hint" role="status">
+        {copied === 'yes' && done}
+        {copied === 'failed' && t.invite.notCopiedHere}
+      </p>
+    </section>
+  );
+}
+
+/** Somebody on another computer can join with the link, as far as is known. */
+function isOfUse(link: string, { anywhere, id }: NodeStatus): boolean {
+  const seeds = seedsIn(link);
+  return anywhere === 'off' ? reachOf(seeds) !== 'computer' : leadsElsewhere(seeds, id, anywhere);
+}

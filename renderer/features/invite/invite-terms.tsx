@@ -1,0 +1,79 @@
+/** For how many and how long an invite is, in a sentence that can be changed. */
+import { useState } from 'react';
+import type { InviteTerms } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { formatSince } from '../../text/dates.ts';
+import { Select } from '../../ui/select.tsx';
+import { Sentence } from '../../ui/rich-sentence.tsx';
+
+/** What is offered; 0 stands for everybody, and for ever. */
+const USES = [1, 10, 0];
+const DAYS = [1, 7];
+
+/** “10 people”, “until 25 December”. */
+export function describeTerms({ until, uses }: InviteTerms, now: number) {
+  return {
+    people: t.invite.uses(uses),
+    time: until === 0 ? t.invite.forEver : t.invite.until(formatSince(until, now)),
+  };
+}
+
+/** Other terms make another invite. People who have this link keep what was promised. */
+export function TermsLine(props: {
+  readonly invite: InviteTerms;
+  readonly onChange: (terms: InviteTerms) => Promise<void>;
+}) {
+  const { until, uses } = props.invite;
+  const [now] = useState(() => Date.now());
+  const change = (part: Partial<InviteTerms>) => void props.onChange({ until, uses, ...part });
+  return (
+    <p className="invite-terms">
+      <Sentence
+        of={t.invite.terms(
+          <Choice
+            label={t.invite.people}
+            chosen={uses}
+            offered={USES}
+            describe={(each) => describeTerms({ until, uses: each }, now).people}
+            onChoose={(chosen) => change({ uses: chosen })}
+          />,
+          <Choice
+            label={t.invite.time}
+            chosen={until}
+            offered={[...DAYS.map((days) => now + days * 86_400_000), 0]}
+            describe={(each) => describeTerms({ until: each, uses }, now).time}
+            onChoose={(chosen) => change({ until: chosen })}
+          />,
+        )}
+      />
+    </p>
+  );
+}
+
+/** A part of the sentence. What is chosen stands among the offers, also where it is none of them. */
+function Choice(props: {
+  readonly label: string;
+  readonly chosen: number;
+  readonly offered: readonly number[];
+  readonly describe: (choice: number) => string;
+  readonly onChoose: (choice: number) => void;
+}) {
+  const { chosen, describe, offered } = props;
+  const words = describe(chosen);
+  // Two times of the same day are one offer.
+  const others = offered.filter((each) => describe(each) !== words);
+  const isOffered = others.length < offered.length;
+  const all = isOffered
+    ? offered.map((each) => (others.includes(each) ? each : chosen))
+    : [chosen, ...offered];
+  return (
+    <Select
+      isInSentence
+      label={props.label}
+      chosen={chosen}
+      choices={all}
+      describe={describe}
+      onChoose={props.onChoose}
+    />
+  );
+}

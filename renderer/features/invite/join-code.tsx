@@ -1,0 +1,84 @@
+/** The address and the one-time code with which one person joins by address, as the invite dialog shows them. */
+import { useCallback, useEffect, useId, useState } from 'react';
+import type { JoinCode } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { reachOf } from '../../text/reach.ts';
+import './join-code.css';
+
+const SECOND_MS = 1_000;
+
+export function JoinByAddress() {
+  const { makeCode } = useActions();
+  const title = useId();
+  const [code, setCode] = useState<JoinCode | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+  const make = useCallback(async () => {
+    const made = await makeCode();
+    setCode(made.ok ? made.value : null);
+    setProblem(made.ok ? null : made.error.message);
+  }, [makeCode]);
+  useEffect(() => void make(), [make]);
+  return (
+    <section className="join-code" aria-labelledby={title}>
+      <h3 className="section-title" id={title}>
+        {t.code.title}
+      </h3>
+      {problem !== null && <p role="alert">{problem}</p>}
+      {code === null && problem === null && <p className="field-hint">{t.code.making}</p>}
+      {code !== null && <ToRead key={code.key} code={code} onAnother={() => void make()} />}
+    </section>
+  );
+}
+
+function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnother: () => void }) {
+  const left = useTimeLeft(code.until);
+  const usedBy = useChat(({ status }) => {
+    const member = status?.members.find(({ invitedWith }) => invitedWith === code.key);
+    return member === undefined ? null : authorIn(status, member.key);
+  });
+  if (usedBy !== null || left <= 0) {
+    return (
+      <div className="join-code-spent">
+        <p role="status">{usedBy === null ? t.code.over : t.code.used(usedBy)}</p>
+        <button type="button" className="button" onClick={onAnother}>
+          {t.code.another}
+        </button>
+      </div>
+    );
+  }
+  // The first is the likeliest of those that this computer has.
+  const [address = ''] = code.address.split(',');
+  return (
+    <>
+      <dl className="to-read">
+        <div>
+          <dt>{t.code.address}</dt>
+          <dd className="mono">{address}</dd>
+        </div>
+        <div>
+          <dt>{t.code.code}</dt>
+          <dd className="mono">{code.code}</dd>
+        </div>
+      </dl>
+      <p className="field-hint">{t.code.terms(reachOf([address]), minutesOf(left))}</p>
+    </>
+  );
+}
+
+/** Milliseconds until a time, once a second. */
+function useTimeLeft(until: number): number {
+  const [now, setNow] = useState(() => Date.now());
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), SECOND_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return until - now;
+}
+
+/** “9:05”. */
+function minutesOf(ms: number): string {
+  const seconds = Math.ceil(ms / SECOND_MS);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}

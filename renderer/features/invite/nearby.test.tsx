@@ -1,0 +1,124 @@
+/** People in the same network: who asks to join, who is asked, and what helps those who are not reached. */
+import { act, cleanup, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import { createFakeBridge, type FakeAnswers, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  firstView,
+  groupCard,
+  inviteView,
+  member,
+  snapshot,
+  status,
+} from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+function show(given: Partial<FakeAnswers>): FakeBridge {
+  const fake = createFakeBridge(given);
+  renderApp(fake);
+  return fake;
+}
+
+function asked(fake: FakeBridge, name: string): readonly unknown[] {
+  return fake.requests.filter((request) => request.name === name).map((request) => request.args);
+}
+
+async function press(name: string): Promise<void> {
+  await userEvent.click(await screen.findByRole('button', { name }));
+}
+
+test('the first card has the groups nearby, and asks with the name that was typed', async () => {
+  const nearby = { ...NOBODY_NEARBY, groups: [{ id: 'a1', name: 'Lake weekend' }] };
+  const fake = show({ app: { ...firstView(), nearby } });
+  const name = await screen.findByRole('textbox', { name: 'Your name' });
+  await userEvent.clear(name);
+  await press('Ask to join');
+  expect(asked(fake, 'askNearby')).toEqual([]);
+  expect(document.activeElement).toBe(name);
+  await screen.findByText(/^Enter your name first/);
+  await userEvent.type(name, 'Cleo');
+  await press('Ask to join');
+  expect(asked(fake, 'askNearby')).toEqual([{ id: 'a1', name: 'Cleo' }]);
+});
+
+test.each([
+  [['a1'], [{ id: 'a1', name: 'Cleo' }]],
+  [['a1', 'b2'], []],
+])('Enter behind the name asks a group nearby if it is the only one: %j', async (ids, requests) => {
+  const nearby = { ...NOBODY_NEARBY, groups: ids.map((id) => ({ id, name: id })) };
+  const fake = show({ app: { ...firstView(), nearby } });
+  const name = await screen.findByRole('textbox', { name: 'Your name' });
+  await userEvent.clear(name);
+  await userEvent.type(name, 'Cleo{Enter}');
+  expect(asked(fake, 'askNearby')).toEqual(requests);
+});
+
+test('where the system asks people first, a button looks for groups', async () => {
+  const nearby = { ...NOBODY_NEARBY, search: 'possible' } as const;
+  const fake = show({ app: { ...firstView(), nearby } });
+  await press('Look for groups in this network');
+  expect(asked(fake, 'searchNearby')).toEqual([{}]);
+});
+
+test('somebody who asks is shown with the number that stands on their screen, and let in by a click', async () => {
+  const asker = { id: 3, group: 'here', name: 'Cleo', number: '4711' };
+  const fake = show({ app: appView({ nearby: { ...NOBODY_NEARBY, asker } }) });
+  const words = await screen.findByText(/^Cleo would like to join/);
+  expect(words.closest('[role=alert]')?.textContent).toContain('4711');
+  await press('Let them in');
+  expect(asked(fake, 'answerAsker')).toEqual([{ asker: 3, isWelcome: true }]);
+});
+
+test('somebody who asks stands in the open dialog, which then says that they have joined', async () => {
+  const fake = show({ app: appView({ groups: [groupCard({ friends: 'here' })] }) });
+  await press('Invite');
+  const asker = { id: 3, group: 'here', name: 'Edda', number: '4711' };
+  act(() => fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, asker } }));
+  const dialog = await screen.findByRole('dialog', { name: 'Invite people' });
+  await userEvent.click(within(dialog).getByRole('button', { name: 'Let them in' }));
+  expect(asked(fake, 'answerAsker')).toEqual([{ asker: 3, isWelcome: true }]);
+  expect(document.activeElement).toBe(dialog);
+  const members = [1, 2, 3, 5].map((id) => ({ ...member(id), voter: true }));
+  act(() => fake.emit('status-changed', status({ members })));
+  await within(dialog).findByText('Edda has joined');
+});
+
+test('somebody who is alone sees that the invitation is open, and copies it again', async () => {
+  const alone = status({ members: [{ ...member(1), voter: true }], peers: [] });
+  const invite = inviteView({ until: Date.UTC(2099, 11, 31, 12) });
+  const fake = show({ snapshot: snapshot({ status: alone }), invites: [invite] });
+  await screen.findByText(/^Your invitation is open until .*2099. Nobody has used it yet/);
+  await press('Copy it again');
+  await screen.findByText(/^Copied. It works only on your Wi-Fi/);
+  const [copied] = asked(fake, 'copyText') as readonly { readonly text: string }[];
+  expect(copied?.text).toContain(invite.link);
+  expect(copied?.text).toContain('works only while you are on my Wi-Fi');
+  act(() => fake.emit('status-changed', status()));
+  expect(screen.queryByText(/^Your invitation is open/)).toBeNull();
+});
+
+test('the test of the ways names what is in the way, with the button that helps', async () => {
+  const fake = show({
+    app: appView({ groups: [groupCard({ friends: 'here' })] }),
+    findings: [
+      {
+        ...{ kind: 'not-linked', who: 'Ben', place: '10.0.0.5:6001', answer: 'not-running' },
+        places: ['10.0.0.5:6001', '172.17.0.1:6001'],
+      },
+      { kind: 'only-here' },
+    ],
+  });
+  await press('Invite');
+  await userEvent.click(await screen.findByText('More options'));
+  await press('Why can’t I connect?');
+  await screen.findByText('Ben: the computer is there, but Lockstep is not open on it.');
+  await userEvent.click(screen.getByText('Details', { selector: 'summary' }));
+  await screen.findByText('Addresses that were tried: 10.0.0.5:6001, 172.17.0.1:6001');
+  await press('Let other computers in');
+  expect(asked(fake, 'listenEverywhere')).toEqual([{ group: 'here' }]);
+  expect(asked(fake, 'testWays')).toHaveLength(2);
+});

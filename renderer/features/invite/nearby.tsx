@@ -1,0 +1,148 @@
+/** Groups in the same network: on the first card those that one can ask, and anywhere those who ask this app's user. */
+import { Radio, UserPlus } from 'lucide-react';
+import { createPortal } from 'react-dom';
+import type { FormError, NearbyView } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { groupTitle } from '../../store/selectors.ts';
+import { Option } from '../../ui/toggle.tsx';
+import { useTopDialog } from '../../ui/top-dialog.ts';
+import { WhoSeesWhat } from '../onboarding/privacy-note.tsx';
+import './nearby.css';
+
+/** Asks to join a group that a member has made visible, with the name that is typed as one's own. */
+export function NearbyGroups(props: {
+  readonly name: string;
+  /** The name is missing: the members could not know who asks. */
+  readonly onRefuse: (error: FormError) => void;
+  /** Enter in the form around it asks the group, if there is only one. */
+  readonly takesEnter?: boolean;
+}) {
+  const name = props.name.trim();
+  const { askNearby, searchNearby } = useActions();
+  const { asked, groups, search } = useChat((state) => state.app.nearby);
+  if (asked !== null)
+    return <Asked asked={asked} onEnd={() => void askNearby({ id: null, name })} />;
+  if (groups.length === 0) {
+    if (search === null) return null;
+    if (search === 'running') {
+      return (
+        <p className="nearby" role="status">
+          {t.nearby.nobody}
+        </p>
+      );
+    }
+    return (
+      <button
+        type="button"
+        className="quiet-button start-door nearby-search"
+        onClick={() => void searchNearby({})}
+      >
+        <Radio size={18} aria-hidden />
+        {t.nearby.search}
+      </button>
+    );
+  }
+  const isDefault = props.takesEnter === true && groups.length === 1;
+  return (
+    <section className="nearby" aria-label={t.nearby.title}>
+      <h2 className="section-title">{t.nearby.title}</h2>
+      <ul>
+        {groups.map((group) => (
+          <li key={group.id}>
+            <Radio size={18} aria-hidden />
+            <bdi>{group.name}</bdi>
+            <button
+              type={isDefault ? 'submit' : 'button'}
+              className={isDefault ? 'button button-primary' : 'button'}
+              onClick={() => {
+                if (name !== '') void askNearby({ id: group.id, name });
+                else
+                  props.onRefuse({ field: 'name', code: 'INVALID', message: t.nearby.nameFirst });
+              }}
+            >
+              {t.nearby.ask}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <WhoSeesWhat words={t.nearby.elsewhere} />
+    </section>
+  );
+}
+
+/** What has come of asking a group. */
+function Asked(props: {
+  readonly asked: NonNullable<NearbyView['asked']>;
+  readonly onEnd: () => void;
+}) {
+  const { asked, onEnd } = props;
+  return (
+    <div className="nearby nearby-asked" role="status">
+      <p>
+        <strong>{asked.name}</strong> {t.nearby[asked.state]}
+      </p>
+      {asked.state === 'waiting' && asked.number !== '' && (
+        <p>
+          {t.nearby.sameNumber} <strong className="nearby-number">{asked.number}</strong>
+        </p>
+      )}
+      <button
+        type="button"
+        className={asked.state === 'waiting' ? 'quiet-button' : 'button'}
+        onClick={onEnd}
+      >
+        {asked.state === 'waiting' ? t.words.cancel : t.words.close}
+      </button>
+    </div>
+  );
+}
+
+/** Lets people in the same network see the selected group for a while. They then ask to join. */
+export function VisibleNearby() {
+  const { showNearby } = useActions();
+  const { nearby, selected, settings } = useChat((state) => state.app);
+  const title = useChat(groupTitle);
+  const isShown = nearby.visible.some(({ group }) => group === selected);
+  return (
+    <Option
+      words={t.nearby.visible}
+      hint={settings.nearby ? t.nearby.visibleHint(title) : t.nearby.visibleOff}
+      checked={isShown}
+      disabled={!settings.nearby}
+      onChange={(isOn) => void showNearby({ isOn })}
+    />
+  );
+}
+
+/** Somebody nearby wants to join a group of this app. It stands in the dialog that is open, or nobody could answer. */
+export function AskerNotice() {
+  const { answerAsker } = useActions();
+  const asker = useChat((state) => state.app.nearby.asker);
+  const groups = useChat((state) => state.app.groups);
+  const dialog = useTopDialog();
+  if (asker === null) return null;
+  const group = groups.find(({ ref }) => ref === asker.group)?.name ?? '';
+  const name = asker.name.trim() || t.words.somebody;
+  const answer = (isWelcome: boolean): void => {
+    // The button that has the focus is about to go.
+    dialog?.focus();
+    void answerAsker({ asker: asker.id, isWelcome });
+  };
+  const notice = (
+    <div className="notice asker" role="alert">
+      <UserPlus size={20} aria-hidden />
+      <p>
+        <strong>{t.nearby.wantsIn(name, group)}</strong> {t.nearby.compare}
+      </p>
+      <strong className="asker-number">{asker.number}</strong>
+      <button type="button" className="button button-primary" onClick={() => answer(true)}>
+        {t.nearby.letIn}
+      </button>
+      <button type="button" className="button" onClick={() => answer(false)}>
+        {t.nearby.no}
+      </button>
+    </div>
+  );
+  return dialog === null ? notice : createPortal(notice, dialog);
+}

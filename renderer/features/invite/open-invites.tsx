@@ -1,0 +1,49 @@
+/** Everybody's invites with which somebody can still join. */
+import { useState } from 'react';
+import type { InviteView, InviteKey } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { authorIn, isAdmin, isSelf } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { describeTerms } from './invite-terms.tsx';
+
+export function OpenInvites(props: {
+  readonly invites: readonly InviteView[];
+  readonly onTakeBack: (invite: InviteKey) => Promise<void>;
+}) {
+  const { invites, onTakeBack } = props;
+  return (
+    <details className="invites">
+      <summary>{t.invite.all(invites.length)}</summary>
+      <ul>
+        {invites.map((invite) => (
+          <OpenInvite key={invite.key} invite={invite} onTakeBack={onTakeBack} />
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function OpenInvite(props: {
+  readonly invite: InviteView;
+  readonly onTakeBack: (invite: InviteKey) => Promise<void>;
+}) {
+  const { invite, onTakeBack } = props;
+  const { key, maker, used } = invite;
+  const status = useChat((state) => state.status);
+  const [now] = useState(() => Date.now());
+  const isOwn = isSelf(status, maker);
+  const { people, time } = describeTerms(invite, now);
+  return (
+    <li className="open-invite">
+      <span>
+        <span>{isOwn ? t.invite.byYou : t.invite.by(authorIn(status, maker))}</span>
+        <span className="field-hint">{[people, time, t.invite.joined(used)].join(' · ')}</span>
+      </span>
+      {(isOwn || isAdmin(status)) && (
+        <button type="button" className="button" onClick={() => void onTakeBack(key)}>
+          {t.invite.takeBack}
+        </button>
+      )}
+    </li>
+  );
+}

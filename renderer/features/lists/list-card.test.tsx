@@ -1,0 +1,145 @@
+/** Lists and topics in the window. */
+import { act, cleanup, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  changeTo,
+  conversationOf,
+  keyOf,
+  snapshot,
+  status,
+  textRow,
+  waitingMessage,
+} from '../../testing/samples.ts';
+
+const [ann, ben, cleo] = [keyOf(1), keyOf(2), keyOf(3)];
+const TRIP = 'aa'.repeat(8);
+
+let fake: FakeBridge;
+
+afterEach(cleanup);
+
+/** Ann's window. */
+function show(part: Partial<Snapshot>): void {
+  fake = createFakeBridge({ snapshot: snapshot(part) });
+  renderApp(fake);
+}
+
+function asked(name: string): readonly unknown[] {
+  return fake.requests.filter((request) => request.name === name).map((request) => request.args);
+}
+
+function carRow(by: readonly PersonKey[], seats = 1): Row {
+  const options = [{ number: 1, label: 'Car', seats, by }];
+  return textRow(1, {
+    id: 'list',
+    author: ben,
+    text: 'Who rides?',
+    list: { look: 'list', isSingle: true, isClosed: false, options },
+  });
+}
+
+function car(): Promise<HTMLElement> {
+  return screen.findByRole('button', { name: /^Car/ });
+}
+
+test('a pick is called “so far” until it has its number, and a screen reader hears what has come of it', async () => {
+  show({ conversation: conversationOf([carRow([])]) });
+  await userEvent.click(await car());
+  expect(asked('pick')).toEqual([{ group: 'here', message: 'list', option: 1, isOn: true }]);
+  const pick = waitingMessage('', {
+    author: ann,
+    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+  });
+  act(() => fake.emit('message-accepted', pick));
+  const heard = within(screen.getByRole('group', { name: 'List' })).getByRole('status');
+  expect(heard.textContent).toBe('It’s yours so far');
+  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo, ann])), settled: [pick.id] }));
+  expect(heard.textContent).toBe('You are first in line');
+  await userEvent.click(await car());
+  expect(asked('pick').at(-1)).toMatchObject({ isOn: false });
+});
+
+test('a thousand people on an option are twelve faces and a number', async () => {
+  const people = Array.from({ length: 1_000 }, (_, i) => i.toString(16).padStart(64, 'f'));
+  show({ conversation: conversationOf([carRow(people, 0)]) });
+  const option = await car();
+  expect(option.querySelectorAll('.avatar')).toHaveLength(12);
+  expect(option.textContent).toMatch(/1,000 people.*\+988/);
+});
+
+test('/poll opens the form; Enter leads through the options, and sends in an empty one', async () => {
+  show({});
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), '/poll{Enter}');
+  await userEvent.type(
+    await screen.findByLabelText('Question'),
+    'When?{Enter}Friday{Enter}Saturday',
+  );
+  await userEvent.type(screen.getByLabelText('Seats of option 2'), 'four{Enter}{Enter}');
+  expect((await screen.findByRole('alert')).textContent).toMatch(/^Seats are a number/);
+  await userEvent.clear(screen.getByLabelText('Seats of option 2'));
+  await userEvent.type(screen.getByLabelText('Seats of option 2'), '4{Enter}{Enter}');
+  const options = [
+    { label: 'Friday', seats: 0 },
+    { label: 'Saturday', seats: 4 },
+  ];
+  expect(asked('sendList')).toEqual([
+    { group: 'here', text: 'When?', look: 'poll', isSingle: true, options },
+  ]);
+});
+
+test('the pick of somebody else is not shown as settled before it has its number', async () => {
+  const pick = waitingMessage('', {
+    author: cleo,
+    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+  });
+  show({ conversation: conversationOf([carRow([])]), waiting: [pick] });
+  await screen.findByText('Not settled yet');
+  act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), settled: [pick.id] }));
+  expect(screen.queryByText('Not settled yet')).toBeNull();
+});
+
+test('a question behind /task goes into the form, and not to everybody', async () => {
+  show({});
+  await userEvent.type(
+    await screen.findByRole('textbox', { name: 'Message' }),
+    '/task Who cooks?{Enter}',
+  );
+  expect((await screen.findByLabelText<HTMLInputElement>('Question')).value).toBe('Who cooks?');
+  expect(asked('sendMessage')).toEqual([]);
+});
+
+function withTrip(isClosed = false): Partial<Snapshot> {
+  return { status: status({ topics: [{ id: TRIP, name: 'Trip', by: ben, isClosed }] }) };
+}
+
+test('the composer writes into the topic on screen, which shows only its own waiting messages', async () => {
+  const waiting = [waitingMessage('In the topic', { topic: TRIP }), waitingMessage('Elsewhere')];
+  show({ ...withTrip(), waiting, conversation: { ...conversationOf([]), topic: TRIP } });
+  await screen.findByText('In the topic', { selector: '.text *' });
+  expect(screen.queryByText('Elsewhere', { selector: '.text *' })).toBeNull();
+  await userEvent.type(screen.getByPlaceholderText('Write to Trip'), 'Hi{Enter}');
+  expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Hi', re: null, topic: TRIP }]);
+});
+
+test('an answer goes into the topic of its message', async () => {
+  const rows = [textRow(1, { id: 'm1', topic: TRIP })];
+  show({
+    ...withTrip(),
+    conversation: conversationOf(rows),
+    aim: { kind: 'reply', message: 'm1' },
+  });
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Yes{Enter}');
+  expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Yes', re: 'm1', topic: TRIP }]);
+});
+
+test('a closed topic says so in the place of the composer', async () => {
+  show({ ...withTrip(true), conversation: { ...conversationOf([]), topic: TRIP } });
+  await screen.findByText('This topic is closed. Its messages stay.');
+  expect(screen.queryByRole('textbox', { name: 'Message' })).toBeNull();
+});

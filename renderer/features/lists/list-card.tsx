@@ -1,0 +1,186 @@
+/** The options of a list, below its question. One click puts this user on an option, and a second one takes them off. */
+import { Check, Lock, Plus } from 'lucide-react';
+import { type CSSProperties, useState } from 'react';
+import type { PersonKey } from '../../../shared/model.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { type List, type ListOption, OPTIONS_MAX } from '../../../shared/record/list.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { lineIn, seatedIn } from '../../../shared/view/seats.ts';
+import { describeCount } from '../../../shared/view/row-text.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { authorIn, canSpeak, colourIn, isSelf } from '../../store/selectors.ts';
+import { standingOf } from './list-summary.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { mayManage } from '../../store/topics.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import './list-card.css';
+
+/** More people than this on an option are counted, not shown. */
+const FACES_MAX = 12;
+/** Of more people than this only the faces are shown, unless they stand in line. */
+const NAMED_MAX = 4;
+
+interface ListCardProps {
+  readonly message: TextRow;
+  readonly list: List;
+  readonly self: PersonKey;
+  /** The keyboard reaches it; otherwise only from its message. */
+  readonly isReachable: boolean;
+}
+
+export function ListCard(props: ListCardProps) {
+  const { list, message, self } = props;
+  const { pick, report } = useActions();
+  /** The option that was clicked last: screen readers hear what has come of it. */
+  const [clicked, setClicked] = useState<number | null>(null);
+  const option = list.options.find(({ number }) => number === clicked);
+  const news = option && standingOf(self, option, { list, settled: message.settled }).words;
+
+  async function toggle({ by, number }: ListOption): Promise<void> {
+    const picked = await pick({ message: message.id, option: number, isOn: !by.includes(self) });
+    if (picked.ok) setClicked(number);
+    else report(picked.error.message);
+  }
+
+  return (
+    <div className="seats" role="group" aria-label={t.lists.looks[list.look]} data-look={list.look}>
+      <ul>
+        {list.options.map((one) => (
+          <li key={one.number}>
+            <OptionButton {...props} option={one} onClick={() => void toggle(one)} />
+          </li>
+        ))}
+      </ul>
+      <Foot {...props} />
+      <span className="sr-only" role="status">
+        {news === '' ? t.lists.off : news}
+      </span>
+    </div>
+  );
+}
+
+/** What an option is called. */
+export function labelOf({ look }: List, { label }: ListOption): string {
+  return label === '' ? t.lists.take[look] : oneLine(label);
+}
+
+function OptionButton(
+  props: ListCardProps & { readonly option: ListOption; readonly onClick: () => void },
+) {
+  const { list, message, option, self } = props;
+  const isFixed = useChat(({ status }) => !canSpeak(status)) || list.isClosed;
+  const { isSoFar, words } = standingOf(self, option, { list, settled: message.settled });
+  const isOn = option.by.includes(self);
+  // The tick says that much.
+  const isPlain = !isSoFar && option.seats === 0 && list.look !== 'queue';
+  const line = lineIn(option);
+  return (
+    <button
+      type="button"
+      className="seat"
+      style={{ '--share': shareOf(list, option) } as CSSProperties}
+      aria-pressed={isOn}
+      data-single={list.isSingle}
+      data-waits={line.includes(self)}
+      disabled={isFixed}
+      tabIndex={props.isReachable ? 0 : -1}
+      onClick={props.onClick}
+    >
+      <span className="seat-mark">{isOn && <Check size={12} strokeWidth={3} aria-hidden />}</span>
+      <bdi className="seat-label">{labelOf(list, option)}</bdi>{' '}
+      <span className="seat-count">{describeCount(list, option)}</span>{' '}
+      {option.by.length > 0 && (
+        <span className="seat-people">
+          <Faces people={seatedIn(option)} isLine={list.look === 'queue'} />
+          {line.length > 0 && <span className="seat-line"> {t.lists.inLine} </span>}
+          <Faces people={line} isLine />
+        </span>
+      )}{' '}
+      {words !== '' && !isPlain && (
+        <span
+          className="seat-standing"
+          data-so-far={isSoFar}
+          title={isSoFar ? t.lists.soFarHint : undefined}
+        >
+          {words}
+        </span>
+      )}
+    </button>
+  );
+}
+
+/** The part of the bar behind an option that is filled, from 0 to 1: by its seats, or beside the option with the most people. */
+function shareOf({ options }: List, { by, seats }: ListOption): number {
+  if (seats > 0) return Math.min(1, by.length / seats);
+  return options.length === 1 ? 0 : by.length / Math.max(1, ...options.map((one) => one.by.length));
+}
+
+/** A few people have their names beside their faces. `isLine`: their order matters. */
+function Faces({
+  isLine,
+  people,
+}: {
+  readonly people: readonly PersonKey[];
+  readonly isLine: boolean;
+}) {
+  const status = useChat((state) => state.status);
+  const isCrowd = !isLine && people.length > NAMED_MAX;
+  return (
+    <>
+      {people.slice(0, FACES_MAX).map((who, index) => {
+        const name = authorIn(status, who);
+        return (
+          <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
+            {isLine && <span className="seat-place">{t.lists.place(index + 1)}</span>}
+            <Avatar name={name} colour={colourIn(status, who)} size="small" />
+            <bdi className={isCrowd ? 'sr-only' : undefined}>{name} </bdi>
+          </span>
+        );
+      })}
+      {people.length > FACES_MAX && (
+        <span className="seat-more">{t.lists.more(people.length - FACES_MAX)}</span>
+      )}
+    </>
+  );
+}
+
+/** What kind of list it is, and what else can be done with it. */
+function Foot({ isReachable, list, message: { author, id, said, settled } }: ListCardProps) {
+  const { openDialog } = useActions();
+  const isOpen = !list.isClosed;
+  const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
+  const isOwn = useChat(({ status }) => isSelf(status, author)) && said.isUnsigned !== true;
+  const hasLabels = list.options.every(({ label }) => label !== '');
+  const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
+  const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
+    ({
+      type: 'button',
+      tabIndex: isReachable ? 0 : -1,
+      onClick: () => openDialog({ kind, message: id }),
+    }) as const;
+  return (
+    <p className="seats-foot">
+      <span>
+        {!isOpen && <Lock size={12} aria-hidden />}
+        {t.lists.looks[list.look]}
+        {!isOpen && ` · ${t.lists.closed}`}
+        {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
+      </span>
+      {list !== settled && (
+        <span className="seats-so-far" title={t.lists.soFarHint}>
+          {t.lists.resultSoFar}
+        </span>
+      )}
+      {list.options.some(({ by }) => by.length > NAMED_MAX) && (
+        <button {...button('list-result')}>{t.lists.showAll}</button>
+      )}
+      {mayAdd && (
+        <button {...button('add-option')}>
+          <Plus size={12} aria-hidden />
+          {t.lists.addOption}
+        </button>
+      )}
+      {mayClose && <button {...button('close-list')}>{t.lists.close}</button>}
+    </p>
+  );
+}

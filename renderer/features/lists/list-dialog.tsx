@@ -1,0 +1,100 @@
+/** What opens for a list: another option, the question before it is closed, and everybody who is on it. */
+import { useEffect } from 'react';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { List } from '../../../shared/record/list.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { lineIn, seatedIn } from '../../../shared/view/seats.ts';
+import { describeCount } from '../../../shared/view/row-text.ts';
+import { authorIn, colourIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Avatar } from '../../ui/avatar.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { labelOf } from './list-card.tsx';
+import { OptionForm } from './list-form.tsx';
+import { useMessage } from '../message/quote.tsx';
+
+interface ListDialogProps {
+  readonly message: MessageId;
+  readonly onClose: () => void;
+}
+
+export function ListDialog({
+  kind,
+  ...props
+}: ListDialogProps & { readonly kind: 'add-option' | 'close-list' | 'list-result' }) {
+  const { onClose } = props;
+  const row = useMessage(props.message);
+  const list = row?.said.kind === 'text' ? row.said.list : undefined;
+  // Somebody has deleted, hidden or closed it meanwhile.
+  const isOver =
+    row !== undefined && (list === undefined || (list.isClosed && kind !== 'list-result'));
+  useEffect(() => {
+    if (isOver) onClose();
+  }, [isOver, onClose]);
+  if (list === undefined) return null;
+  if (kind === 'add-option') return <OptionForm {...props} list={list} />;
+  return kind === 'close-list' ? (
+    <ClosingDialog {...props} />
+  ) : (
+    <ResultDialog list={list} onClose={onClose} />
+  );
+}
+
+function ClosingDialog({ message, onClose }: ListDialogProps) {
+  const { closeList, report } = useActions();
+
+  async function close(): Promise<void> {
+    onClose();
+    const closed = await closeList({ message });
+    if (!closed.ok) report(closed.error.message);
+  }
+
+  return (
+    <Dialog title={t.lists.closeTitle} onClose={onClose}>
+      <p>{t.lists.closeWords}</p>
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {t.words.cancel}
+        </button>
+        <button type="button" className="button button-primary" onClick={() => void close()}>
+          {t.lists.closeIt}
+        </button>
+      </div>
+    </Dialog>
+  );
+}
+
+function ResultDialog({ list, onClose }: { readonly list: List; readonly onClose: () => void }) {
+  return (
+    <Dialog title={t.lists.showAll} onClose={onClose}>
+      {list.options.map((option) => (
+        <section key={option.number} className="list-result">
+          <h3>
+            <bdi>{labelOf(list, option)}</bdi> <span>{describeCount(list, option)}</span>
+          </h3>
+          {option.by.length === 0 ? <p>{t.lists.nobody}</p> : <Names people={seatedIn(option)} />}
+          {lineIn(option).length > 0 && (
+            <>
+              <p>{t.lists.inLine}</p>
+              <Names people={lineIn(option)} />
+            </>
+          )}
+        </section>
+      ))}
+    </Dialog>
+  );
+}
+
+function Names({ people }: { readonly people: readonly PersonKey[] }) {
+  const status = useChat((state) => state.status);
+  return (
+    <ol>
+      {people.map((who) => (
+        <li key={who}>
+          <Avatar name={authorIn(status, who)} colour={colourIn(status, who)} size="small" />
+          <bdi>{authorIn(status, who)}</bdi>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,57 @@
+/** What is typed into the form for a list, and whether a list can be made of it. Pure. */
+import {
+  type Look,
+  LOOKS,
+  type NewOption,
+  SEATS_MAX,
+  wrongOption,
+} from '../../../shared/record/list.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+
+export interface TypedOption {
+  readonly label: string;
+  /** Empty for no limit. */
+  readonly seats: string;
+}
+
+export interface TypedList {
+  readonly question: string;
+  readonly options: readonly TypedOption[];
+  readonly isSingle: boolean;
+}
+
+/** The form that a text like `/poll Where do we eat?` asks for; null for any other text. */
+export function formIn(text: string): { readonly kind: Look; readonly question: string } | null {
+  const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];
+  const kind = LOOKS.find((look) => look === name?.toLowerCase());
+  return kind === undefined ? null : { kind, question };
+}
+
+export function blankOption(seats: number): TypedOption {
+  return { label: '', seats: seats === 0 ? '' : String(seats) };
+}
+
+/** The options; with `hasLabels` those without a label are left out. The error is a sentence. */
+export function optionsIn(
+  typed: readonly TypedOption[],
+  hasLabels: boolean,
+): Result<readonly NewOption[], string> {
+  const filled = typed
+    .map(({ label, seats }) => ({
+      label: label.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim(),
+      seats: seats.normalize('NFKC').trim(),
+    }))
+    .filter(({ label }) => !hasLabels || label !== '');
+  if (filled.length === 0) return err(t.lists.form.noOptions);
+  if (new Set(filled.map(({ label }) => label)).size < filled.length)
+    return err(t.lists.form.twice);
+  const isNumber = (seats: string): boolean =>
+    /^\d+$/.test(seats) && Number(seats) >= 1 && Number(seats) <= SEATS_MAX;
+  if (filled.some(({ seats }) => seats !== '' && !isNumber(seats)))
+    return err(t.lists.form.wrongSeats(SEATS_MAX));
+  const options = filled.map(({ label, seats }) => ({ label, seats: Number(seats) }));
+  return options.every((one) => wrongOption(one) === null)
+    ? ok(options)
+    : err(t.lists.form.tooLong);
+}

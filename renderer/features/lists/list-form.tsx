@@ -1,0 +1,255 @@
+/** The one form for polls, tasks, lists and queues, and the one for another option. Each look begins with other values. */
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import { type List, type Look, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { blankOption, optionsIn, type TypedOption } from './list-draft.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Field } from '../../ui/field.tsx';
+import { Option } from '../../ui/toggle.tsx';
+import { useMounted } from '../../hooks/use-mounted.ts';
+import { useTypedList } from './use-list-draft.ts';
+import './list-form.css';
+
+export function ListForm(props: {
+  readonly kind: Look;
+  readonly question?: string;
+  readonly onClose: () => void;
+}) {
+  const { kind: look, onClose, question = '' } = props;
+  const { hasLabels, ...preset } = PRESETS[look];
+  const { form } = t.lists;
+  const { sendList } = useActions();
+  const topic = useChat(({ conversation }) => conversation.topic);
+  const blank = blankOption(preset.seats);
+  const draft = useTypedList(look, (kept) => ({
+    options: hasLabels ? [blank, blank] : [blank],
+    isSingle: preset.isSingle,
+    ...kept,
+    question: question || (kept?.question ?? ''),
+  }));
+  const { isSingle, options: typed, question: text } = draft.typed;
+
+  function change(next: TypedOption, index: number): void {
+    const all = typed.with(index, next);
+    // An empty line always stands at the end.
+    const isLastUsed = index === all.length - 1 && next.label !== '' && all.length < OPTIONS_MAX;
+    draft.change({ options: isLastUsed ? [...all, { ...next, label: '' }] : all });
+  }
+
+  function send(): Promise<SendOutcome> | string {
+    if (text.trim() === '') return form.noQuestion;
+    const options = optionsIn(typed, hasLabels);
+    if (!options.ok) return options.error;
+    return sendList({
+      text: text.trim(),
+      look,
+      isSingle,
+      options: options.value,
+      ...(topic !== undefined && { topic }),
+    });
+  }
+
+  return (
+    <Form title={form.titles[look]} action={form.send} send={send} draft={draft} onClose={onClose}>
+      <Field
+        label={form.question}
+        placeholder={form.examples[look]}
+        value={text}
+        onChange={(next) => draft.change({ question: next })}
+      />
+      {hasLabels && <Options typed={typed} onChange={change} />}
+      {look === 'task' && (
+        <Field
+          label={form.seats}
+          hint={form.seatsHint}
+          numeric
+          placeholder={form.noLimit}
+          value={typed[0]?.seats ?? ''}
+          onChange={(seats) => draft.change({ options: [{ label: '', seats }] })}
+        />
+      )}
+      {hasLabels && (
+        <Option
+          words={form.isSingle}
+          checked={isSingle}
+          onChange={(next) => draft.change({ isSingle: next })}
+        />
+      )}
+      <OlderApps />
+    </Form>
+  );
+}
+
+export function OptionForm(props: {
+  readonly message: MessageId;
+  readonly list: List;
+  readonly onClose: () => void;
+}) {
+  const { addOption } = useActions();
+  const blank = blankOption(props.list.options.at(-1)?.seats ?? 0);
+  const draft = useTypedList(
+    props.message,
+    (kept) => kept ?? { question: '', options: [blank], isSingle: false },
+  );
+  const typed = draft.typed.options;
+
+  function send(): Promise<SendOutcome> | string {
+    const options = optionsIn(typed, true);
+    if (!options.ok) return options.error;
+    const [option = { label: '', seats: 0 }] = options.value;
+    return addOption({ message: props.message, ...option });
+  }
+
+  return (
+    <Form
+      title={t.lists.addOption}
+      action={t.lists.form.add}
+      send={send}
+      draft={draft}
+      onClose={props.onClose}
+    >
+      <Options
+        typed={typed}
+        before={props.list.options.length}
+        onChange={(option) => draft.change({ options: [option] })}
+      />
+    </Form>
+  );
+}
+
+function Options(props: {
+  readonly typed: readonly TypedOption[];
+  /** The number of options that the list has already. */
+  readonly before?: number;
+  readonly onChange: (option: TypedOption, index: number) => void;
+}) {
+  const { form } = t.lists;
+  const first = (props.before ?? 0) + 1;
+  return (
+    <div className="list-options" role="group" aria-label={form.options}>
+      <span className="field-label" aria-hidden>
+        {props.before === undefined ? form.options : form.label}
+      </span>
+      <span className="field-label" aria-hidden>
+        {form.seats}
+      </span>
+      {props.typed.map((option, index) => [
+        <input
+          key={`label ${index}`}
+          className="field-input"
+          dir="auto"
+          data-option
+          aria-label={form.option(first + index)}
+          placeholder={form.option(first + index)}
+          value={option.label}
+          onChange={({ target }) => props.onChange({ ...option, label: target.value }, index)}
+        />,
+        <input
+          key={`seats ${index}`}
+          className="field-input"
+          inputMode="numeric"
+          aria-label={form.seatsOf(first + index)}
+          placeholder={form.noLimit}
+          value={option.seats}
+          onChange={({ target }) => props.onChange({ ...option, seats: target.value }, index)}
+        />,
+      ])}
+      <p className="field-hint">{form.seatsHint}</p>
+    </div>
+  );
+}
+
+/** Names those who would only see that there is something. */
+function OlderApps() {
+  const status = useChat((state) => state.status);
+  const older = membersWithout(FEATURE.lists, status?.members ?? []);
+  if (older.length === 0) return null;
+  return (
+    <p className="field-hint">
+      {t.lists.form.older(older.map(({ key }) => authorIn(status, key)))}
+    </p>
+  );
+}
+
+/** Enter in a filled field leads to the next option, so that nobody sends half a poll. In an empty one it sends. */
+function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
+  const { currentTarget, key, nativeEvent, target } = event;
+  const isFilled =
+    target instanceof HTMLInputElement && target.type === 'text' && target.value !== '';
+  if (key !== 'Enter' || nativeEvent.isComposing || !isFilled) return;
+  const fields = [...currentTarget.querySelectorAll('input')];
+  const next = fields.slice(fields.indexOf(target) + 1).find((field) => 'option' in field.dataset);
+  if (next === undefined) return;
+  event.preventDefault();
+  next.focus();
+}
+
+function Form(props: {
+  readonly title: string;
+  readonly action: string;
+  /** Sends what is typed, or says what is wrong with it. */
+  readonly send: () => Promise<SendOutcome> | string;
+  /** Escape and a click beside the dialog keep it; sending and the button that cancels discard it. */
+  readonly draft: Pick<ReturnType<typeof useTypedList>, 'discard' | 'keep'>;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}) {
+  const { draft, onClose } = props;
+  const [error, setError] = useState<string | null>(null);
+  const form = useRef<HTMLFormElement>(null);
+  const isSending = useRef(false);
+  const mounted = useMounted();
+  useEffect(() => form.current?.querySelector('input')?.focus(), []);
+
+  async function submit(): Promise<void> {
+    if (isSending.current) return;
+    isSending.current = true;
+    const sent = await props.send();
+    isSending.current = false;
+    if (typeof sent !== 'string' && sent.ok) draft.discard();
+    if (!mounted.current) return;
+    if (typeof sent === 'string') setError(sent);
+    else if (sent.ok) onClose();
+    else setError(sent.error.message);
+  }
+
+  const leave = (how: 'discard' | 'keep') => (): void => {
+    draft[how]();
+    onClose();
+  };
+
+  return (
+    <Dialog title={props.title} onClose={leave('keep')}>
+      <form
+        ref={form}
+        className="dialog-form list-form"
+        noValidate
+        onInput={() => setError(null)}
+        onKeyDown={goToNextOption}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void submit();
+        }}
+      >
+        {props.children}
+        {error !== null && (
+          <p className="field-error" role="alert">
+            {error}
+          </p>
+        )}
+        <div className="dialog-actions">
+          <button type="button" className="button" onClick={leave('discard')}>
+            {t.words.cancel}
+          </button>
+          <button type="submit" className="button button-primary">
+            {props.action}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

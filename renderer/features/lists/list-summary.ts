@@ -1,0 +1,47 @@
+/** How a list stands, and where this user stands on it, in words. Pure. */
+import type { PersonKey } from '../../../shared/model.ts';
+import type { List, ListOption } from '../../../shared/record/list.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { seatedIn } from '../../../shared/view/seats.ts';
+
+export interface Standing {
+  /** Empty where nothing needs to be said. */
+  readonly words: string;
+  /** Picks without a number are part of it, so it may still change. */
+  readonly isSoFar: boolean;
+}
+
+/** `settled` is the list by its final steps alone; undefined while the list itself has no number. */
+export function standingOf(
+  self: PersonKey,
+  option: ListOption,
+  { list, settled }: { readonly list: List; readonly settled: List | undefined },
+): Standing {
+  const words = describePlace(self, list, option);
+  const final = settled?.options.find(({ number }) => number === option.number);
+  const isSoFar =
+    words !== '' && (final === undefined || words !== describePlace(self, list, final));
+  return { words: isSoFar ? t.lists.soFar(words) : words, isSoFar };
+}
+
+function describePlace(self: PersonKey, { look }: List, { by, seats }: ListOption): string {
+  const place = by.indexOf(self) + 1;
+  if (place === 0) return '';
+  if (seats === 0) return look === 'queue' ? t.lists.waits(place) : t.lists.picked;
+  if (place > seats) return t.lists.waits(place - seats);
+  return seats === 1 ? t.lists.yours : t.lists.seated;
+}
+
+/** “Task · free”, “Poll · 7 people”: a whole list in a few words. */
+export function describeList({ isClosed, look, options }: List): string {
+  const isLimited = options.every(({ seats }) => seats > 0);
+  const sum = (count: (option: ListOption) => number): number =>
+    options.reduce((all, option) => all + count(option), 0);
+  const result = isLimited
+    ? t.lists.seats(
+        sum((option) => seatedIn(option).length),
+        sum(({ seats }) => seats),
+      )
+    : t.lists.people(new Set(options.flatMap(({ by }) => by)).size);
+  return [t.lists.looks[look], result, ...(isClosed ? [t.lists.closed] : [])].join(' · ');
+}

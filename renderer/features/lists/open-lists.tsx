@@ -1,0 +1,75 @@
+/** The lists of a group that nobody has closed, so that a task is not lost far up. A click leads to one. */
+import { useEffect, useRef, useState } from 'react';
+import type { List } from '../../../shared/record/list.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { isText, rowAt, rowShown, type TextRow } from '../../store/conversation/rows.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { PreviewLine } from '../../text/preview-line.tsx';
+import { describeList } from './list-summary.ts';
+import './open-lists.css';
+
+/** Older ones are found by the search. */
+const LISTS_MAX = 100;
+
+/** While messages pour in, the lists are asked for this often, milliseconds. */
+const AGAIN_MS = 500;
+
+export function OpenLists() {
+  const { goTo, goToMessage, run } = useActions();
+  const conversation = useChat((state) => state.conversation);
+  const final = useFinalLists();
+  const { onTop, places } = conversation;
+  const waiting = onTop.rows.map((_, i) => rowAt(conversation, places + i + 1)).reverse();
+  const open = [...waiting, ...(final ?? []).map((row) => rowShown(conversation, row))]
+    .filter(isText)
+    .flatMap((row) => (row.said.list?.isClosed === false ? [{ row, list: row.said.list }] : []));
+  const show = ({ id, seq }: TextRow): void => (seq === null ? goToMessage(id) : goTo(seq));
+  return (
+    <>
+      {final !== null && open.length === 0 && <p className="open-lists-none">{t.lists.none}</p>}
+      {open.length > 0 && (
+        <ul className="open-lists">
+          {open.map(({ list, row }) => (
+            <li key={row.id}>
+              <OpenList question={row.said.text} list={list} onShow={() => show(row)} />
+            </li>
+          ))}
+        </ul>
+      )}
+      <button type="button" className="button button-soft" onClick={() => run('poll')}>
+        {t.commands.poll}
+      </button>
+    </>
+  );
+}
+
+function OpenList(props: {
+  readonly question: string;
+  readonly list: List;
+  readonly onShow: () => void;
+}) {
+  return (
+    <button type="button" className="open-list" onClick={props.onShow}>
+      <PreviewLine className="open-list-question" text={props.question} />{' '}
+      <span>{describeList(props.list)}</span>
+    </button>
+  );
+}
+
+/** Null until they have come. */
+function useFinalLists(): readonly Row[] | null {
+  const { getLists } = useActions();
+  const seq = useChat(({ conversation }) => conversation.seq);
+  const [lists, setLists] = useState<readonly Row[] | null>(null);
+  const askedAt = useRef(-Infinity);
+  useEffect(() => {
+    const ask = (): void => {
+      askedAt.current = performance.now();
+      void getLists({ limit: LISTS_MAX }).then(setLists);
+    };
+    const timer = setTimeout(ask, Math.max(0, askedAt.current + AGAIN_MS - performance.now()));
+    return () => clearTimeout(timer);
+  }, [getLists, seq]);
+  return lists;
+}

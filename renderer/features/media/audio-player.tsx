@@ -1,0 +1,279 @@
+/** A sound with a button to play it and a bar to seek in. A voice message has its wave there. */
+import { Pause, Play } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from 'react';
+import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { measureDuration } from './audio/duration.ts';
+import {
+  changeSpeed,
+  end,
+  hearEnds,
+  pause,
+  play,
+  release,
+  seek,
+  usePlayer,
+} from './audio/player.ts';
+import type { FileFacts } from '../../store/files/file-metadata.ts';
+import { addressOf } from '../../store/files/file-url.ts';
+import { voiceAbove } from '../../store/conversation/references.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatLength } from '../../text/duration.ts';
+import { FileLine } from '../files/file-line.tsx';
+import { dataOf, FileName } from '../files/file-parts.tsx';
+import { isWhole, type StatedProps, Transfer } from '../files/transfer.tsx';
+import { useDragOut } from '../files/use-drag-out.ts';
+import './audio-player.css';
+
+/** Seconds that an arrow key leads on or back. */
+const KEY_SECONDS = 5;
+
+/** The sound that came with a message. One that can't be played is a file to save. */
+export function Sound(props: StatedProps) {
+  const { file, isReachable, message, state } = props;
+  const { fetchFile } = useActions();
+  const group = useChat(({ app }) => app.selected);
+  const address = isWhole(state) ? addressOf(group, message) : null;
+  const length = useLength(address);
+  const title = titleOf(file);
+  const [isAwaited, setAwaited] = useState(false);
+  useEffect(() => {
+    if (address === null || !isAwaited) return;
+    setAwaited(false);
+    play(address, title);
+  }, [address, isAwaited, title]);
+  const isNew = useNews(props, address);
+  const above = useChat((chat) => (isVoice(file) ? voiceAbove(chat, message) : null));
+  useEffect(() => {
+    if (address === null || above === null) return undefined;
+    return hearEnds((ended) => {
+      if (ended === addressOf(group, above)) play(address, title);
+    });
+  }, [above, address, group, title]);
+  const dragOut = useDragOut(props);
+  if (length === 'never') return <FileLine {...props} />;
+  const get = (): void => {
+    setAwaited(true);
+    void fetchFile({ message, isOn: true });
+  };
+  return (
+    <SoundPlayer
+      address={address}
+      file={file}
+      length={length}
+      isNew={isNew}
+      dragOut={dragOut}
+      isReachable={isReachable}
+      onPlay={address === null ? get : () => play(address, title)}
+    >
+      {state?.isWanted === true ? <Transfer {...props} state={state} /> : t.files.size(file.size)}
+    </SoundPlayer>
+  );
+}
+
+/** True for a voice message that this user has not played. The first play ends that. */
+function useNews({ file, message, state }: StatedProps, address: string | null): boolean {
+  const { hearFile } = useActions();
+  const isNew = isVoice(file) && state?.isHeard === false;
+  const isPlaying = usePlayer((now) => now.isOn && now.address === address);
+  useEffect(() => {
+    if (isNew && isPlaying) void hearFile({ message });
+  }, [hearFile, isNew, isPlaying, message]);
+  return isNew;
+}
+
+/** One that is not sent yet. */
+export function OwnSound({ facts, file }: { readonly facts: FileFacts; readonly file: File }) {
+  const [address, setAddress] = useState<string | null>(null);
+  useEffect(() => {
+    const made = URL.createObjectURL(file);
+    setAddress(made);
+    return () => {
+      if (usePlayer.getState().address === made) end();
+      URL.revokeObjectURL(made);
+    };
+  }, [file]);
+  const length = useLength(address);
+  return (
+    <SoundPlayer
+      address={address}
+      file={facts}
+      length={length === 'never' ? null : length}
+      isReachable
+      onPlay={() => address !== null && play(address, titleOf(facts))}
+    >
+      {t.files.size(file.size)}
+    </SoundPlayer>
+  );
+}
+
+/** Seconds; null until they are known. */
+type Length = number | 'never' | null;
+
+/** Those that are known, by the addresses of the sounds: rows come and go. */
+const lengths = new Map<string, number>();
+
+/** How long a sound is; `never` if it can't be played. */
+function useLength(address: string | null): Length {
+  const [length, setLength] = useState<Length>(() => lengths.get(address ?? '') ?? null);
+  useEffect(() => {
+    if (address === null) return undefined;
+    const known = lengths.get(address);
+    if (known !== undefined) {
+      setLength(known);
+      return undefined;
+    }
+    const sound = new Audio();
+    sound.preload = 'metadata';
+    sound.addEventListener('loadedmetadata', () => {
+      measureDuration(sound, (seconds) => {
+        lengths.set(address, seconds);
+        setLength(seconds);
+      });
+    });
+    sound.addEventListener('error', () => setLength('never'));
+    sound.src = address;
+    return () => release(sound);
+  }, [address]);
+  return length;
+}
+
+interface SoundPlayerProps {
+  /** Null while it is not here. */
+  readonly address: string | null;
+  readonly file: Pick<Attachment, 'media' | 'name' | 'preview'>;
+  readonly length: number | null;
+  /** Nobody has played it here. */
+  readonly isNew?: boolean;
+  readonly dragOut?: ReturnType<typeof useDragOut>;
+  readonly isReachable: boolean;
+  readonly onPlay: () => void;
+  /** Stands in the place of the time until that is known. */
+  readonly children?: ReactNode;
+}
+
+function SoundPlayer(props: SoundPlayerProps) {
+  const { address, children, file, isNew = false, isReachable, length, onPlay } = props;
+  const playing = usePlayer((now) => (address !== null && now.address === address ? now : null));
+  const row = useRef<HTMLDivElement>(null);
+  useSight(row, playing !== null);
+  const isOn = playing?.isOn === true;
+  const label = isOn ? t.sound.pause : t.sound.play;
+  const tabIndex = isReachable ? 0 : -1;
+  return (
+    <div
+      ref={row}
+      className="sound"
+      role="group"
+      aria-label={isVoice(file) ? t.voice.title : t.files.named(t.files.media.sound, file.name)}
+      data-voice={isVoice(file)}
+      {...props.dragOut}
+    >
+      <button
+        type="button"
+        className="sound-play"
+        aria-label={label}
+        title={label}
+        tabIndex={tabIndex}
+        onClick={isOn ? pause : onPlay}
+      >
+        {isOn ? <Pause size={18} aria-hidden /> : <Play size={18} aria-hidden />}
+      </button>
+      <div className="file-words">
+        {!isVoice(file) && <FileName name={file.name} />}
+        <SeekBar {...props} at={playing?.at ?? 0} />
+        <div className="sound-time">
+          <span>
+            {length === null ? children : timeOf(playing?.at ?? 0, length)}
+            {isNew && (
+              <span
+                className="sound-new"
+                role="img"
+                aria-label={t.voice.isNew}
+                title={t.voice.isNew}
+              />
+            )}
+          </span>
+          {playing !== null && (
+            <button
+              type="button"
+              className="sound-speed"
+              aria-label={t.sound.speed(playing.speed)}
+              title={t.sound.speed(playing.speed)}
+              tabIndex={tabIndex}
+              onClick={changeSpeed}
+            >
+              {t.sound.times(playing.speed)}
+            </button>
+          )}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** Tells the player whether the row of its sound is on screen. */
+function useSight(row: RefObject<HTMLElement | null>, isCurrent: boolean): void {
+  useEffect(() => {
+    if (!isCurrent || row.current === null) return undefined;
+    const observer = new IntersectionObserver((seen) => {
+      usePlayer.setState({ isInSight: seen.at(-1)?.isIntersecting === true });
+    });
+    observer.observe(row.current);
+    return () => {
+      observer.disconnect();
+      usePlayer.setState({ isInSight: false });
+    };
+  }, [isCurrent, row]);
+}
+
+function titleOf(file: SoundPlayerProps['file']): string {
+  return isVoice(file) ? t.voice.title : file.name;
+}
+
+/** How long it is; once it has begun, also how far that is. */
+function timeOf(at: number, length: number): string {
+  return at === 0 ? formatLength(length) : `${formatLength(at)} / ${formatLength(length)}`;
+}
+
+function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
+  const { address, at, file, isReachable, length, onPlay } = props;
+  const style = {
+    '--played': `${length === null ? 0 : (100 * at) / length}%`,
+    ...(isVoice(file) && { '--wave': `url("${dataOf(file.preview)}")` }),
+  } as CSSProperties;
+  const go = (to: number): void => {
+    if (usePlayer.getState().address !== address) onPlay();
+    seek(Math.min(length ?? 0, Math.max(0, to)));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
+    event.preventDefault();
+    go(at + (event.key === 'ArrowLeft' ? -KEY_SECONDS : KEY_SECONDS));
+  };
+  return (
+    <div className="sound-seek" style={style}>
+      <div className="sound-bar" />
+      <input
+        type="range"
+        min={0}
+        max={length ?? 0}
+        step="any"
+        value={at}
+        disabled={length === null}
+        aria-label={t.sound.place}
+        aria-valuetext={formatLength(at)}
+        tabIndex={isReachable ? 0 : -1}
+        onChange={({ target }) => go(target.valueAsNumber)}
+        onKeyDown={onKeyDown}
+        // Dragging here seeks, and must not drag the file out.
+        draggable
+        onDragStart={(event) => {
+          event.preventDefault();
+          event.stopPropagation();
+        }}
+      />
+    </div>
+  );
+}

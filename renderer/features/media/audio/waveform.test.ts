@@ -1,0 +1,12 @@
+/** The bars of a voice message: each has the loudest moment of its share. */
+import { expect, test } from 'vitest';
+import { barsOf } from './waveform.ts';
+
+test.each([
+  ['longer than the picture', [0.1, 0.4, 0, 0.2, 0.8, 0.2], [0.5, 0.25, 1]],
+  ['shorter than the picture', [0.5, 0.25], [1, 1, 0.5]],
+  ['nearly silent', [0.0125, 0, 0.025], [0.25, 0, 0.5]],
+  ['empty', [], [0, 0, 0]],
+])('of one that is %s', (_what, levels, bars) => {
+  expect(barsOf(levels, 3)).toEqual(bars);
+});

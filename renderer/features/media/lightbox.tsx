@@ -1,0 +1,234 @@
+/** A picture or a video as large as the window. The arrows lead to the ones before and after it, and Escape back to the conversation. */
+import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } from 'lucide-react';
+import { useEffect, useId, useRef, useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import type { MessageId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { pictureBeside } from '../../store/conversation/references.ts';
+import { isText, type MessageRow } from '../../store/conversation/rows.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { addressOf } from '../../store/files/file-url.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatFull } from '../../text/dates.ts';
+import { useFocused } from '../conversation/conversation-hooks.ts';
+import { dataOf } from '../files/file-parts.tsx';
+import { useMessage } from '../message/quote.tsx';
+import { useReturnFocus } from '../../ui/return-focus.ts';
+import { useCover } from '../../ui/top-dialog.ts';
+import { type AttachmentProps, isWhole, Transfer, useFileState } from '../files/transfer.tsx';
+import { useAnimated } from './use-animation.ts';
+import { VideoPlayer } from './video.tsx';
+import { ZoomedPicture } from './zoomed-picture.tsx';
+import './lightbox.css';
+
+/** The viewer over the conversation, which leads to the pictures above and below. */
+export function ConversationViewer({ message }: { readonly message: MessageId }) {
+  const { goToMessage, openDialog } = useActions();
+  const before = useChat((state) => pictureBeside(state, message, -1));
+  const after = useChat((state) => pictureBeside(state, message, 1));
+  const close = (): void => openDialog(null);
+  return (
+    <Viewer
+      {...{ message, before, after }}
+      onShow={(other) => openDialog({ kind: 'picture', message: other })}
+      onGo={() => {
+        close();
+        goToMessage(message);
+      }}
+      onClose={close}
+    />
+  );
+}
+
+interface ViewerProps {
+  readonly message: MessageId;
+  readonly before: MessageId | null;
+  readonly after: MessageId | null;
+  readonly onShow: (message: MessageId) => void;
+  /** Shows the message in the conversation. */
+  readonly onGo: () => void;
+  readonly onClose: () => void;
+}
+
+export function Viewer(props: ViewerProps) {
+  const { after, before, message, onClose, onShow } = props;
+  const dialog = useRef<HTMLDialogElement>(null);
+  const title = useId();
+  const row = useMessage(message);
+  const { copyPictureOf } = useActions();
+  useCover(dialog);
+  useReturnFocus();
+  useEffect(() => {
+    const element = dialog.current;
+    element?.showModal();
+    // Else the first button would have a ring around it.
+    element?.focus();
+    return () => element?.close();
+  }, []);
+  const file = row && isText(row) ? row.said.file : undefined;
+  // Of a message far away nothing is known for a moment.
+  const isGone = row !== undefined && file === undefined;
+  const close = useRef(onClose);
+  close.current = onClose;
+  useEffect(() => {
+    // Its author has deleted it.
+    if (isGone) close.current();
+  }, [isGone]);
+
+  const show = (other: MessageId | null): void => {
+    if (other !== null) onShow(other);
+  };
+  const onKeyDown = ({ ctrlKey, defaultPrevented, key, metaKey, target }: KeyboardEvent): void => {
+    // There the arrows lead through the video, or move an enlarged picture.
+    if (target instanceof HTMLVideoElement || defaultPrevented) return;
+    if (key === 'ArrowLeft') show(before);
+    else if (key === 'ArrowRight') show(after);
+    else if (key === 'c' && (ctrlKey || metaKey) && file?.media === 'picture') {
+      // Selected words are copied by the system.
+      if (document.getSelection()?.isCollapsed !== false) void copyPictureOf(message);
+    }
+  };
+  return (
+    <dialog
+      ref={dialog}
+      tabIndex={-1}
+      className="viewer"
+      aria-labelledby={title}
+      onClose={onClose}
+      onKeyDown={onKeyDown}
+    >
+      {row && file !== undefined && (
+        <>
+          <ViewerHead title={title} row={row} onGo={props.onGo} onClose={onClose} />
+          <div className="viewer-picture">
+            <Shown key={message} message={message} file={file} isReachable />
+            <Turn side="before" to={before} onTurn={show} />
+            <Turn side="after" to={after} onTurn={show} />
+          </div>
+          {row.said.kind === 'text' && row.said.text !== '' && (
+            <p className="viewer-words">{row.said.text}</p>
+          )}
+        </>
+      )}
+    </dialog>
+  );
+}
+
+/** The picture or the video, or its small copy until all of it is here. */
+function Shown(props: AttachmentProps) {
+  const { file, message } = props;
+  const group = useChat(({ app }) => app.selected);
+  const state = useFileState(message, file);
+  const [isRefused, setRefused] = useState(false);
+  const words = t.files.named(t.files.media[file.media], file.name);
+  const isAnimated = useAnimated({ file, message, state });
+  const isMoving = useFocused() && isAnimated;
+  if (isWhole(state) && !isRefused && file.media === 'video') {
+    return (
+      <VideoPlayer
+        address={addressOf(group, message)}
+        isOn
+        isReachable
+        onLength={(length) => setRefused(length === 'never')}
+      />
+    );
+  }
+  if (isWhole(state) && !isRefused) {
+    return (
+      <ZoomedPicture
+        {...{ message, state, words }}
+        address={addressOf(group, message, isMoving ? ['large', 'moving'] : ['large'])}
+        onError={() => setRefused(true)}
+      />
+    );
+  }
+  return (
+    <>
+      {file.preview.length > 0 && (
+        <img className="viewer-preview" src={dataOf(file.preview)} alt={words} draggable={false} />
+      )}
+      <div className="picture-state">
+        {isRefused && <span className="transfer">{t.files.onlySavedHere}</span>}
+        {state !== undefined && !isWhole(state) && <Transfer {...props} state={state} />}
+      </div>
+    </>
+  );
+}
+
+/** Who has sent it, and what can be done with it. */
+function ViewerHead(
+  props: Pick<ViewerProps, 'onClose' | 'onGo'> & {
+    readonly row: MessageRow;
+    readonly title: string;
+  },
+) {
+  const { onClose, onGo, row, title } = props;
+  const { copyPictureOf, saveFileOf } = useActions();
+  const name = useChat(({ status }) => authorIn(status, row.author));
+  return (
+    <header className="viewer-head">
+      <div className="file-words">
+        <h2 id={title} className="file-name">
+          <bdi>{name}</bdi>
+        </h2>
+        <span className="file-size">{formatFull(row.sentAt)}</span>
+      </div>
+      {isText(row) && row.said.file?.media === 'picture' && (
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={t.files.copyPicture}
+          title={t.files.copyPicture}
+          onClick={() => void copyPictureOf(row.id)}
+        >
+          <Copy size={18} aria-hidden />
+        </button>
+      )}
+      <button type="button" className="button" onClick={() => void saveFileOf(row.id)}>
+        <ArrowDownToLine size={16} aria-hidden />
+        {t.files.save}
+      </button>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.message.show}
+        title={t.message.show}
+        onClick={onGo}
+      >
+        <MessageSquare size={18} aria-hidden />
+      </button>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.words.close}
+        title={t.words.close}
+        onClick={onClose}
+      >
+        <X size={20} aria-hidden />
+      </button>
+    </header>
+  );
+}
+
+/** Leads to the next picture on one side. */
+function Turn(props: {
+  readonly side: 'after' | 'before';
+  readonly to: MessageId | null;
+  readonly onTurn: (to: MessageId) => void;
+}) {
+  const { onTurn, side, to } = props;
+  if (to === null) return null;
+  const Icon = side === 'before' ? ChevronLeft : ChevronRight;
+  return (
+    <button
+      type="button"
+      className="icon-button viewer-turn"
+      data-side={side}
+      aria-label={t.files[side]}
+      title={t.files[side]}
+      onClick={() => onTurn(to)}
+    >
+      <Icon size={24} aria-hidden />
+    </button>
+  );
+}

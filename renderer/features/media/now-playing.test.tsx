@@ -1,0 +1,29 @@
+/** The sound that plays on while its row is out of sight. */
+import { act, cleanup, screen } from '@testing-library/react';
+import { afterEach, expect, test } from 'vitest';
+import { end, usePlayer } from './audio/player.ts';
+import { addressOf } from '../../store/files/file-url.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { changeTo, conversationOf, snapshot, textRow } from '../../testing/samples.ts';
+
+afterEach(() => {
+  cleanup();
+  end();
+});
+
+test('a sound ends when its message is deleted, and with no other one', async () => {
+  const rows = [textRow(1), textRow(2)] as const;
+  const fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
+  renderApp(fake);
+  await screen.findByRole('textbox', { name: 'Message' });
+  const song = { address: addressOf('here', rows[0].id), title: 'Song.wav', isOn: true, at: 3 };
+  act(() => usePlayer.setState({ ...song, isInSight: false }));
+  const erase = (row: (typeof rows)[number]): void =>
+    act(() => fake.emit('rows-changed', changeTo({ ...row, kind: 'erased' } as typeof row)));
+  erase(rows[1]);
+  screen.getByRole('region', { name: 'Song.wav' });
+  erase(rows[0]);
+  expect(screen.queryByRole('region', { name: 'Song.wav' })).toBeNull();
+  expect(usePlayer.getState().address).toBeNull();
+});

@@ -1,0 +1,158 @@
+/** A video in its row. It shows a frame and its length until somebody plays it. */
+import { Maximize2, Play } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { measureDuration } from './audio/duration.ts';
+import { release, takeTurn } from './audio/player.ts';
+import { addressOf } from '../../store/files/file-url.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatLength } from '../../text/duration.ts';
+import { FileLine } from '../files/file-line.tsx';
+import { dataOf, frameOf } from '../files/file-parts.tsx';
+import { isWhole, type StatedProps, Transfer } from '../files/transfer.tsx';
+import { useDragOut } from '../files/use-drag-out.ts';
+import './video.css';
+
+/** Seconds; null until they are known, and `never` if it can't be played. */
+type Length = number | 'never' | null;
+
+/** Where the frame is taken, in seconds: many videos begin in the dark. */
+const FRAME_AT = 1;
+
+/** The video that came with a message. One that can't be played is a file to save. */
+export function Video(props: StatedProps) {
+  const { file, isReachable, message, state } = props;
+  const { fetchFile, openDialog } = useActions();
+  const group = useChat(({ app }) => app.selected);
+  const [length, setLength] = useState<Length>(null);
+  /** Somebody wants to see it; if it is not here yet, it plays as soon as it is. */
+  const [isOn, setOn] = useState(false);
+  const dragOut = useDragOut(props);
+  if (length === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
+  const isHere = isWhole(state);
+  const start = (): void => {
+    setOn(true);
+    if (!isHere) void fetchFile({ message, isOn: true });
+  };
+  return (
+    <figure
+      className="picture video"
+      style={frameOf(file)}
+      aria-label={t.files.named(t.files.media.video, file.name)}
+      // While it has its controls, dragging seeks.
+      {...(!isOn && dragOut)}
+    >
+      {file.preview.length > 0 && (
+        <img className="picture-preview" src={dataOf(file.preview)} alt="" />
+      )}
+      {isHere && (
+        <VideoPlayer
+          address={addressOf(group, message)}
+          isOn={isOn}
+          isReachable={isReachable}
+          onLength={setLength}
+        />
+      )}
+      {state?.isWanted === true ? (
+        <div className="picture-state">
+          <Transfer {...props} state={state} />
+        </div>
+      ) : (
+        !(isHere && isOn) && (
+          <PlayButton
+            words={length === null ? t.files.size(file.size) : formatLength(length)}
+            isReachable={isReachable}
+            onPress={start}
+          />
+        )
+      )}
+      {isHere && (
+        <button
+          type="button"
+          className="icon-button video-large"
+          aria-label={t.files.open}
+          title={t.files.open}
+          tabIndex={isReachable ? 0 : -1}
+          onClick={() => openDialog({ kind: 'picture', message })}
+        >
+          <Maximize2 size={16} aria-hidden />
+        </button>
+      )}
+    </figure>
+  );
+}
+
+function PlayButton(props: {
+  /** How long it is, or how large. */
+  readonly words: string;
+  readonly isReachable: boolean;
+  readonly onPress: () => void;
+}) {
+  return (
+    <button
+      type="button"
+      className="video-start"
+      aria-label={t.sound.play}
+      title={t.sound.play}
+      tabIndex={props.isReachable ? 0 : -1}
+      onClick={props.onPress}
+    >
+      <span className="sound-play">
+        <Play size={20} aria-hidden />
+      </span>
+      <span className="video-words">{props.words}</span>
+    </button>
+  );
+}
+
+interface VideoPlayerProps {
+  readonly address: string;
+  /** It plays, and has buttons. */
+  readonly isOn: boolean;
+  readonly isReachable: boolean;
+  readonly onLength: (length: Length) => void;
+}
+
+export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlayerProps) {
+  const player = useRef<HTMLVideoElement>(null);
+  useEffect(() => {
+    const video = player.current;
+    return () => {
+      if (video !== null) release(video);
+    };
+  }, []);
+  useEffect(() => {
+    const video = player.current;
+    if (!isOn || video === null) return;
+    video.currentTime = 0;
+    // If it can't be played, it says so.
+    video.play().catch(() => undefined);
+    video.focus();
+  }, [isOn]);
+  return (
+    // There are no subtitles for what people send each other.
+    // oxlint-disable-next-line jsx-a11y/media-has-caption
+    <video
+      ref={player}
+      src={address}
+      preload="metadata"
+      controls={isOn}
+      controlsList="nodownload"
+      disablePictureInPicture
+      tabIndex={isOn && isReachable ? 0 : -1}
+      onLoadedMetadata={({ currentTarget: video }) => {
+        // Chromium skips a video track that it can't decode, and would play the sound under a black box.
+        if (video.videoWidth === 0) {
+          onLength('never');
+          return;
+        }
+        measureDuration(video, (seconds) => {
+          onLength(seconds);
+          if (!video.controls) video.currentTime = Math.min(FRAME_AT, seconds / 2);
+        });
+      }}
+      onPlay={({ currentTarget }) => takeTurn(currentTarget)}
+      onError={() => onLength('never')}
+    />
+  );
+}

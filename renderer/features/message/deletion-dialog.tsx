@@ -1,0 +1,41 @@
+/** Asks before messages are deleted: there is no way back, for anybody. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { isChangeable } from '../../store/conversation/references.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+
+export function DeletionDialog(props: {
+  /** Those that this user can't delete stay. */
+  readonly messages: readonly TextRow[];
+  readonly onDelete?: () => void;
+  readonly onClose: () => void;
+}) {
+  const { messages, onClose, onDelete } = props;
+  const { deleteMessage } = useActions();
+  const status = useChat((state) => state.status);
+  const own = messages.filter((message) => isChangeable(status, message));
+  const others = messages.length - own.length;
+  return (
+    <Dialog title={t.deletion.title(own.length, messages.length)} onClose={onClose}>
+      <p>{t.deletion.words(own.length)}</p>
+      {others > 0 && <p>{t.deletion.others(others)}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {t.deletion.keep}
+        </button>
+        <button
+          type="button"
+          className="button button-alarm"
+          onClick={() => {
+            for (const { id } of own) void deleteMessage({ message: id });
+            onClose();
+            onDelete?.();
+          }}
+        >
+          {t.deletion.delete}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,99 @@
+/** Ticks and notes say only what is true: of files, of reading, and of messages that come late. */
+import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import type { Snapshot } from '../../../shared/ipc/contract.ts';
+import type { FileState } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  conversationOf,
+  keyOf,
+  SAMPLE_NOW,
+  snapshot,
+  status,
+  textRow,
+  waitingMessage,
+} from '../../testing/samples.ts';
+import { formatTime } from '../../text/dates.ts';
+
+afterEach(cleanup);
+
+const file = {
+  digest: 'd',
+  size: 9,
+  media: 'file',
+  name: 'film.mkv',
+  width: 0,
+  height: 0,
+  preview: new Uint8Array(0),
+} as const;
+const whole: FileState = {
+  ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
+  ...{ isWanted: false, isHeldBack: false, isHeard: true, isUndelivered: false },
+};
+/** Ann is this user, Ben (2) is away, and Chiara (3) is here. */
+const benIsAway = status({ peers: status().peers.filter(({ id }) => id !== 2) });
+
+function show(rows: readonly Row[], state: FileState, part: Partial<Snapshot> = {}) {
+  const conversation = conversationOf(rows);
+  const fake = createFakeBridge({
+    snapshot: snapshot({ conversation, status: benIsAway, ...part }),
+  });
+  renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
+  return fake;
+}
+
+test('a message is ticked only once somebody else has its file, and its details say who', async () => {
+  const fake = show([textRow(1, { author: keyOf(1), file })], { ...whole, isUndelivered: true });
+  const line = await screen.findByRole('article');
+  const tick = (): string | null | undefined =>
+    line.querySelector('.tick')?.getAttribute('data-tick');
+  await waitFor(() => expect(tick()).toBe('waits'));
+  expect(line.textContent).toContain(t.delivery.fileOnlyHere.note);
+  act(() => fake.emit('file-changed', { ...whole, holders: [keyOf(3)] }));
+  expect(tick()).toBe('arrived');
+  await userEvent.pointer({ keys: '[MouseRight]', target: line });
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+  const holders = (await screen.findByText(t.delivery.holders)).nextElementSibling;
+  expect(holders?.textContent).toContain(t.and(['Chiara', t.words.you]));
+});
+
+test('a missing file names the member whose return it waits for', async () => {
+  const missing = { ...whole, here: 0, isWanted: true, holders: [keyOf(2)] };
+  const fake = show([textRow(1, { file })], missing);
+  await screen.findByText(t.delivery.waitsFor('Ben Okafor'));
+  act(() => fake.emit('file-changed', { ...missing, holders: [] }));
+  expect(screen.getByText(t.files.nobody)).toBeDefined();
+});
+
+test('a file that is here stays so when the conversation is loaded anew under its row', async () => {
+  const rows = [textRow(1, { file })];
+  const fake = show(rows, whole);
+  await screen.findByRole('button', { name: t.files.save });
+  fake.answers.snapshot = snapshot({ conversation: conversationOf([...rows, textRow(2)]) });
+  act(() => fake.emit('phase-changed', snapshot().phase));
+  await screen.findByText('message 2');
+  await screen.findByRole('button', { name: t.files.save });
+});
+
+test('somebody who is away has not read everything while a message waits for them', async () => {
+  const presence = { ...snapshot().presence, readTo: { [keyOf(2)]: 1 } };
+  const fake = show([textRow(1)], whole, { presence });
+  await screen.findByText(new RegExp(t.people.hasReadAll));
+  act(() => fake.emit('message-accepted', waitingMessage('Are you there?')));
+  await screen.findByText(new RegExp(t.people.hasReadSome));
+  expect(screen.queryByText(new RegExp(t.people.hasReadAll))).toBe(null);
+});
+
+test('a message that has come late says when, also right behind one that came in time', async () => {
+  const arrivedAt = SAMPLE_NOW + 3_600_000;
+  show([textRow(1), textRow(2, { arrivedAt })], whole);
+  const [first, second] = (await screen.findAllByRole('article')) as [HTMLElement, HTMLElement];
+  const words = t.delivery.arrived(formatTime(arrivedAt));
+  expect(within(first).queryByText(words)).toBe(null);
+  expect(within(second).getByText(words)).toBeDefined();
+  expect(second.getAttribute('aria-label')).toContain(words);
+});

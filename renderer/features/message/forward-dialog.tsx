@@ -1,0 +1,82 @@
+/** In which group shall this be said, too? It then shows that group, where everybody sees what has become of it. */
+import { useRef, useState } from 'react';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { SendOutcome } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Forwarded } from '../../store/chat-state.ts';
+import { groupsFor, type Offer } from '../shell/palette-items.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Chooser } from '../../ui/combobox.tsx';
+import { isWhole } from '../files/transfer.tsx';
+
+export function ForwardDialog(props: {
+  readonly messages: readonly Forwarded[];
+  readonly onClose: () => void;
+}) {
+  const { messages, onClose } = props;
+  const { getFile, selectGroup } = useActions();
+  const [error, setError] = useState<string | null>(null);
+  const forward = useForwarding();
+  const isBusy = useRef(false);
+  /** How many of them each group has got. If one is refused, the next attempt goes on there. */
+  const arrived = useRef(new Map<GroupRef, number>());
+  const state = useChat((now) => now);
+
+  async function forwardTo(offer: Offer): Promise<void> {
+    if (offer.kind !== 'group' || isBusy.current) return;
+    isBusy.current = true;
+    const { group } = offer;
+    const before = arrived.current.get(group) ?? 0;
+    const refusal = await forwardAll(messages.slice(before), group);
+    isBusy.current = false;
+    setError(refusal);
+    if (refusal !== null) return;
+    onClose();
+    void selectGroup({ group });
+  }
+
+  /** Each waits for the one before it, so that they keep their order. Answers why not all could be sent. */
+  async function forwardAll(rest: readonly Forwarded[], group: GroupRef): Promise<string | null> {
+    // First, so that none is sent without the others.
+    const files = rest.flatMap(({ file }) => file ?? []);
+    const states = await Promise.all(files.map((message) => getFile({ message })));
+    const missing = states.filter((file) => file !== null && !isWhole(file));
+    if (missing.length > 0) return t.forwarding.notHere(missing.length);
+    for (const message of rest) {
+      const said = await forward(message, group);
+      if (!said.ok) return said.error.message;
+      arrived.current.set(group, (arrived.current.get(group) ?? 0) + 1);
+    }
+    return null;
+  }
+
+  return (
+    <Chooser
+      title={t.forwarding.title}
+      placeholder={
+        messages.length > 1 ? t.forwarding.several(messages.length) : t.forwarding.placeholder
+      }
+      offersFor={(typed) => groupsFor(state, typed)}
+      onChoose={(offer) => void forwardTo(offer)}
+      onClose={onClose}
+      error={error}
+    />
+  );
+}
+
+/** Says a message of the selected group in another one. */
+function useForwarding(): (message: Forwarded, group: GroupRef) => Promise<SendOutcome> {
+  const { addLinkPreview, forwardFile, forwardText } = useActions();
+  const from = useChat(({ app }) => app.selected);
+  return async ({ file, linkPreview, text }, group) => {
+    const said =
+      file === null || from === null
+        ? await forwardText({ group, text })
+        : await forwardFile({ from, message: file, to: group, text });
+    if (said.ok && linkPreview !== null) {
+      // It goes along as it came: nobody asks the site again.
+      void addLinkPreview({ group, message: said.value, preview: linkPreview });
+    }
+    return said;
+  };
+}

@@ -1,0 +1,62 @@
+/**
+ * What can be done with a message at once. The buttons stand over the row that has the pointer or the focus.
+ */
+import { CornerUpLeft, Ellipsis, SmilePlus } from 'lucide-react';
+import { useLayoutEffect } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { canSpeak } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isInClosedTopic } from '../../store/topics.ts';
+import { useMessagePopups } from './message-popups.tsx';
+import './message-actions.css';
+
+export function MessageActions({ message }: { readonly message: TextRow }) {
+  const { aimAt } = useActions();
+  const { closeBeside, open } = useMessagePopups();
+  const isAnswerable = useChat(({ status }) => canSpeak(status));
+  const isClosed = useChat(isInClosedTopic);
+  const { id } = message;
+  // What stands beside a button would jump to the corner of the window when the row is scrolled away. It closes before
+  // anybody sees that.
+  useLayoutEffect(() => () => closeBeside(id), [closeBeside, id]);
+  return (
+    <div className="row-actions" role="group" aria-label={t.message.actions}>
+      {isAnswerable && (
+        <>
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={t.message.react}
+            title={t.message.react}
+            aria-haspopup="dialog"
+            onClick={({ currentTarget }) => open({ kind: 'emoji', message, anchor: currentTarget })}
+          >
+            <SmilePlus size={16} aria-hidden />
+          </button>
+          {!isClosed && (
+            <button
+              type="button"
+              className="icon-button"
+              aria-label={t.message.reply}
+              title={t.message.reply}
+              onClick={() => aimAt({ kind: 'reply', message: message.id })}
+            >
+              <CornerUpLeft size={16} aria-hidden />
+            </button>
+          )}
+        </>
+      )}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.message.moreActions}
+        title={t.words.more}
+        aria-haspopup="menu"
+        onClick={({ currentTarget }) => open({ kind: 'menu', message, anchor: currentTarget })}
+      >
+        <Ellipsis size={16} aria-hidden />
+      </button>
+    </div>
+  );
+}

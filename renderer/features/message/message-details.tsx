@@ -1,0 +1,138 @@
+/** What is known of one message: when it was written and final, who has stored it, and what it said before. */
+import { Eye } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { MessageDetails as Details, Version } from '../../../shared/ipc/contract.ts';
+import { isThere, type PeerKey } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { holdersOf, readersOf } from '../../store/conversation/holders.ts';
+import { versionsOf } from '../../store/conversation/references.ts';
+import type { MessageRow } from '../../store/conversation/rows.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatFull } from '../../text/dates.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Sentence } from '../../ui/rich-sentence.tsx';
+import './message-details.css';
+
+export function MessageDetails(props: {
+  readonly message: MessageRow;
+  readonly onClose: () => void;
+}) {
+  const { message, onClose } = props;
+  const { author, id, said, sentAt, seq } = message;
+  const { watchProtocol } = useActions();
+  const details = useDetails(id);
+  const conversation = useChat((state) => state.conversation);
+  const status = useChat((state) => state.status);
+  const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
+  const presence = useChat((state) => state.presence);
+  const { lacking, stored } = holdersOf({ presence, status }, message);
+  const namesOf = (keys: readonly PeerKey[]): readonly string[] =>
+    keys.map((key) => (key === status?.key ? t.words.you : authorIn(status, key)));
+  const readers = readersOf({ presence, status }, message);
+  return (
+    <Dialog title={t.about.title} onClose={onClose}>
+      <dl className="message-facts">
+        <dt>{t.about.written}</dt>
+        <dd>
+          <Sentence
+            of={t.about.writtenAt(formatFull(sentAt), <bdi>{authorIn(status, author)}</bdi>)}
+          />
+        </dd>
+        <dt>{t.about.number}</dt>
+        <dd>{seq === null ? t.about.noNumber : t.about.numberIs(seq)}</dd>
+        {seq !== null && (
+          <>
+            <dt>{t.about.final}</dt>
+            <dd>{describeFinal(details)}</dd>
+          </>
+        )}
+        <dt>{t.about.storedBy}</dt>
+        <dd>{t.and(namesOf(stored))}</dd>
+        {lacking.length > 0 && (
+          <>
+            <dt>{t.about.notYetBy}</dt>
+            <dd>
+              <Sentence of={t.about.asFarAsHeard(t.and(namesOf(lacking)))} />
+            </dd>
+          </>
+        )}
+        {said.kind === 'text' && said.file !== undefined && (
+          <FileHolders digest={said.file.digest} />
+        )}
+        {readers.length > 0 && (
+          <>
+            <dt>{t.about.readBy}</dt>
+            <dd>{t.and(readers)}</dd>
+          </>
+        )}
+      </dl>
+      <button type="button" className="button" onClick={() => void watchProtocol({ message: id })}>
+        <Eye size={16} aria-hidden />
+        {t.about.watch}
+      </button>
+      {earlier.length > 0 && <EarlierTexts versions={earlier} />}
+    </Dialog>
+  );
+}
+
+/** The app asks those who are here when the details open. */
+function FileHolders({ digest }: { readonly digest: string }) {
+  const status = useChat((state) => state.status);
+  const file = useChat(({ files }) => files.get(digest));
+  if (file === undefined) return null;
+  const gone = (status?.members ?? []).filter((member) => !isThere(member));
+  const others = file.holders.filter((holder) => !gone.some(({ key }) => key === holder));
+  const names = others.map((key) => authorIn(status, key));
+  if (file.here === file.size) names.push(t.words.you);
+  return (
+    <>
+      <dt>{t.delivery.holders}</dt>
+      <dd>
+        <Sentence
+          of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
+        />
+      </dd>
+    </>
+  );
+}
+
+function EarlierTexts({ versions }: { readonly versions: readonly Version[] }) {
+  return (
+    <section aria-label={t.about.earlierTexts}>
+      <h3 className="section-title">{t.about.saidBefore}</h3>
+      <ol className="versions">
+        {versions.map((version, index) => (
+          // A text never moves: later ones come behind it.
+          // oxlint-disable-next-line react/no-array-index-key
+          <li key={index}>
+            <time>{formatFull(version.sentAt)}</time>
+            <p>{version.text}</p>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Null before they have come, and for a message that is not final. */
+function useDetails(id: string): Details | null {
+  const { getDetails } = useActions();
+  const [details, setDetails] = useState<Details | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    void getDetails({ message: id }).then((found) => {
+      if (isWanted) setDetails(found);
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [getDetails, id]);
+  return details;
+}
+
+function describeFinal(details: Details | null): string {
+  if (details === null) return '…';
+  const { finalAt } = details;
+  return finalAt === null ? t.about.finalEarlier : t.about.finalSince(formatFull(finalAt));
+}

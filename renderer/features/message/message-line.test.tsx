@@ -1,0 +1,276 @@
+/** What people do with messages: answer, react, edit, mention, refer. */
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { FEATURE } from '../../../shared/features.ts';
+import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  changeTo,
+  conversationOf,
+  groupCard,
+  keyOf,
+  snapshot,
+  status,
+  textRow,
+  textRows,
+  waitingMessage,
+} from '../../testing/samples.ts';
+
+const ID = '01890a5d-ac96-774b-bcce-b302099a8057';
+const reactions = [{ emoji: '👍', by: [keyOf(2), keyOf(3)] }];
+const rows = [
+  textRow(1, { id: 'm41', seq: 41, text: 'Who drives?', reactions }),
+  textRow(2, { id: 'm42', seq: 42, text: 'I do', author: keyOf(1), re: 'm41' }),
+  textRow(3, {
+    id: 'm43',
+    seq: 43,
+    text: 'See #42, @Ann',
+    mentions: [{ name: 'Ann', who: keyOf(1) }],
+    re: ID,
+  }),
+];
+
+let fake: FakeBridge;
+
+beforeEach(() => {
+  const far = [textRow(3, { id: ID, text: 'Long ago', author: keyOf(3) })];
+  fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }), far });
+  renderApp(fake);
+});
+
+afterEach(cleanup);
+
+function asked(name: string): readonly unknown[] {
+  return fake.requests.filter((request) => request.name === name).map((request) => request.args);
+}
+
+async function lineOf(text: string | RegExp): Promise<HTMLElement> {
+  const found = await screen.findByText(text, { selector: '.text *' });
+  return found.closest('article') ?? found;
+}
+
+async function press(name: string, within_: HTMLElement = document.body): Promise<void> {
+  await userEvent.click(within(within_).getByRole('button', { name }));
+}
+
+function composer(): HTMLTextAreaElement {
+  return screen.getByRole('textbox', { name: 'Message' });
+}
+
+test('the tick of one’s own message says who has read it so far', async () => {
+  act(() => fake.emit('presence-changed', { ...snapshot().presence, readTo: { [keyOf(3)]: 42 } }));
+  const line = await lineOf('I do');
+  await userEvent.hover(line);
+  expect(within(line).getByTitle(/^Read by Chiara\./)).toBeDefined();
+});
+
+test('a message without a number has a tick if it is one’s own and others have it, and else no sign', async () => {
+  cleanup();
+  const waiting = [
+    waitingMessage('Theirs', { n: 1, author: keyOf(2) }),
+    waitingMessage('Mine', { n: 2 }),
+    waitingMessage('Just typed'),
+  ];
+  const now = status({ established: false });
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: now, waiting }) }));
+  const signsOf = async (text: string) => {
+    const place = (await lineOf(text)).querySelector('.row-number');
+    return [place?.querySelector('svg')?.dataset['tick'], place?.textContent];
+  };
+  expect(await signsOf('Theirs')).toEqual([undefined, '']);
+  expect(await signsOf('Mine')).toEqual(['arrived', '']);
+  expect(await signsOf('Just typed')).toEqual(['waits', 'sending']);
+});
+
+test('the signs beside messages are explained on somebody’s first day alone', async () => {
+  await lineOf('I do');
+  const newest = { author: 'Ann', isSelf: true, text: 'I do', sentAt: 1 };
+  const join = (joinedAt: number) =>
+    fake.change(appView({ groups: [groupCard({ newest, joinedAt })] }));
+  act(() => join(1));
+  expect(screen.queryByText(/A message has the same number for everybody/)).toBeNull();
+  act(() => join(Date.now()));
+  screen.getByText(/A message has the same number for everybody/);
+});
+
+test('a right click offers everything that can be done with a message', async () => {
+  const line = await lineOf('I do');
+  await userEvent.pointer({ keys: '[MouseRight]', target: line });
+  const offered = screen.getAllByRole('menuitem').map((item) => item.textContent);
+  expect(offered).toEqual(
+    expect.arrayContaining(['Reply', 'React', 'Edit', 'Copy text', 'Delete…']),
+  );
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Reply' }));
+  expect(document.activeElement).toBe(composer());
+});
+
+test.each([
+  ['whom an admin has removed', { removed: true, removedBy: keyOf(2) } as const, false, 'final'],
+  ['whose history differs', {}, true, 'doubtful'],
+])('somebody %s is promised nothing that needs the others', async (_, part, diverged, state) => {
+  cleanup();
+  const members = status().members.map((one) => (one.id === 1 ? { ...one, ...part } : one));
+  // When Ben was heard last he had no message yet.
+  const presence = { ...snapshot().presence, lastSeen: { [keyOf(2)]: { at: 1, storedTo: 40 } } };
+  fake = createFakeBridge({
+    snapshot: snapshot({
+      conversation: conversationOf(rows),
+      waiting: [waitingMessage('Too late')],
+      status: status({ members, diverged, peers: [], leader: null, established: false }),
+      presence,
+    }),
+  });
+  renderApp(fake);
+  const line = await lineOf('I do');
+  expect(line.dataset).toMatchObject({ state, heldBack: 'false' });
+  expect((await lineOf('Too late')).getAttribute('aria-label')).toMatch(/, has no number$/);
+  await userEvent.hover(line);
+  const actions = within(line).getByRole('group', { name: 'Actions' });
+  expect(within(actions).getAllByRole('button')).toHaveLength(1);
+  await userEvent.pointer({ keys: '[MouseRight]', target: line });
+  const offered = screen.getAllByRole('menuitem').map((item) => item.textContent);
+  expect(offered).toEqual(['Copy text', 'Copy number #42', 'Select', 'Details']);
+  await userEvent.click(screen.getByRole('button', { name: /^👍/ }));
+  expect(asked('react')).toEqual([]);
+});
+
+test('what is open for a message closes when its author deletes it', async () => {
+  const line = await lineOf('Who drives?');
+  await userEvent.hover(line);
+  await press('More actions', line);
+  expect(screen.getByRole('menu')).toBeDefined();
+  const deletion = waitingMessage('', {
+    said: { kind: 'deletion', message: 'm41' },
+    author: keyOf(2),
+    n: 44,
+  });
+  act(() => fake.emit('message-ordered', deletion));
+  expect(screen.queryByRole('menu')).toBeNull();
+});
+
+test('an admin hides what somebody else has said, and hears who goes on seeing it', async () => {
+  const members = status().members.map((one) => ({
+    ...one,
+    ...(one.id === 1 && { admin: true as const }),
+    ...(one.id !== 3 && { features: 1 << FEATURE.hidings }),
+  }));
+  await lineOf('Who drives?');
+  act(() => fake.emit('status-changed', status({ members })));
+  await userEvent.pointer({ keys: '[MouseRight]', target: await lineOf('Who drives?') });
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Hide for everybody…' }));
+  const dialog = screen.getByRole('dialog', { name: 'Hide this message?' });
+  expect(dialog.textContent).toMatch(/until Ben Okafor deletes it.*Chiara has an older Lockstep/);
+  await userEvent.click(within(dialog).getByRole('button', { name: 'Hide for everybody' }));
+  expect(asked('hideMessage')).toEqual([{ group: 'here', message: 'm41', isHidden: true }]);
+  const { text: _, ...row } = rows[0] as (typeof rows)[0] & { text: string };
+  act(() => fake.emit('rows-changed', changeTo({ ...row, kind: 'hidden', by: keyOf(1) } as never)));
+  expect(screen.queryAllByText(/Who drives/)).toEqual([]);
+  expect(screen.getAllByText(/Hidden by Ann/)).not.toHaveLength(0);
+  await press('Show again');
+  expect(asked('hideMessage')[1]).toMatchObject({ isHidden: false });
+});
+
+test('what stands beside a message closes when the message is scrolled away', async () => {
+  const line = await lineOf('Who drives?');
+  await userEvent.hover(line);
+  await press('React', line);
+  expect(screen.getByRole('dialog', { name: 'React with' })).toBeDefined();
+  act(() => fake.emit('rows-changed', changeTo(...textRows(4, 104))));
+  const log = screen.getByRole('log', { name: 'Conversation' });
+  log.scrollTop = 2_500;
+  fireEvent.scroll(log);
+  await waitFor(() => expect(line.isConnected).toBe(false));
+  expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('an answer quotes its message, wherever that is, and leads there', async () => {
+  const line = await lineOf('Who drives?');
+  await userEvent.hover(line);
+  await press('Reply', line);
+  const form = screen.getByRole('form', { name: 'Write a message' });
+  expect(
+    within(form).getByRole('button', { name: 'Answers Ben Okafor Who drives?' }),
+  ).toBeDefined();
+  await userEvent.type(composer(), 'We walk{Enter}');
+  expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'We walk', re: 'm41' }]);
+  expect(within(form).queryByText('Who drives?')).toBeNull();
+  expect((await lineOf('We walk')).querySelector('.quote')?.textContent).toContain('Who drives?');
+  // One that lies far up is asked for, once.
+  expect(asked('findMessages')).toEqual([{ group: 'here', messages: [ID] }]);
+  await press('Answers Chiara Long ago');
+  expect(asked('findPlace')).toEqual([{ group: 'here', seq: 3 }]);
+  act(() =>
+    fake.emit('rows-changed', changeTo({ ...rows[0], kind: 'erased' } as (typeof rows)[0])),
+  );
+  expect(screen.getAllByRole('button', { name: /Deleted message$/ })).not.toHaveLength(0);
+});
+
+test('a click on an emoji adds one’s own, and another one takes it back', async () => {
+  await lineOf('Who drives?');
+  const emoji = screen.getByRole('button', { name: '👍 2 from Ben Okafor and Chiara' });
+  await userEvent.click(emoji);
+  expect(asked('react')).toEqual([{ group: 'here', message: 'm41', emoji: '👍', isOn: true }]);
+  const said = { kind: 'reaction', message: 'm41', emoji: '👍', isOn: true } as const;
+  act(() => fake.emit('message-accepted', waitingMessage('', { said })));
+  expect(emoji.textContent).toBe('👍 3 from Ben Okafor, Chiara and you');
+  await userEvent.click(emoji);
+  expect(asked('react')[1]).toMatchObject({ isOn: false });
+  const line = await lineOf('I do');
+  await userEvent.hover(line);
+  await press('React', line);
+  await userEvent.click(await screen.findByRole('button', { name: '🎉' }));
+  expect(asked('react')[2]).toMatchObject({ message: 'm42', emoji: '🎉', isOn: true });
+});
+
+test('the arrow in an empty composer edits the last own message, and the draft stays', async () => {
+  await lineOf('I do');
+  await userEvent.type(composer(), '{ArrowUp}');
+  expect(composer().value).toBe('I do');
+  await userEvent.type(composer(), ' not{Enter}');
+  expect(asked('editMessage')).toEqual([{ group: 'here', message: 'm42', text: 'I do not' }]);
+  expect(composer().value).toBe('');
+  expect(asked('saveDraft')).toEqual([]);
+  const said = { kind: 'edit', message: 'm42', text: 'I do not' } as const;
+  act(() => fake.emit('message-accepted', waitingMessage('', { said })));
+  const line = await lineOf('I do not');
+  await press('edited', line);
+  const dialog = within(await screen.findByRole('dialog', { name: 'About this message' }));
+  expect(dialog.getByText(/^#42, for everybody/)).toBeDefined();
+});
+
+test('an answer that was begun before a restart is an answer after it, and so is an edit', async () => {
+  const line = await lineOf('Who drives?');
+  await userEvent.hover(line);
+  await press('Reply', line);
+  const reply = { kind: 'reply', message: 'm41' } as const;
+  await waitFor(() => expect(asked('saveAim')).toEqual([{ group: 'here', aim: reply }]));
+  const edit = { kind: 'edit', message: 'm42', text: 'I do', typed: 'I do n' } as const;
+  for (const aim of [reply, edit]) {
+    cleanup();
+    const kept = { conversation: conversationOf(rows), draft: 'We wa', aim };
+    fake = createFakeBridge({ snapshot: snapshot(kept) });
+    renderApp(fake);
+    await lineOf('Who drives?');
+    await userEvent.type(composer(), aim === reply ? 'lk{Enter}' : 'ot{Enter}');
+    expect(asked('saveAim').at(-1)).toEqual({ group: 'here', aim: null });
+    if (aim === reply) expect(asked('sendMessage')).toMatchObject([{ text: 'We walk', re: 'm41' }]);
+    else expect(asked('editMessage')).toMatchObject([{ message: 'm42', text: 'I do not' }]);
+  }
+});
+
+test('names are completed behind an @, and numbers lead to their messages', async () => {
+  await lineOf(/^See/);
+  await userEvent.type(composer(), 'Yes, @oka');
+  const names = within(screen.getByRole('listbox', { name: 'Names' }));
+  expect(names.getAllByRole('option', { name: '@Ben Okafor' })).toHaveLength(1);
+  await userEvent.keyboard('{Enter}');
+  expect(composer().value).toBe('Yes, @Ben Okafor ');
+  await userEvent.keyboard('and @al');
+  expect(names.getByRole('option').textContent).toMatch(/^@all/);
+  await userEvent.keyboard('{Escape}{Enter}');
+  expect(asked('sendMessage')).toMatchObject([{ text: 'Yes, @Ben Okafor and @al' }]);
+  await userEvent.click(screen.getByRole('link', { name: '#42' }));
+  expect(asked('findPlace')).toEqual([{ group: 'here', seq: 42 }]);
+});

@@ -1,0 +1,377 @@
+/**
+ * A message: who said what, what it answers, and what came of it. The number stands at the right; how settled a message
+ * is shows there in a word, a tooltip and words for screen readers, and never changes a row's height.
+ */
+import { TriangleAlert } from 'lucide-react';
+import { memo, useState } from 'react';
+import type { CSSProperties, FocusEvent, KeyboardEvent, MouseEvent } from 'react';
+import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Tile } from '../../store/conversation/albums.ts';
+import { readersOf } from '../../store/conversation/holders.ts';
+import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
+import { authorIn, canSpeak, isAdmin } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
+import { MessageText } from '../../text/message-text.tsx';
+import { AttachedFile } from '../files/attachment.tsx';
+import { Avatar } from '../../ui/avatar.tsx';
+import { ChoiceBox } from '../conversation/selection-checkbox.tsx';
+import { LinkCard } from './link-preview.tsx';
+import { ListCard } from '../lists/list-card.tsx';
+import { MessageActions } from './message-actions.tsx';
+import { placeOf, useMessagePopups } from './message-popups.tsx';
+import { Quote } from './quote.tsx';
+import { Reactions } from './reactions.tsx';
+import { RowNumber, type Tick } from '../conversation/row-number.tsx';
+import { Sentence } from '../../ui/rich-sentence.tsx';
+import { TopicLabel } from '../topics/topic-parts.tsx';
+import { useGap } from '../conversation/use-gap.ts';
+import '../files/album.css';
+
+type MessageLineProps = MessageRow &
+  Tile & {
+    readonly name: string;
+    readonly colour: number;
+    /** It was written on another day than it stands under. */
+    readonly isLate: boolean;
+    /** Start of the present day. With it the times change, too: the computer may be in another time zone now. */
+    readonly today: number;
+    readonly self: PersonKey;
+    /** The number of the row above; null if that has none, or is not loaded. */
+    readonly seqAbove: Seq | null;
+    /** The people that the message waits for; empty where nobody is named. */
+    readonly awaited: string;
+    /** One's own message, which nobody else has yet. */
+    readonly isHeldBack: boolean;
+    /** One's own message, whose file nobody else has had yet. */
+    readonly isUndelivered: boolean;
+    /** How often its file was damaged and has become whole again. */
+    readonly repairs: number;
+    /** One's own message, which everybody has read. */
+    readonly isRead: boolean;
+    /** First of a group of an author's rows: it carries the name. */
+    readonly first: boolean;
+    readonly isLast: boolean;
+    readonly unfolded: boolean;
+    readonly onToggle: (id: string) => void;
+  };
+
+export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
+  const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
+  const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
+  const written = formatFull(sentAt);
+  const arrived = describeArrival(props);
+  const { isActive: isBusy, ...signs } = useActive(id);
+  // Only the tooltip names them, so the other rows are spared the work.
+  const readers = useChat((chat) =>
+    isBusy && author === self ? t.and(readersOf(chat, props)) : '',
+  );
+  const words = describeState(props, readers);
+  const gap = useGap(props.seqAbove, seq, isBusy);
+  const { choose } = useActions();
+  const isChosen = useChat(({ choice }) => choice?.messages.has(id));
+  const isChoosing = isChosen !== undefined;
+  const isActive = isBusy && !isChoosing;
+  const { open } = useMessagePopups();
+  return (
+    <article
+      className="row row-message"
+      aria-label={[name, time, arrived, words.short].filter((part) => part !== '').join(', ')}
+      data-seq={seq ?? undefined}
+      data-state={state}
+      data-message={id}
+      data-author={author}
+      data-first={first}
+      data-late={isLate}
+      data-held-back={props.isHeldBack}
+      data-undelivered={waitsForFile(props)}
+      data-tile={columns > 1}
+      data-open={props.isOpen}
+      data-chosen={isText(props) ? isChosen : undefined}
+      style={columns > 1 ? placeIn(props) : undefined}
+      // The newest is reached by the keyboard, the others from there with the arrows: what can be done with a message
+      // stands in it.
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+      tabIndex={props.isLast ? 0 : -1}
+      onKeyDown={moveToNeighbour}
+      onClickCapture={(event) => {
+        if (!isChoosing || isBox(event.target)) return;
+        // Neither links nor pictures open meanwhile.
+        event.preventDefault();
+        event.stopPropagation();
+        if (isText(props)) choose(id, event.shiftKey);
+        boxIn(event.currentTarget)?.focus({ preventScroll: true });
+      }}
+      onContextMenu={(event) => {
+        if (!isText(props) || isForSystem(event)) return;
+        event.preventDefault();
+        if (!isChoosing) open({ kind: 'menu', message: props, anchor: placeOf(event) });
+      }}
+      {...signs}
+    >
+      <RowNumber
+        text={words.place}
+        gap={gap}
+        note={words.note}
+        title={`${words.long}\n${written}`}
+        tick={author === self ? tickOf(props) : null}
+      />
+      {isChoosing && isText(props) ? (
+        <ChoiceBox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
+      ) : (
+        first && <Avatar name={name} colour={props.colour} size="large" />
+      )}
+      {first && <MessageHead {...props} time={time} written={written} isActive={isActive} />}
+      <MessageBody {...props} isActive={isActive} />
+      {isActive && isText(props) && <MessageActions message={props} />}
+    </article>
+  );
+});
+
+function MessageHead(
+  props: MessageLineProps & {
+    readonly time: string;
+    readonly written: string;
+    readonly isActive: boolean;
+  },
+) {
+  const { isActive, name, sentAt, time, topic, written } = props;
+  return (
+    <header className="row-head">
+      <bdi className="row-author">{name}</bdi>
+      <time className="row-time" dateTime={isoTime(sentAt)} title={written}>
+        {time}
+      </time>
+      {props.arrivedAt !== undefined && (
+        <span className="row-arrived">{describeArrival(props)}</span>
+      )}
+      {topic !== undefined && <TopicLabel topic={topic} isReachable={isActive} />}
+    </header>
+  );
+}
+
+/** Empty for a message that has come in time. */
+function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string {
+  return arrivedAt === undefined ? '' : t.delivery.arrived(formatArrival(arrivedAt, sentAt, today));
+}
+
+/** For album.css. */
+function placeIn({ column, columns }: Tile): CSSProperties {
+  return { '--column': column, '--columns': columns } as CSSProperties;
+}
+
+/** The keyboard reaches what is in it once it has reached the message. */
+function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
+  switch (props.said.kind) {
+    case 'text':
+      return <TextBody {...props} said={props.said} />;
+    case 'hidden':
+      return <HiddenBody message={props.id} by={props.said.by} />;
+    case 'erased':
+    case 'unknown':
+      return (
+        <div className="row-body">
+          <p className="row-flaw">{t.rows[props.said.kind]}</p>
+        </div>
+      );
+  }
+}
+
+/** Only who has hidden it. Admins can show it again. */
+function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message: MessageId }) {
+  const { hideMessage } = useActions();
+  const name = useChat(({ status }) => authorIn(status, by));
+  const mayShow = useChat(({ status }) => canSpeak(status) && isAdmin(status));
+  return (
+    <div className="row-body">
+      <p className="row-flaw">
+        {t.rows.hidden(name)}
+        {mayShow && (
+          <button
+            type="button"
+            className="link-button"
+            onClick={() => void hideMessage({ message, isHidden: false })}
+          >
+            {t.hiding.showAgain}
+          </button>
+        )}
+      </p>
+    </div>
+  );
+}
+
+function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boolean }) {
+  const { id, isActive, name, said } = props;
+  const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = said;
+  const { open } = useMessagePopups();
+  return (
+    <div className="row-body">
+      {re !== undefined && <Quote id={re} isReachable={isActive} />}
+      {file !== undefined && (
+        // A picture or a player that has failed on damaged bytes begins anew.
+        <AttachedFile
+          key={props.repairs}
+          message={id}
+          file={file}
+          isReachable={isActive}
+          isTile={props.columns > 1}
+        />
+      )}
+      {(file === undefined || text !== '') && (
+        <MessageText
+          text={text}
+          mentions={mentions}
+          unfolded={props.unfolded}
+          onToggle={() => props.onToggle(id)}
+        />
+      )}
+      {list !== undefined && (
+        <ListCard message={props} list={list} self={props.self} isReachable={isActive} />
+      )}
+      {linkPreview !== undefined && <LinkCard preview={linkPreview} isReachable={isActive} />}
+      {isEdited && (
+        <button
+          type="button"
+          className="row-edited"
+          title={t.message.showEarlier}
+          tabIndex={isActive ? 0 : -1}
+          onClick={() => open({ kind: 'details', message: props })}
+        >
+          {t.message.edited}
+        </button>
+      )}
+      {isUnsigned && (
+        <p className="row-flaw">
+          <TriangleAlert size={14} aria-hidden />
+          <Sentence of={t.message.unsigned(<bdi>{name}</bdi>)} />
+        </p>
+      )}
+      {reactions !== undefined && (
+        <Reactions message={id} reactions={reactions} self={props.self} areReachable={isActive} />
+      )}
+    </div>
+  );
+}
+
+/** The sign beside one's own message; null where nothing comes of it any more. */
+function tickOf(row: MessageLineProps): Tick | null {
+  const { isHeldBack, isRead, state } = row;
+  if (waitsForFile(row)) return 'waits';
+  switch (state) {
+    case 'final':
+      if (isHeldBack) return 'waits';
+      return isRead ? 'read' : 'arrived';
+    case 'provisional':
+      return 'arrived';
+    case 'pending':
+    case 'unsent':
+      return 'waits';
+    case 'doubtful':
+    case 'stranded':
+      return null;
+  }
+}
+
+/** Others have the message, and nobody has its file. */
+function waitsForFile({ isHeldBack, isUndelivered, state }: MessageLineProps): boolean {
+  return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
+}
+
+/** The system's own menu copies links and selected words. */
+function isForSystem({ target }: MouseEvent): boolean {
+  const isLink = target instanceof Element && target.closest('a') !== null;
+  return isLink || document.getSelection()?.isCollapsed === false;
+}
+
+/** Whether somebody is busy with a message: by the pointer, the keyboard, or a menu that belongs to it. */
+function useActive(id: string) {
+  const { openFor } = useMessagePopups();
+  const [isPointed, setPointed] = useState(false);
+  const [isFocused, setFocused] = useState(false);
+  return {
+    isActive: isPointed || isFocused || openFor === id,
+    // Rows that scroll past a resting pointer are entered, too, and buttons for each would cost frames.
+    onPointerMove: () => setPointed(true),
+    // A finger does not move before it taps.
+    onPointerDown: () => setPointed(true),
+    onPointerLeave: () => setPointed(false),
+    onFocus: () => setFocused(true),
+    onBlur: ({ currentTarget, relatedTarget }: FocusEvent) => {
+      if (!currentTarget.contains(relatedTarget)) setFocused(false);
+    },
+  };
+}
+
+/** While somebody chooses messages, the keyboard is at their checkboxes. */
+function boxIn(message: HTMLElement): HTMLElement | null {
+  return message.querySelector<HTMLElement>('.choice-box');
+}
+
+function isBox(target: EventTarget): boolean {
+  return target instanceof Element && target.matches('.choice-box');
+}
+
+/** The arrows lead from message to message. */
+function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
+  const { currentTarget, key, target } = event;
+  if ((target !== currentTarget && !isBox(target)) || (key !== 'ArrowUp' && key !== 'ArrowDown'))
+    return;
+  event.preventDefault();
+  const side = key === 'ArrowUp' ? 'previousElementSibling' : 'nextElementSibling';
+  let slot = currentTarget.closest('.list-slot')?.[side] ?? null;
+  while (slot !== null) {
+    const message = slot.querySelector<HTMLElement>('article');
+    if (message !== null) {
+      (boxIn(message) ?? message).focus();
+      return;
+    }
+    slot = slot[side];
+  }
+}
+
+/** What stands in the number's place, and what it means in short and in full. */
+function describeState(
+  row: MessageLineProps,
+  readers: string,
+): {
+  readonly place: string;
+  readonly short: string;
+  readonly long: string;
+  readonly note?: string;
+} {
+  const number = String(row.seq);
+  const place = `#${number}`;
+  if (waitsForFile(row))
+    return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
+  const reach = row.isRead ? t.states.read.long : t.states.arrived.long(readers);
+  const came = row.author === row.self ? `${reach}\n` : '';
+  switch (row.state) {
+    case 'final':
+      if (row.isHeldBack) return { ...t.states.unsent, long: t.states.unsent.long(row.awaited) };
+      return {
+        place,
+        short: `${t.states.final.short(number)}${row.isRead ? `, ${t.states.read.short}` : ''}`,
+        long: `${came}${t.states.final.long(row.seq ?? 0)}`,
+      };
+    case 'doubtful':
+      return {
+        place,
+        short: t.states.doubtful.short(number),
+        long: t.states.doubtful.long(row.seq ?? 0),
+      };
+    case 'stranded':
+      return t.states.stranded;
+    case 'provisional':
+      return {
+        place: '',
+        short: t.states.provisional.short,
+        long: t.states.provisional.long(row.awaited),
+      };
+    case 'pending':
+    case 'unsent': {
+      const words = t.states[row.state];
+      return { ...words, long: words.long(row.awaited) };
+    }
+  }
+}

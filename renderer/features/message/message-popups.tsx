@@ -1,0 +1,333 @@
+/**
+ * What opens for a message: the menu, the choice of emoji, the details, and the question before it is deleted. There is
+ * one of them for the whole list, so that rows stay light and may go while it is open.
+ */
+import { Menu } from '@base-ui/react/menu';
+import { Popover } from '@base-ui/react/popover';
+import {
+  ArrowDownToLine,
+  Copy,
+  CornerUpLeft,
+  ExternalLink,
+  EyeOff,
+  Forward,
+  Hash,
+  Images,
+  Info,
+  PenLine,
+  SmilePlus,
+  SquareCheck,
+  Trash2,
+} from 'lucide-react';
+import { createContext, use, useCallback, useMemo, useRef, useState } from 'react';
+import type { MouseEvent, ReactNode, RefObject } from 'react';
+import { canBeOpened } from '../../../shared/files/names.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isGone } from '../../../shared/view/row.ts';
+import { textWithResult } from '../../../shared/view/row-text.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import {
+  editOf,
+  isChangeable,
+  isEditable,
+  isHideable,
+  messageWith,
+} from '../../store/conversation/references.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { authorIn, canSpeak, otherGroups } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isInClosedTopic } from '../../store/topics.ts';
+import { DeletionDialog } from './deletion-dialog.tsx';
+import { EmojiChoice } from '../emoji/quick-reactions.tsx';
+import { HidingDialog } from './hiding-dialog.tsx';
+import { FreeItem, LastCopyDialog } from '../files/remove-local-copy.tsx';
+import { MessageDetails } from './message-details.tsx';
+import { useReturnFocus } from '../../ui/return-focus.ts';
+import { MoveMenu } from '../topics/topic-parts.tsx';
+import { type AttachmentProps, isWhole } from '../files/transfer.tsx';
+import '../../ui/menu.css';
+
+/** A place on the screen, as menus want it. */
+interface ClickedPlace {
+  readonly getBoundingClientRect: () => DOMRect;
+}
+
+export function placeOf({ clientX, clientY }: MouseEvent): ClickedPlace {
+  const place = new DOMRect(clientX, clientY, 0, 0);
+  return { getBoundingClientRect: () => place };
+}
+
+type Opened =
+  | {
+      readonly kind: 'menu' | 'emoji';
+      readonly message: TextRow;
+      /** The button beside which it stands, or the place of a right click. */
+      readonly anchor: HTMLElement | ClickedPlace;
+    }
+  | { readonly kind: 'details'; readonly message: TextRow }
+  | { readonly kind: 'deletion'; readonly message: TextRow }
+  | { readonly kind: 'hiding'; readonly message: TextRow }
+  | { readonly kind: 'last-copy'; readonly message: TextRow };
+
+interface Popups {
+  readonly open: (wanted: Opened) => void;
+  /** Closes what stands beside a button of this message. */
+  readonly closeBeside: (message: MessageId) => void;
+  /** For which message something is open. */
+  readonly openFor: MessageId | null;
+}
+
+const PopupsContext = createContext<Popups>({
+  open: () => undefined,
+  closeBeside: () => undefined,
+  openFor: null,
+});
+
+export function useMessagePopups(): Popups {
+  return use(PopupsContext);
+}
+
+/** Lets the rows below open something. */
+export function MessagePopups(props: { readonly children: ReactNode }) {
+  const [wanted, open] = useState<Opened | null>(null);
+  const isOffered = useChat((state) => wanted !== null && isStillOffered(state, wanted));
+  const opened = isOffered ? wanted : null;
+  const home = useRef<HTMLDivElement>(null);
+  const openFor = opened?.message.id ?? null;
+  const closeBeside = useCallback((message: MessageId) => {
+    open((now) => (now?.message.id === message && isBesideButton(now) ? null : now));
+  }, []);
+  const popups = useMemo(() => ({ open, closeBeside, openFor }), [closeBeside, openFor]);
+  return (
+    <PopupsContext value={popups}>
+      {props.children}
+      <div ref={home}>
+        {opened !== null && (
+          <OpenedPopup
+            // Another one is opened anew, at its own place.
+            key={`${opened.kind} ${openFor}`}
+            opened={opened}
+            home={home}
+            onOpen={open}
+            // An item of the menu may have opened something else already.
+            onClose={() => open((now) => (now === opened ? null : now))}
+          />
+        )}
+      </div>
+    </PopupsContext>
+  );
+}
+
+function isBesideButton(opened: Opened): boolean {
+  return 'anchor' in opened && opened.anchor instanceof HTMLElement;
+}
+
+/** Nothing can be done with a message that is deleted or hidden, and only some things where nothing can be said any more. */
+function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
+  const said = messageWith(state, message.id)?.said;
+  if (said !== undefined && isGone(said)) return false;
+  return kind === 'menu' || kind === 'details' || kind === 'last-copy' || canSpeak(state.status);
+}
+
+interface PopupProps {
+  readonly opened: Opened;
+  readonly home: RefObject<HTMLDivElement | null>;
+  readonly onOpen: (wanted: Opened) => void;
+  readonly onClose: () => void;
+}
+
+function OpenedPopup(props: PopupProps) {
+  const { home, onClose, onOpen, opened } = props;
+  const { message } = opened;
+  const { aimAt, react } = useActions();
+  const isAnswerable = useChat(({ status }) => canSpeak(status));
+  useReturnFocus();
+  if (opened.kind === 'details') return <MessageDetails message={message} onClose={onClose} />;
+  if (opened.kind === 'deletion') return <DeletionDialog messages={[message]} onClose={onClose} />;
+  if (opened.kind === 'hiding') return <HidingDialog message={message} onClose={onClose} />;
+  if (opened.kind === 'last-copy') return <LastCopyDialog message={message} onClose={onClose} />;
+  const { anchor } = opened;
+  const align = anchor instanceof HTMLElement ? 'end' : 'start';
+  const place = { className: 'menu-place', positionMethod: 'fixed', anchor, align } as const;
+  const onOpenChange = (isOpen: boolean): void => {
+    if (!isOpen) onClose();
+  };
+  if (opened.kind === 'menu') {
+    return (
+      <Menu.Root open modal={false} onOpenChange={onOpenChange}>
+        <Menu.Portal container={home}>
+          <Menu.Positioner {...place} sideOffset={4}>
+            <Menu.Popup className="menu" aria-label={t.message.actions} finalFocus={false}>
+              {/* Beside the button for the menu stand two for these. */}
+              {isAnswerable && !(anchor instanceof HTMLElement) && (
+                <FirstItems
+                  onReply={() => aimAt({ kind: 'reply', message: message.id })}
+                  onReact={() => onOpen({ ...opened, kind: 'emoji' })}
+                />
+              )}
+              <MenuItems message={message} onOpen={onOpen} />
+            </Menu.Popup>
+          </Menu.Positioner>
+        </Menu.Portal>
+      </Menu.Root>
+    );
+  }
+  return (
+    <Popover.Root open onOpenChange={onOpenChange}>
+      <Popover.Portal container={home}>
+        <Popover.Positioner {...place} sideOffset={4}>
+          <Popover.Popup
+            className="menu reaction-choice"
+            aria-label={t.message.reactWith}
+            finalFocus={false}
+          >
+            <EmojiChoice
+              onChoose={(emoji) => {
+                void react({ message: message.id, emoji, isOn: true });
+                onClose();
+              }}
+            />
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+/** What most people want of a message. */
+function FirstItems(props: { readonly onReply: () => void; readonly onReact: () => void }) {
+  const isClosed = useChat(isInClosedTopic);
+  return (
+    <>
+      {!isClosed && (
+        <Menu.Item className="menu-item" onClick={props.onReply}>
+          <CornerUpLeft size={16} aria-hidden />
+          {t.message.reply}
+        </Menu.Item>
+      )}
+      <Menu.Item className="menu-item" onClick={props.onReact}>
+        <SmilePlus size={16} aria-hidden />
+        {t.message.react}
+      </Menu.Item>
+    </>
+  );
+}
+
+interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
+  readonly message: TextRow;
+}
+
+function MenuItems({ message, onOpen }: MenuItemsProps) {
+  const { aimAt, beginChoice, copyText, forwardMessage } = useActions();
+  const canForward = useChat((state) => otherGroups(state).length > 0);
+  const { said, seq } = message;
+  const status = useChat((state) => state.status);
+  const canChange = isEditable(status, message);
+  return (
+    <>
+      {canChange && (
+        <Menu.Item className="menu-item" onClick={() => aimAt(editOf(message))}>
+          <PenLine size={16} aria-hidden />
+          {t.message.edit}
+        </Menu.Item>
+      )}
+      {canForward && (
+        <Menu.Item className="menu-item" onClick={() => void forwardMessage(message)}>
+          <Forward size={16} aria-hidden />
+          {t.message.forward}
+        </Menu.Item>
+      )}
+      <MoveMenu message={message} />
+      {said.text !== '' && (
+        <Menu.Item
+          className="menu-item"
+          onClick={() =>
+            void copyText({ text: textWithResult(said, (who) => authorIn(status, who)) })
+          }
+        >
+          <Copy size={16} aria-hidden />
+          {t.message.copyText}
+        </Menu.Item>
+      )}
+      {said.file !== undefined && <FileItems message={message.id} file={said.file} />}
+      {said.file !== undefined && (
+        <FreeItem
+          message={message.id}
+          digest={said.file.digest}
+          onLast={() => onOpen({ kind: 'last-copy', message })}
+        />
+      )}
+      {seq !== null && (
+        <Menu.Item className="menu-item" onClick={() => void copyText({ text: `#${seq}` })}>
+          <Hash size={16} aria-hidden />
+          {t.message.copyNumber(seq)}
+        </Menu.Item>
+      )}
+      <Menu.Item className="menu-item" onClick={() => beginChoice(message.id)}>
+        <SquareCheck size={16} aria-hidden />
+        {t.message.choose}
+      </Menu.Item>
+      <Menu.Item className="menu-item" onClick={() => onOpen({ kind: 'details', message })}>
+        <Info size={16} aria-hidden />
+        {t.words.details}
+      </Menu.Item>
+      <LastItems message={message} onOpen={onOpen} />
+    </>
+  );
+}
+
+/** What takes a message away from everybody. */
+function LastItems({ message, onOpen }: MenuItemsProps) {
+  const status = useChat((state) => state.status);
+  return (
+    <>
+      {isChangeable(status, message) && (
+        <Menu.Item
+          className="menu-item"
+          data-danger
+          onClick={() => onOpen({ kind: 'deletion', message })}
+        >
+          <Trash2 size={16} aria-hidden />
+          {t.message.delete}
+        </Menu.Item>
+      )}
+      {isHideable(status, message) && (
+        <Menu.Item
+          className="menu-item"
+          data-danger
+          onClick={() => onOpen({ kind: 'hiding', message })}
+        >
+          <EyeOff size={16} aria-hidden />
+          {t.message.hide}
+        </Menu.Item>
+      )}
+    </>
+  );
+}
+
+/** What other programs can do with a file. */
+function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
+  const { copyPictureOf, openFileOf, saveFileOf } = useActions();
+  const isHere = useChat(({ files }) => isWhole(files.get(file.digest)));
+  return (
+    <>
+      {isHere && file.media === 'picture' && (
+        <Menu.Item className="menu-item" onClick={() => void copyPictureOf(message)}>
+          <Images size={16} aria-hidden />
+          {t.files.copyPicture}
+        </Menu.Item>
+      )}
+      {isHere && canBeOpened(file.name) && (
+        <Menu.Item className="menu-item" onClick={() => void openFileOf(message)}>
+          <ExternalLink size={16} aria-hidden />
+          {t.files.openIt}
+        </Menu.Item>
+      )}
+      <Menu.Item className="menu-item" onClick={() => void saveFileOf(message)}>
+        <ArrowDownToLine size={16} aria-hidden />
+        {t.files.saveIt}
+      </Menu.Item>
+    </>
+  );
+}

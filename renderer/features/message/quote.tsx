@@ -1,0 +1,75 @@
+/** The message that another one answers, in one line; a click leads there. */
+import { CornerUpLeft } from 'lucide-react';
+import { useEffect, useMemo } from 'react';
+import type { MessageId, NodeStatus } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { lineOf } from '../../../shared/view/row-text.ts';
+import { messageWith } from '../../store/conversation/references.ts';
+import type { MessageRow } from '../../store/conversation/rows.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { PreviewLine } from '../../text/preview-line.tsx';
+import './quote.css';
+
+export function Quote(props: {
+  readonly id: MessageId;
+  /** The keyboard reaches it; otherwise only from its message. */
+  readonly isReachable: boolean;
+}) {
+  const { id, isReachable } = props;
+  const { goToMessage } = useActions();
+  const message = useMessage(id);
+  const name = useChat(({ status }) => authorIn(status, message?.author ?? ''));
+  const isThere = message !== null && message !== undefined;
+  return (
+    <button
+      type="button"
+      className="quote"
+      tabIndex={isReachable ? 0 : -1}
+      title={isThere ? t.message.show : undefined}
+      onClick={() => goToMessage(id)}
+    >
+      <CornerUpLeft size={12} aria-hidden />
+      {isThere && (
+        <>
+          <span className="sr-only">{t.message.answersAloud} </span>
+          <bdi className="quote-author">{name}</bdi>
+        </>
+      )}
+      <Words message={message} />
+    </button>
+  );
+}
+
+/** A message wherever it is; null if it is not here, undefined as long as that is not known. */
+export function useMessage(id: MessageId): MessageRow | null | undefined {
+  const { needMessage } = useActions();
+  const conversation = useChat((state) => state.conversation);
+  const far = useChat((state) => state.far);
+  const message = useMemo(() => messageWith({ conversation, far }, id), [conversation, far, id]);
+  const isUnknown = message === undefined;
+  useEffect(() => {
+    if (isUnknown) needMessage(id);
+  }, [id, isUnknown, needMessage]);
+  return message;
+}
+
+function Words({ message }: { readonly message: MessageRow | null | undefined }) {
+  const status = useChat((state) => state.status);
+  const className = 'quote-text';
+  if (message?.said.kind === 'text') {
+    return <PreviewLine className={className} text={lineOf(message.said)} />;
+  }
+  return <bdi className={className}>{describeMissing(status, message)}</bdi>;
+}
+
+/** What stands there for a message without a text. */
+function describeMissing(
+  status: NodeStatus | null,
+  message: MessageRow | null | undefined,
+): string {
+  if (message === undefined) return '…';
+  if (message === null) return t.message.notHere;
+  if (message.said.kind === 'hidden') return t.rows.hidden(authorIn(status, message.said.by));
+  return message.said.kind === 'erased' ? t.message.deleted : t.message.unknown;
+}

@@ -1,0 +1,59 @@
+/** The emoji below a message. A click on one adds one's own, or takes it back. */
+import type { MessageId, NodeStatus, PersonKey } from '../../../shared/model.ts';
+import type { Reacted } from '../../../shared/view/row.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { authorIn, canSpeak } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import './reactions.css';
+
+/** More people than this are counted, not named. */
+const NAMED_MAX = 12;
+
+export function Reactions(props: {
+  readonly message: MessageId;
+  readonly reactions: readonly Reacted[];
+  readonly self: PersonKey;
+  /** The keyboard reaches them. */
+  readonly areReachable: boolean;
+}) {
+  const { areReachable, message, reactions, self } = props;
+  const { react } = useActions();
+  const status = useChat((state) => state.status);
+  const isFixed = !canSpeak(status);
+  return (
+    <ul className="reactions" aria-label={t.message.reactions}>
+      {reactions.map(({ by, emoji }) => {
+        const names = namesOf(status, by, self);
+        const isOwn = by.includes(self);
+        return (
+          <li key={emoji}>
+            <button
+              type="button"
+              className="reaction"
+              tabIndex={areReachable ? 0 : -1}
+              aria-pressed={isOwn}
+              title={names}
+              disabled={isFixed}
+              onClick={() => void react({ message, emoji, isOn: !isOwn })}
+            >
+              <span className="reaction-emoji">{emoji}</span> {by.length}
+              <span className="sr-only"> {t.message.reactedAloud(names)}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** “Ann, Ben and you”. */
+function namesOf(status: NodeStatus | null, by: readonly PersonKey[], self: PersonKey): string {
+  const others = by.filter((key) => key !== self).map((key) => authorIn(status, key));
+  const named = others.slice(0, NAMED_MAX);
+  const more = others.length - named.length;
+  return t.and([
+    ...named,
+    ...(more > 0 ? [t.message.moreNames(more)] : []),
+    ...(by.includes(self) ? [t.words.you] : []),
+  ]);
+}

@@ -1,0 +1,71 @@
+/**
+ * Values that the app chooses for nearly everybody: the id, and where this computer listens.
+ */
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { useEffect, useId, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Field } from '../../ui/field.tsx';
+import type { FieldsProps } from './start-form.ts';
+
+/** They stand below the button, so that nothing moves when they are opened. */
+export function AdvancedFields(props: FieldsProps & { readonly version: string }) {
+  const { change, errorAt, form } = props;
+  const panel = useId();
+  const [open, setOpen] = useState(false);
+  const idError = errorAt('id');
+  const hostError = errorAt('host');
+  const portError = errorAt('port');
+  const hasError = [idError, hostError, portError].some((error) => error !== undefined);
+  // An error must be where it can be seen.
+  useEffect(() => {
+    if (hasError) setOpen(true);
+  }, [hasError]);
+  const shown = open || hasError;
+  const Icon = shown ? ChevronDown : ChevronRight;
+  return (
+    <>
+      <button
+        type="button"
+        className="start-advanced"
+        aria-expanded={shown}
+        aria-controls={panel}
+        onClick={() => setOpen(!shown)}
+      >
+        <Icon size={16} aria-hidden />
+        {t.start.advanced}
+      </button>
+      <div className="start-details" id={panel} hidden={!shown}>
+        <Field
+          label={t.start.id}
+          numeric
+          mono
+          value={form.id}
+          placeholder={t.start.idPicked}
+          hint={t.start.idHint}
+          error={idError}
+          onChange={(id) => change({ id })}
+        />
+        <div className="field-pair">
+          <Field
+            label={t.start.host}
+            mono
+            value={form.host}
+            hint={t.start.hostHint}
+            error={hostError}
+            onChange={(host) => change({ host })}
+          />
+          <Field
+            label={t.start.port}
+            numeric
+            mono
+            value={form.port}
+            hint={t.start.portHint}
+            error={portError}
+            onChange={(port) => change({ port })}
+          />
+        </div>
+        <p className="field-hint">Lockstep {props.version}</p>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+/** Messages that a newcomer writes before the group has let them in. The main process keeps them until then. */
+import { Clock, Trash2 } from 'lucide-react';
+import { useEffect, useId, useRef, useState } from 'react';
+import { findInvite } from '../../../shared/invites/link.ts';
+import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
+import { ok } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { groupTitle, selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { placeholderIn, SendButton } from '../composer/composer.tsx';
+import { useStrayTyping } from '../composer/use-type-to-focus.ts';
+
+export function earlyIn({ app }: ChatState): readonly string[] | undefined {
+  return selectedGroup(app)?.early;
+}
+
+export function EarlyMessages() {
+  const { deleteEarly } = useActions();
+  const texts = useChat(earlyIn);
+  const list = useRef<HTMLUListElement>(null);
+  const count = texts?.length;
+  useEffect(() => {
+    list.current?.scrollIntoView({ block: 'end' });
+  }, [count]);
+  if (texts === undefined) return null;
+  return (
+    <ul ref={list} className="early" aria-label={t.joining.early.title}>
+      {texts.map((text, index) => (
+        <li key={`${index} ${text}`}>
+          <p className="text" dir="auto">
+            {text}
+          </p>
+          <p className="early-state">
+            <Clock size={12} aria-hidden />
+            {t.joining.early.waits}
+          </p>
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={t.joining.early.delete}
+            title={t.joining.early.delete}
+            onClick={() => void deleteEarly({ index })}
+          >
+            <Trash2 size={16} aria-hidden />
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A composer for texts alone: files and lists need a group that is open. */
+export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
+  const { openLink, saveDraft, sendEarly } = useActions();
+  const group = useChat(groupTitle);
+  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
+  const [text, setText] = useState(useChat((state) => state.draft));
+  const field = useRef<HTMLTextAreaElement>(null);
+  const line = useId();
+  const bytes = new TextEncoder().encode(text).length;
+  const isTooLong = bytes > TEXT_BYTES_MAX;
+  const isReady = text.trim() !== '' && !isTooLong;
+  useStrayTyping(field);
+  useEffect(() => {
+    field.current?.focus();
+    field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
+  }, []);
+
+  /** Saves at once: the conversation may open at any moment, and its composer goes on with the draft. */
+  function change(next: string): void {
+    setText(next);
+    void saveDraft({ text: next });
+  }
+
+  /** Opens a pasted invitation. The newcomer means it for this app, not for the group. */
+  function type(next: string): void {
+    const invite = findInvite(next, ok);
+    if (invite.ok) void openLink({ url: invite.value.link });
+    else change(next);
+  }
+
+  function send(event: { readonly preventDefault: () => void }): void {
+    event.preventDefault();
+    if (!isReady) return;
+    void sendEarly({ text });
+    change('');
+  }
+
+  return (
+    <form className="composer" aria-label={t.composer.title} onSubmit={send}>
+      <div className="composer-box early-box" data-invalid={isTooLong}>
+        <textarea
+          ref={field}
+          className="composer-field"
+          rows={1}
+          dir="auto"
+          aria-label={t.composer.field}
+          aria-describedby={line}
+          placeholder={wantsInvitation ? t.joining.tooFar.paste : placeholderIn(group)}
+          value={text}
+          onChange={({ target }) => type(target.value)}
+          onKeyDown={(event) => {
+            if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing)
+              send(event);
+          }}
+        />
+        <SendButton isReady={isReady} />
+      </div>
+      <div className="composer-line" id={line}>
+        {isTooLong ? (
+          <p className="composer-error" role="alert">
+            {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
+          </p>
+        ) : (
+          <p>{!hasWritten && !wantsInvitation && t.joining.early.invite}</p>
+        )}
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,99 @@
+/** The link that somebody sent, and what it leads to. */
+import { CircleCheck } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { Invitation } from '../../../shared/ipc/contract.ts';
+import { favouriteOf } from '../../store/colours.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { isInPublicNetwork, reachOf } from '../../text/reach.ts';
+import { Field } from '../../ui/field.tsx';
+import type { FieldsProps } from './start-form.ts';
+import { WhoSeesWhat } from './privacy-note.tsx';
+
+/** What is known of a link. */
+export type Reading =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'read'; readonly invite: Invitation }
+  | { readonly kind: 'refused'; readonly message: string };
+
+interface InvitationFieldProps extends FieldsProps {
+  readonly reading: Reading;
+  /** Nobody has typed this invitation, and it can be read. Then it is enough to see where it leads. */
+  readonly isGiven: boolean;
+}
+
+export function InvitationField(props: InvitationFieldProps) {
+  const { change, errorAt, form, isGiven, reading } = props;
+  const refused = reading.kind === 'refused' ? <span>{reading.message}</span> : undefined;
+  return (
+    <>
+      {!isGiven && (
+        <Field
+          label={t.invitation.label}
+          value={form.invite}
+          placeholder={t.invitation.placeholder}
+          error={errorAt('invite') ?? refused}
+          onChange={(invite) => change({ invite })}
+        />
+      )}
+      {reading.kind === 'read' && errorAt('invite') === undefined && (
+        <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
+      )}
+    </>
+  );
+}
+
+/** Says who learns of this computer if the invitation leads through the public network, and warns if it works in one network only. */
+export function ReachHint({ reading }: { readonly reading: Reading }) {
+  if (reading.kind !== 'read') return null;
+  const { seeds } = reading.invite;
+  if (seeds.some(isInPublicNetwork)) return <WhoSeesWhat words={t.invitation.elsewhere} />;
+  return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
+}
+
+function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasName: boolean }) {
+  const whatToDo = hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin;
+  const known = useChat((state) => state.app.groups.find(({ ref }) => ref === invite.known));
+  const name = oneLine(known?.name ?? invite.name);
+  const by = oneLine(invite.by);
+  const who = by === '' ? '' : t.invitation.invites(by);
+  return (
+    <div className="start-found" role="status">
+      {name === '' ? (
+        <CircleCheck size={20} aria-hidden />
+      ) : (
+        <Avatar name={name} colour={favouriteOf(invite.group)} size="large" isGroup />
+      )}
+      <p>
+        <strong>{name || who || t.invitation.complete}</strong>{' '}
+        {known === undefined && name !== '' && who !== '' && `${who} `}
+        {known === undefined ? whatToDo : t.invitation.known}
+      </p>
+    </div>
+  );
+}
+
+/** What the link in the field says; the newest answer wins. */
+export function useInvite(link: string): Reading {
+  const { readInvite } = useActions();
+  const [reading, setReading] = useState<Reading>({ kind: 'none' });
+  useEffect(() => {
+    let current = true;
+    setReading({ kind: 'none' });
+    if (link === '') return undefined;
+    void readInvite({ link }).then((answer) => {
+      if (!current) return;
+      setReading(
+        answer.ok
+          ? { kind: 'read', invite: answer.value }
+          : { kind: 'refused', message: answer.error.message },
+      );
+    });
+    return () => {
+      current = false;
+    };
+  }, [link, readInvite]);
+  return reading;
+}

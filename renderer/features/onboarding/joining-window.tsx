@@ -1,0 +1,276 @@
+/**
+ * The window of a group that has not let this user in yet. It looks like the conversation that will take its place. It says
+ * who has to come online, and takes messages already.
+ */
+import {
+  Bell,
+  Check,
+  Clock,
+  Copy,
+  DoorClosed,
+  Laptop,
+  LoaderCircle,
+  type LucideIcon,
+} from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { isAstray, isStuck, isTooFar, type Joining } from '../../../shared/ipc/contract.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { groupTitle } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatSince } from '../../text/dates.ts';
+import { reachOf } from '../../text/reach.ts';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { EarlyComposer, earlyIn, EarlyMessages } from './early-messages.tsx';
+import { GroupsButton } from '../groups/groups-button.tsx';
+import type { Sides } from '../shell/use-sidebars.ts';
+import { useStayingOnline, WithComputerOption } from '../settings/staying-online.tsx';
+import './joining-window.css';
+
+export function JoiningWindow(props: { readonly phase: Joining; readonly sides: Sides }) {
+  const { phase, sides } = props;
+  const title = useChat(groupTitle);
+  return (
+    <div className="window">
+      <div className="window-centre">
+        <header className="header">
+          <GroupsButton side={sides.groups} />
+          <div className="header-group">
+            <h1 className="header-title">
+              <bdi>{title}</bdi>
+            </h1>
+            <p className="header-words joining-state">
+              {isTooFar(phase) ? t.joining.tooFar.inList : t.joining.inList}
+            </p>
+          </div>
+          {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
+        </header>
+        <main className="window-main">
+          <div className="joining">
+            <div className="joining-column">
+              <Explanation phase={phase} />
+              <EarlyMessages />
+            </div>
+          </div>
+          <EarlyComposer wantsInvitation={isTooFar(phase)} />
+        </main>
+      </div>
+    </div>
+  );
+}
+
+function inviterIn({ invited }: Joining): string {
+  return oneLine(invited?.by ?? '');
+}
+
+function CancelButton({ className }: { readonly className: string }) {
+  const { cancelJoin } = useActions();
+  const hasWritten = useChat((state) => earlyIn(state) !== undefined);
+  return (
+    <button type="button" className={className} onClick={() => void cancelJoin()}>
+      {hasWritten ? t.joining.cancelAndDelete : t.joining.cancel}
+    </button>
+  );
+}
+
+/** Only a member is missing. An address for one network or one computer may itself be the reason why nobody answers. */
+function lacksOnlyMember(phase: Joining): boolean {
+  return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
+}
+
+function Explanation({ phase }: { readonly phase: Joining }) {
+  const { invited, isHere, notice, target } = phase;
+  return (
+    <div className="plain-card joining-card">
+      <Advice phase={phase} />
+      {/* Open from the start if the user has typed the address. */}
+      {isHere !== true && (
+        <details className="plain-card-small" open={invited === undefined}>
+          <summary>{t.words.details}</summary>
+          <p>{notice ?? target}</p>
+          <Until until={invited?.until ?? 0} />
+          {lacksOnlyMember(phase) && (
+            <div className="joining-buttons">
+              <WaysButton />
+              <CancelButton className="button" />
+            </div>
+          )}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Until({ until }: { readonly until: number }) {
+  const today = useToday();
+  return until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>;
+}
+
+function Advice({ phase }: { readonly phase: Joining }) {
+  if (phase.notice === null) {
+    return (
+      <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
+        {t.joining.words}
+      </Head>
+    );
+  }
+  if (isTooFar(phase)) return <TooFar by={inviterIn(phase)} />;
+  return lacksOnlyMember(phase) ? <AlmostIn phase={phase} /> : <NoAnswer phase={phase} />;
+}
+
+function Head(props: {
+  readonly sign: ReactNode;
+  readonly isGood?: boolean;
+  readonly title: string;
+  readonly children: string;
+}) {
+  return (
+    <>
+      <span className="joining-sign" data-good={props.isGood} aria-hidden>
+        {props.sign}
+      </span>
+      <div className="plain-card-words" role="status">
+        <h2>{props.title}</h2>
+        <p>{props.children}</p>
+      </div>
+    </>
+  );
+}
+
+/** The newcomer has done their part, and reads what happens next. */
+function AlmostIn({ phase }: { readonly phase: Joining }) {
+  const by = inviterIn(phase);
+  return (
+    <>
+      <Head sign={<Clock size={24} />} isGood title={t.joining.almostIn}>
+        {t.joining.byItself(by)}
+      </Head>
+      <ul className="joining-next">
+        <Next Icon={Laptop} title={t.joining.waitsFor(by)}>
+          <p>{t.joining.whyWait}</p>
+          <Reminder phase={phase} />
+        </Next>
+        <Meanwhile />
+      </ul>
+    </>
+  );
+}
+
+/** Something else than a missing member may be in the way. */
+function NoAnswer({ phase }: { readonly phase: Joining }) {
+  return (
+    <>
+      <Head sign={<DoorClosed size={24} />} title={t.joining.noAnswer}>
+        {adviceFor(phase)}
+      </Head>
+      <div className="joining-buttons">
+        {!isStuck(phase) && <Reminder phase={phase} />}
+        <WaysButton />
+      </div>
+      {/* Waiting mends no wrong address. */}
+      {(!isStuck(phase) || phase.isHere === true) && (
+        <ul className="joining-next">
+          <Meanwhile />
+        </ul>
+      )}
+    </>
+  );
+}
+
+function TooFar({ by }: { readonly by: string }) {
+  const { copy, title, toSend, words } = t.joining.tooFar;
+  return (
+    <>
+      <Head sign={<DoorClosed size={24} />} title={title}>
+        {words(by)}
+      </Head>
+      <NoteToSend by={by} words={copy} text={toSend} />
+    </>
+  );
+}
+
+function Next(props: {
+  readonly Icon: LucideIcon;
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  const { Icon } = props;
+  return (
+    <li>
+      <Icon size={20} aria-hidden />
+      <div>
+        <h3>{props.title}</h3>
+        {props.children}
+      </div>
+    </li>
+  );
+}
+
+function WaysButton() {
+  const { openDialog } = useActions();
+  return (
+    <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
+      {t.ways.title}
+    </button>
+  );
+}
+
+/** Says whether the app goes on waiting when its window is closed, and offers to go on after a restart of the computer. */
+function Meanwhile() {
+  const { goesOnClosed } = useStayingOnline();
+  const { title, words } = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
+  return (
+    <Next Icon={Bell} title={title}>
+      <p>{words}</p>
+      <WithComputerOption words={t.joining.afterRestart} hint={t.joining.elseByHand} />
+    </Next>
+  );
+}
+
+/** Tells the newcomer how to get in. */
+function adviceFor(phase: Joining): string {
+  const { deadEnd, isHere, notice, target } = phase;
+  if (isHere === true) return notice ?? '';
+  if (isAstray(deadEnd)) return t.joining.leads.astray;
+  if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
+  const reach = reachOf([target]) === 'computer' ? 'computer' : 'network';
+  return t.joining.needed[reach](inviterIn(phase));
+}
+
+/** Asks a member to come online. */
+function Reminder({ phase }: { readonly phase: Joining }) {
+  const by = inviterIn(phase);
+  const isNear = reachOf([phase.target]) === 'network' && phase.invited !== undefined;
+  const text = t.joining.toSend(oneLine(phase.invited?.to ?? ''), isNear);
+  return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
+}
+
+/** Words for a member, who is reached in other ways than this one. The newcomer sees them after the click. */
+function NoteToSend(props: { readonly by: string; readonly words: string; readonly text: string }) {
+  const { by, text, words } = props;
+  const { copyText } = useActions();
+  const [isCopied, setCopied] = useState<boolean | null>(null);
+  return (
+    <div className="joining-note">
+      <button
+        type="button"
+        className="button"
+        onClick={() => void copyText({ text }).then(setCopied)}
+      >
+        {isCopied === true ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+        {words}
+      </button>
+      <div role="status">
+        {isCopied !== null && (
+          <>
+            <p>
+              {isCopied && `${t.words.copied}. `}
+              {t.joining.sendNote(by)}
+            </p>
+            <blockquote>{text}</blockquote>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}

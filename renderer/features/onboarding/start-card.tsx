@@ -1,0 +1,294 @@
+/**
+ * The first card. It asks how somebody comes into a group, and then for what that takes. The other ways in are doors below it.
+ * The card decides what is asked for and where an error stands. The main process decides whether an attempt succeeds.
+ */
+import { LoaderCircle } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { ComponentProps, FormEvent, ReactNode, RefObject } from 'react';
+import type { FormError, StartView } from '../../../shared/ipc/contract.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { AdvancedFields } from './advanced-fields.tsx';
+import { Field } from '../../ui/field.tsx';
+import { ReachHint, InvitationField, useInvite } from './invitation-field.tsx';
+import type { Reading } from './invitation-field.tsx';
+import { NearbyGroups } from '../invite/nearby.tsx';
+import { Sentence } from '../../ui/rich-sentence.tsx';
+import { StartChoice } from './start-choice.tsx';
+import { proposedForm, readJoin, readStart, unlessLink } from './start-form.ts';
+import type { FieldsProps, TypedForm, Way } from './start-form.ts';
+import { useMounted } from '../../hooks/use-mounted.ts';
+import './start-card.css';
+
+interface StartCardProps {
+  readonly start: StartView;
+  /** What somebody has typed and chosen, also before an earlier attempt. */
+  readonly typed: Partial<TypedForm>;
+  readonly onType: (typed: Partial<TypedForm>) => void;
+}
+
+/** What they look like. */
+const ADDRESS = '192.168.1.20:6001';
+const CODE = 'K7QF-M2XA-9RTBC';
+
+const DOORS: readonly Way[] = ['invite', 'start', 'address'];
+
+/** The card that a window without a group shows. */
+export function StartCard(props: StartCardProps) {
+  const { onType, start, typed } = props;
+  const isInGroup = useChat((state) => state.app.groups.length > 0);
+  const form = { ...proposedForm(start, isInGroup), ...typed };
+  const { way } = form;
+  const attempt = useAttempt(start.error);
+  const { error } = attempt;
+  const reading = useInvite(way === 'invite' ? form.invite.trim() : '');
+  const [opened, setOpened] = useState('');
+  const isUntouched =
+    start.invite !== '' && form.invite === start.invite && opened !== start.invite;
+  const isGiven =
+    way === 'invite' && isUntouched && reading.kind !== 'refused' && error?.field !== 'invite';
+  const head = headOf(start, way, isGiven);
+  const root = useCardFocus(`${way} ${isGiven}`, error);
+
+  const fields: FieldsProps = {
+    form,
+    change: (part) => {
+      onType({ ...typed, way, ...part });
+      attempt.forget();
+    },
+    errorAt: (field) =>
+      error !== null && error.field === field ? (
+        <ErrorText error={error} onPort={(port) => fields.change({ port: String(port) })} />
+      ) : undefined,
+  };
+
+  return (
+    <main className="start" ref={root}>
+      <div className="start-card">
+        <header className="start-head">
+          <span className="mark" aria-hidden />
+          <h1>{head.title}</h1>
+          <p>{head.words}</p>
+        </header>
+        {error !== null && error.field === null && (
+          <div className="field-error" role="alert">
+            {error.message}
+          </div>
+        )}
+        {way === null ? (
+          <StartChoice {...fields} onRefuse={attempt.refuse} />
+        ) : (
+          <form
+            className="start-form"
+            noValidate
+            onSubmit={(event: FormEvent) => {
+              event.preventDefault();
+              attempt.submit(form);
+            }}
+          >
+            {way === 'invite' && !isGiven && (
+              <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
+            )}
+            <WayFields {...fields} reading={reading} isGiven={isGiven} />
+            <ReachHint reading={reading} />
+            <GoButton busy={attempt.busy} words={buttonFor(way, reading)} />
+            <AdvancedFields {...fields} version={start.version} />
+          </form>
+        )}
+      </div>
+      <Doors
+        way={way}
+        onChoose={(door) => fields.change({ way: door })}
+        onAnother={isGiven ? () => setOpened(start.invite) : null}
+      />
+    </main>
+  );
+}
+
+/** What the card says first. `isGiven`: it has an invitation that nobody had to paste. */
+function headOf({ isCopied }: StartView, way: Way | null, isGiven: boolean) {
+  const { title, words } = t.start[isGiven ? 'invited' : (way ?? 'first')];
+  return { title, words: isGiven && isCopied ? t.invitation.copied : words };
+}
+
+function GoButton({ busy, words }: { readonly busy: boolean; readonly words: Parts<ReactNode> }) {
+  return (
+    <button className="button button-primary start-go" type="submit" disabled={busy}>
+      {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}
+      <span className="start-words">
+        <Sentence of={words} />
+      </span>
+    </button>
+  );
+}
+
+/** Somebody who was invited reads once more where the button leads. */
+function buttonFor(way: Way, reading: Reading): Parts<ReactNode> {
+  const name = reading.kind === 'read' ? oneLine(reading.invite.name) : '';
+  return name === '' ? [t.start[way].button] : t.invitation.join(<bdi>{name}</bdi>);
+}
+
+/** What is asked of everybody who comes this way. */
+function WayFields(fields: ComponentProps<typeof InvitationField>) {
+  const { change, errorAt, form } = fields;
+  return (
+    <>
+      {form.way === 'start' && (
+        <Field
+          label={t.start.groupName}
+          value={form.groupName}
+          placeholder={t.start.groupNameExample}
+          error={errorAt('groupName')}
+          onChange={(groupName) => change(unlessLink(groupName, { groupName }))}
+        />
+      )}
+      {form.way === 'invite' && <InvitationField {...fields} />}
+      {form.way === 'address' && <AddressFields {...fields} />}
+      <Field
+        label={t.start.name}
+        value={form.name}
+        error={errorAt('name')}
+        onChange={(name) => change(unlessLink(name, { name }))}
+      />
+    </>
+  );
+}
+
+/** The ways that are not on the card. An address is for the few who were told one. */
+function Doors(props: {
+  readonly way: Way | null;
+  readonly onChoose: (way: Way) => void;
+  /** Opens the field for another invitation; null if that field is not hidden. */
+  readonly onAnother: (() => void) | null;
+}) {
+  const { openLab } = useActions();
+  // A card with an invitation offers neither an address nor the lab.
+  const isInvited = props.onAnother !== null;
+  const isShown = (door: Way): boolean =>
+    door !== props.way && (door === 'address' ? !isInvited : props.way !== null);
+  return (
+    <nav className="start-doors" aria-label={t.start.otherWays}>
+      {props.onAnother !== null && (
+        <button type="button" className="quiet-button start-door" onClick={props.onAnother}>
+          {t.invitation.another}
+        </button>
+      )}
+      {DOORS.filter(isShown).map((door) => (
+        <button
+          key={door}
+          type="button"
+          className={door === 'invite' ? 'button' : 'quiet-button start-door'}
+          onClick={() => props.onChoose(door)}
+        >
+          {t.start[door].door}
+        </button>
+      ))}
+      {!isInvited && (
+        <button
+          type="button"
+          className="quiet-button start-door"
+          title={t.sight.tryItHint}
+          onClick={() => void openLab()}
+        >
+          {t.sight.tryIt}
+        </button>
+      )}
+    </nav>
+  );
+}
+
+function AddressFields({ form, change, errorAt }: FieldsProps) {
+  return (
+    <>
+      <Field
+        label={t.start.memberAddress}
+        mono
+        value={form.seed}
+        placeholder={ADDRESS}
+        hint={t.start.addressHint}
+        error={errorAt('seed')}
+        onChange={(seed) => change(unlessLink(seed, { seed }))}
+      />
+      <Field
+        label={t.start.code}
+        mono
+        value={form.code}
+        placeholder={CODE}
+        hint={t.start.codeHint}
+        error={errorAt('code')}
+        onChange={(code) => change({ code })}
+      />
+    </>
+  );
+}
+
+/** The first field that is still empty has the focus, and whatever is wrong gets it. `fields`: which ones there are. */
+function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLElement | null> {
+  const root = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const all = [...(root.current?.querySelectorAll('input') ?? [])];
+    const inputs = all.filter((input) => input.closest('[hidden]') === null);
+    const first = inputs.find(({ value }) => value === '') ?? inputs[0];
+    first?.focus();
+    // What is proposed is replaced by what is typed.
+    first?.select();
+  }, [fields]);
+  useEffect(() => {
+    if (error === null) return;
+    const wrong = root.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
+    wrong?.focus();
+    // The error stands below the input.
+    wrong?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, [error]);
+  return root;
+}
+
+/** The attempt under way and the error of the last one. */
+function useAttempt(fromMain: FormError | null) {
+  const { joinGroup, startGroup } = useActions();
+  const [error, setError] = useState<FormError | null>(fromMain);
+  const [busy, setBusy] = useState(false);
+  const mounted = useMounted();
+
+  useEffect(() => setError(fromMain), [fromMain]);
+  async function settle(answer: Promise<Result<null, FormError>>): Promise<void> {
+    setBusy(true);
+    setError(null);
+    const result = await answer;
+    // On success the phase has usually changed, and this card is gone.
+    if (!mounted.current) return;
+    setBusy(false);
+    if (!result.ok) setError(result.error);
+  }
+
+  function submit(form: TypedForm): void {
+    if (form.way === 'start') {
+      const read = readStart(form);
+      if (read.ok) void settle(startGroup(read.value));
+      else setError(read.error);
+    } else {
+      const read = readJoin(form);
+      if (read.ok) void settle(joinGroup(read.value));
+      else setError(read.error);
+    }
+  }
+
+  return { error, busy, submit, refuse: setError, forget: () => setError(null) };
+}
+
+function ErrorText(props: { readonly error: FormError; readonly onPort: (port: number) => void }) {
+  const { freePort, message } = props.error;
+  return (
+    <>
+      <span>{message}</span>
+      {freePort !== undefined && (
+        <button type="button" className="link-button" onClick={() => props.onPort(freePort)}>
+          {t.start.takePort(freePort)}
+        </button>
+      )}
+    </>
+  );
+}

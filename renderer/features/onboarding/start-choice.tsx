@@ -1,0 +1,65 @@
+/** The first question to somebody who is in no group yet: whether others have invited them, or they begin. */
+import { MailOpen, Users } from 'lucide-react';
+import { useEffect } from 'react';
+import type { ComponentProps } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { Field } from '../../ui/field.tsx';
+import { NearbyGroups } from '../invite/nearby.tsx';
+import { unlessLink } from './start-form.ts';
+import type { FieldsProps } from './start-form.ts';
+
+const CHOICES = [
+  { way: 'invite', Icon: MailOpen },
+  { way: 'start', Icon: Users },
+] as const;
+
+/** Two ways in of one size. Groups in this network stand above them, and the search for some below. */
+export function StartChoice(
+  props: FieldsProps & Pick<ComponentProps<typeof NearbyGroups>, 'onRefuse'>,
+) {
+  const { change, errorAt, form, onRefuse } = props;
+  const isAnyNear = useChat(({ app }) => app.nearby.groups.length > 0 || app.nearby.asked !== null);
+  const isAsking = useChat(({ app }) => app.nearby.asked?.state === 'waiting');
+  usePastedInvite((invite) => change({ way: 'invite', invite }));
+  return (
+    <div className="start-form">
+      {isAnyNear && (
+        <form className="start-form" onSubmit={(event) => event.preventDefault()}>
+          <Field
+            label={t.start.name}
+            value={form.name}
+            error={errorAt('name')}
+            onChange={(name) => change(unlessLink(name, { name }))}
+          />
+          <NearbyGroups name={form.name} onRefuse={onRefuse} takesEnter />
+        </form>
+      )}
+      {!isAsking &&
+        CHOICES.map(({ Icon, way }) => (
+          <button
+            key={way}
+            type="button"
+            className="button start-choice"
+            onClick={() => change({ way })}
+          >
+            <Icon size={24} aria-hidden />
+            {t.start[way].door}
+          </button>
+        ))}
+      {!isAnyNear && <NearbyGroups name={form.name} onRefuse={onRefuse} />}
+    </div>
+  );
+}
+
+/** An invitation can be pasted before there is a field for it. */
+function usePastedInvite(onInvite: (invite: string) => void): void {
+  useEffect(() => {
+    function onPaste(event: ClipboardEvent): void {
+      const { invite } = unlessLink(event.clipboardData?.getData('text') ?? '', {});
+      if (invite !== undefined) onInvite(invite);
+    }
+    document.addEventListener('paste', onPaste);
+    return () => document.removeEventListener('paste', onPaste);
+  }, [onInvite]);
+}

@@ -1,0 +1,100 @@
+/** What the first card refuses by itself, and what it sends. */
+import { describe, expect, test } from 'vitest';
+import type { FormField, StartView } from '../../../shared/ipc/contract.ts';
+import { startView } from '../../testing/samples.ts';
+import { proposedForm, readJoin, readStart } from './start-form.ts';
+import type { TypedForm, Way } from './start-form.ts';
+
+const form: TypedForm = {
+  ...proposedForm(startView(), false),
+  way: 'address',
+  seed: '10.0.0.1:6001',
+};
+const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
+
+test('the proposal can be sent as it is', () => {
+  expect(readStart(proposedForm(startView(), false))).toEqual({
+    ok: true,
+    value: { ...identity, groupName: '' },
+  });
+});
+
+describe('the first way', () => {
+  const error = (field: FormField) => ({ error: { field, code: 'X', message: 'words' } });
+  test.each<readonly [string, Partial<StartView>, Way | null]>([
+    ['is not chosen yet where there is no group', {}, null],
+    ['is an invitation that is there', { invite: 'lockstep://join' }, 'invite'],
+    ['is not chosen by an error that belongs to no field', error(null), null],
+    ['has the field of an error', error('port'), 'start'],
+    ['has the field of an error in a code', error('code'), 'address'],
+  ])('%s', (_, start, way) => {
+    expect(proposedForm(startView(start), false).way).toBe(way);
+  });
+
+  test('is a new group for somebody who is in one', () => {
+    expect(proposedForm(startView(), true).way).toBe('start');
+    expect(proposedForm(startView({ invite: 'lockstep://join' }), true).way).toBe('invite');
+  });
+});
+
+describe('identity', () => {
+  const cases: readonly (readonly [part: Partial<TypedForm>, field: string])[] = [
+    [{ name: '  ' }, 'name'],
+    [{ name: 'ä'.repeat(33) }, 'name'],
+    [{ groupName: 'ä'.repeat(33) }, 'groupName'],
+    [{ id: '0' }, 'id'],
+    [{ id: '2147483648' }, 'id'],
+    [{ id: '1.5' }, 'id'],
+    [{ id: '-1' }, 'id'],
+    [{ host: ' ' }, 'host'],
+    [{ port: '65536' }, 'port'],
+    [{ port: 'x' }, 'port'],
+  ];
+  test.each(cases)('refuses %j at its field', (part, field) => {
+    expect(readStart({ ...form, ...part })).toMatchObject({ ok: false, error: { field } });
+  });
+
+  test('trims what is around the words', () => {
+    const typed = { name: ' Ann ', id: ' 4711 ', host: ' 0.0.0.0 ', groupName: ' Lab ' };
+    expect(readStart({ ...form, ...typed })).toEqual({
+      ok: true,
+      value: { ...identity, id: 4711, groupName: 'Lab' },
+    });
+  });
+});
+
+describe('joining', () => {
+  test.each([
+    '10.0.0.1:6001',
+    '3:10.0.0.1:6001',
+    'host.example:1',
+    '[::1]:6001',
+    '7:[fe80::1]:6001',
+  ])('accepts the seed %s', (seed) => {
+    expect(readJoin({ ...form, seed, code: ' k ' })).toEqual({
+      ok: true,
+      value: { ...identity, seed, invite: '', code: 'k' },
+    });
+  });
+
+  test('takes an address as somebody types it who hears it', () => {
+    const read = readJoin({ ...form, seed: ' 10. 0.0.1 : 6001 ' });
+    expect(read).toMatchObject({ value: { seed: '10.0.0.1:6001' } });
+  });
+
+  test.each(['', 'host', 'host:', ':6001', 'a b:1', '::1:6001', 'x:host:1', 'h:0', 'h:65536'])(
+    'refuses the seed %j at its field',
+    (seed) => {
+      expect(readJoin({ ...form, seed })).toMatchObject({ ok: false, error: { field: 'seed' } });
+    },
+  );
+
+  test('an invitation says the rest, and has to be there', () => {
+    const invited = { ...form, way: 'invite', code: 'k' } as const;
+    expect(readJoin({ ...invited, invite: ' lockstep://x ' })).toEqual({
+      ok: true,
+      value: { ...identity, seed: '', invite: 'lockstep://x', code: '' },
+    });
+    expect(readJoin(invited)).toMatchObject({ ok: false, error: { field: 'invite' } });
+  });
+});

@@ -1,0 +1,133 @@
+/**
+ * What the first card's form holds and what can be said about it before main is asked. Pure. It checks only
+ * what any reading of the field would refuse; whether an address answers or a port is free is main's to say.
+ */
+import type { ReactNode } from 'react';
+import type {
+  FormError,
+  FormField,
+  JoinForm,
+  NewIdentity,
+  StartForm,
+  StartView,
+} from '../../../shared/ipc/contract.ts';
+import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
+import { err, ok } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+
+/** By the link that somebody sent, as the first of a new group, or through an address. */
+export type Way = 'invite' | 'start' | 'address';
+
+/** The fields as typed. */
+export interface TypedForm {
+  /** Null: nobody has chosen one yet. */
+  readonly way: Way | null;
+  readonly invite: string;
+  readonly seed: string;
+  readonly code: string;
+  readonly groupName: string;
+  readonly name: string;
+  readonly id: string;
+  readonly host: string;
+  readonly port: string;
+}
+
+/** What each set of fields needs: values, a way to change them, and the error at a field. */
+export interface FieldsProps {
+  readonly form: TypedForm;
+  readonly change: (part: Partial<TypedForm>) => void;
+  readonly errorAt: (field: FormField) => ReactNode;
+}
+
+/** The form as the card first shows it. Somebody who is in a group already wants another one. */
+export function proposedForm(start: StartView, isInGroup: boolean): TypedForm {
+  const { id, name, host, port } = start.proposed;
+  return {
+    way: proposedWay(start, isInGroup),
+    invite: start.invite,
+    seed: '',
+    code: '',
+    groupName: '',
+    name,
+    id: id === null ? '' : String(id),
+    host,
+    port: String(port),
+  };
+}
+
+/** Wherever somebody pastes an invitation, it is one. */
+export function unlessLink(typed: string, otherwise: Partial<TypedForm>): Partial<TypedForm> {
+  return /lockstep:\/\//i.test(typed) ? { way: 'invite', invite: typed } : otherwise;
+}
+
+/** An error must stand at its field. */
+function proposedWay({ error, invite }: StartView, isInGroup: boolean): Way | null {
+  if (invite !== '') return 'invite';
+  const field = error?.field ?? null;
+  if (field === 'seed' || field === 'code') return 'address';
+  return isInGroup || field !== null ? 'start' : null;
+}
+
+/** What to send for starting a group, or the first field that cannot be sent. */
+export function readStart(form: TypedForm): Result<StartForm, FormError> {
+  const groupName = form.groupName.trim();
+  if (isTooLong(groupName)) return refuse('groupName', t.form.nameTooLong);
+  const identity = readIdentity(form);
+  return identity.ok ? ok({ ...identity.value, groupName }) : identity;
+}
+
+function readIdentity(form: TypedForm): Result<NewIdentity, FormError> {
+  const name = form.name.trim();
+  if (name === '') return refuse('name', t.form.nameMissing);
+  if (isTooLong(name)) return refuse('name', t.form.nameTooLong);
+  const id = form.id.trim() === '' ? null : (wholeNumber(form.id) ?? 0);
+  if (id !== null && (id < 1 || id > PEER_ID_MAX)) {
+    return refuse('id', t.form.idWrong);
+  }
+  const host = form.host.trim();
+  if (host === '') {
+    return refuse('host', t.form.hostMissing);
+  }
+  const port = wholeNumber(form.port);
+  if (port === null || port > 65_535) {
+    return refuse('port', t.form.portWrong);
+  }
+  return ok({ id, name, host, port });
+}
+
+/** What to send for joining a group, or the first field that cannot be sent. */
+export function readJoin(form: TypedForm): Result<JoinForm, FormError> {
+  const identity = readIdentity(form);
+  if (!identity.ok) return identity;
+  if (form.way === 'invite') {
+    const invite = form.invite.trim();
+    if (invite === '') {
+      return refuse('invite', t.form.inviteMissing);
+    }
+    return ok({ ...identity.value, seed: '', invite, code: '' });
+  }
+  // People who hear it read out may type spaces around dots and colons.
+  const seed = form.seed.trim().replaceAll(/\s*([.:])\s*/g, '$1');
+  if (seed === '') return refuse('seed', t.form.addressMissing);
+  if (!/^(\d+:)?(\[[0-9a-f:.%]+\]|[^:\s[\]]+):\d{1,5}$/i.test(seed)) {
+    return refuse('seed', t.form.addressWrong);
+  }
+  const port = Number(seed.slice(seed.lastIndexOf(':') + 1));
+  if (port < 1 || port > 65_535) {
+    return refuse('seed', t.form.addressPort);
+  }
+  return ok({ ...identity.value, seed, invite: '', code: form.code.trim() });
+}
+
+function isTooLong(name: string): boolean {
+  return new TextEncoder().encode(name).length > NAME_BYTES_MAX;
+}
+
+function wholeNumber(text: string): number | null {
+  return /^\d{1,10}$/.test(text.trim()) ? Number(text.trim()) : null;
+}
+
+function refuse(field: FormField, message: string): Result<never, FormError> {
+  return err({ field, code: 'INVALID', message });
+}

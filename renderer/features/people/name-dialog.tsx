@@ -1,0 +1,75 @@
+/** Asks for another name, and says at the field why it could not be taken. */
+import { useEffect, useRef, useState } from 'react';
+import type { NodeError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Field } from '../../ui/field.tsx';
+import { useMounted } from '../../hooks/use-mounted.ts';
+
+export function NameDialog(props: {
+  readonly title: string;
+  readonly label: string;
+  readonly hint: string;
+  /** As it is now. */
+  readonly name: string;
+  /** Tells everybody. */
+  readonly onSave: (name: string) => Promise<Result<unknown, NodeError>>;
+  readonly onClose: () => void;
+}) {
+  const { onClose, onSave } = props;
+  const [name, setName] = useState(props.name);
+  const [error, setError] = useState<string | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const mounted = useMounted();
+
+  // The old name is replaced by what is typed.
+  useEffect(() => {
+    field.current?.focus();
+    field.current?.select();
+  }, []);
+
+  async function save(): Promise<void> {
+    if (name.trim() === '') {
+      setError(t.errors.nameMissing);
+      return;
+    }
+    const saved = await onSave(name.trim());
+    if (!mounted.current) return;
+    if (saved.ok) onClose();
+    else setError(saved.error.message);
+  }
+
+  return (
+    <Dialog title={props.title} onClose={onClose}>
+      <form
+        className="dialog-form"
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          void save();
+        }}
+      >
+        <Field
+          label={props.label}
+          hint={props.hint}
+          value={name}
+          error={error}
+          inputRef={field}
+          onChange={(next) => {
+            setName(next);
+            setError(null);
+          }}
+        />
+        <div className="dialog-actions">
+          <button type="button" className="button" onClick={onClose}>
+            {t.words.cancel}
+          </button>
+          <button type="submit" className="button button-primary">
+            {t.words.save}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

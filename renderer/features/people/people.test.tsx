@@ -1,0 +1,66 @@
+/** A group of forty: whoever is looked for is found, and the right one of two with the same name is removed. */
+import { cleanup, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { club, conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const rows = [
+  textRow(41, { text: 'Who took my bike?', author: keyOf(9) }),
+  textRow(42, { text: 'Not me', author: keyOf(2) }),
+];
+
+async function openClub(now = club()): Promise<FakeBridge> {
+  const fake = createFakeBridge({
+    snapshot: snapshot({ status: now, conversation: conversationOf(rows) }),
+    found: { hits: rows.toReversed().map((row) => ({ row, marks: [] })), isComplete: true },
+    row: (place) => textRow(place, { sentAt: Date.UTC(2025, 4, 3, 12) }),
+  });
+  renderApp(fake);
+  await screen.findByRole('tabpanel', { name: 'People' });
+  return fake;
+}
+
+function people(): HTMLElement {
+  return screen.getByRole('tabpanel', { name: 'People' });
+}
+
+function names(): readonly (string | null)[] {
+  return [...people().querySelectorAll('.person-name')].map(({ textContent }) => textContent);
+}
+
+test('a search finds people without their accents, opens them by keyboard, and says if there are none', async () => {
+  await openClub();
+  expect(names().slice(0, 4)).toEqual(['Ann', 'Ben', 'Bo', 'Çağla']);
+  const search = within(people()).getByRole('searchbox', { name: 'Search people' });
+  await userEvent.type(search, 'cag');
+  expect(names()).toEqual(['Çağla']);
+  await userEvent.type(search, 'x');
+  expect(within(people()).getByText('Nobody here is called that.')).toBeTruthy();
+  await userEvent.keyboard('{Escape}');
+  expect(names()).toHaveLength(40);
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}');
+  expect(document.activeElement?.textContent).toBe('Ben');
+  await userEvent.type(search, 'zoe{Enter}');
+  expect(screen.getByRole('dialog', { name: 'Zoë' })).toBeTruthy();
+});
+
+test('a few people need no search', async () => {
+  await openClub(status());
+  expect(names()).toHaveLength(3);
+  expect(within(people()).queryByRole('searchbox')).toBeNull();
+});
+
+test('whoever removes one of two namesakes sees which of them it is', async () => {
+  const fake = await openClub();
+  await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
+  const question = screen.getByRole('dialog', { name: 'Remove Ben (2)?' });
+  await waitFor(() => expect(question.textContent).toMatch(/In the group since .*2025/));
+  expect(question.textContent).toContain('Who took my bike?');
+  await userEvent.click(within(question).getByRole('button', { name: 'Remove' }));
+  expect(fake.requests.at(-1)).toMatchObject({ name: 'removeMember', args: { who: keyOf(9) } });
+});

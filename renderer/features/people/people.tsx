@@ -1,0 +1,240 @@
+/**
+ * The leader, and what that means for the reader. Below it everybody, first the people who are here; where they are many,
+ * with a search.
+ */
+import { ShieldCheck, TriangleAlert } from 'lucide-react';
+import { useId, useState } from 'react';
+import type { AriaAttributes, KeyboardEvent } from 'react';
+import type { NodeStatus } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isCalled } from '../../../shared/view/search-text.ts';
+import {
+  companyIn,
+  describeAbsence,
+  describeNamesake,
+  describeReading,
+  lostVoters,
+  peopleOf,
+} from '../../store/selectors.ts';
+import type { Person } from '../../store/selectors.ts';
+import type { Situation } from '../../store/group-health.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Avatar } from '../../ui/avatar.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { OpenInvitation } from '../invite/invite-reminder.tsx';
+import { SignsKey } from '../conversation/legend.tsx';
+import { useHeldBack } from '../../hooks/use-delayed-value.ts';
+
+/** Somebody who reads each message as it comes has read everything all the time, milliseconds. */
+const READ_MS = 2_000;
+
+/** Others are missing, and not only for the first moment. */
+const MISSED: ReadonlySet<Situation['kind']> = new Set(['alone', 'few']);
+
+/** From this many people on there is a search. */
+const MANY = 10;
+
+export function People({ situation }: { readonly situation: Situation | null }) {
+  const status = useChat((state) => state.status);
+  const group = useChat((state) => state.app.selected);
+  if (status === null || situation === null) {
+    return <p className="details-note">{t.people.looking}</p>;
+  }
+  // Nobody tells somebody who was removed how the others are.
+  if (situation.kind === 'removed') return <SituationBox situation={situation} />;
+  return (
+    <>
+      <SituationBox situation={situation} />
+      {companyIn(status) === 'none' && <OpenInvitation status={status} />}
+      <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
+      <SignsKey />
+    </>
+  );
+}
+
+function Everybody(props: { readonly status: NodeStatus; readonly isMissed: boolean }) {
+  const { isMissed, status } = props;
+  const { openDialog } = useActions();
+  const [typed, setTyped] = useState('');
+  const title = useId();
+  const areLost = useChat((state) => lostVoters(state, Date.now()).length > 0);
+  const { away, here } = peopleOf(status);
+  const count = here.length + away.length;
+  const isMany = count >= MANY;
+  const isFound = ({ name }: Person): boolean => !isMany || isCalled(name, typed);
+  const found = { here: here.filter(isFound), away: away.filter(isFound) };
+  return (
+    <div
+      className="people-search"
+      role="group"
+      aria-label={t.people.title}
+      onKeyDown={moveToNeighbour}
+    >
+      {isMany && <PeopleSearch typed={typed} onType={setTyped} />}
+      <div className="people-found">
+        {isMany && (
+          <p className="details-note" role="status">
+            {found.here.length + found.away.length === 0 && t.people.nobody}
+          </p>
+        )}
+        <PeopleList people={found.here} aria-label={t.people.here} />
+        {found.away.length > 0 && (
+          <section>
+            <h2 className="section-title" id={title}>
+              {t.people.away}
+            </h2>
+            <PeopleList people={found.away} aria-labelledby={title} />
+            {areLost && isMissed && (
+              <button
+                type="button"
+                className="link-button people-go-on"
+                onClick={() => openDialog({ kind: 'go-on' })}
+              >
+                {t.goingOn.offer}
+              </button>
+            )}
+          </section>
+        )}
+        {count > 1 && typed === '' && (
+          <button
+            type="button"
+            className="people-compare"
+            onClick={() => openDialog({ kind: 'compare' })}
+          >
+            <ShieldCheck size={16} aria-hidden />
+            {t.people.compare}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Enter opens the first one who is found, and Escape shows everybody again. */
+function PeopleSearch(props: { readonly typed: string; readonly onType: (typed: string) => void }) {
+  const { onType, typed } = props;
+  return (
+    <input
+      className="field-input"
+      type="search"
+      aria-label={t.people.search}
+      placeholder={t.people.search}
+      autoComplete="off"
+      spellCheck={false}
+      value={typed}
+      onChange={({ target }) => onType(target.value)}
+      onKeyDown={(event) => {
+        if (event.nativeEvent.isComposing) return;
+        if (event.key === 'Enter') namesBeside(event.currentTarget)[0]?.click();
+        if (event.key !== 'Escape' || typed === '') return;
+        // It would also close what lies over the conversation.
+        event.stopPropagation();
+        event.preventDefault();
+        onType('');
+      }}
+    />
+  );
+}
+
+function PeopleList(
+  props: { readonly people: readonly Person[] } & Pick<
+    AriaAttributes,
+    'aria-label' | 'aria-labelledby'
+  >,
+) {
+  const { people, ...label } = props;
+  if (people.length === 0) return null;
+  return (
+    <ul className="people" {...label}>
+      {people.map((person) => (
+        <PersonRow key={person.key} person={person} />
+      ))}
+    </ul>
+  );
+}
+
+/** The arrows lead from the search to the people, and from one to the next. */
+function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const { currentTarget, target } = event;
+  if (by === undefined || event.nativeEvent.isComposing) return;
+  const stops = currentTarget.querySelectorAll<HTMLElement>('input, .person-name');
+  const at = [...stops].indexOf(target as HTMLElement);
+  if (at === -1) return;
+  event.preventDefault();
+  stops[at + by]?.focus();
+}
+
+function namesBeside(field: HTMLElement): readonly HTMLElement[] {
+  return [...(field.parentElement?.querySelectorAll<HTMLElement>('.person-name') ?? [])];
+}
+
+function SituationBox({ situation }: { readonly situation: Situation }) {
+  const { detail, headline, kind, progress, tone } = situation;
+  return (
+    <div className="situation" data-tone={tone} data-situation={kind}>
+      <p role="status">
+        {/* The rest of an alarm stands above the conversation, with what helps. */}
+        <strong>{headline}</strong> {tone !== 'alarm' && detail}
+      </p>
+      {progress !== null && (
+        <progress
+          aria-label={t.situation.catchingUp.progress}
+          value={progress.at}
+          max={progress.target}
+        />
+      )}
+    </div>
+  );
+}
+
+function PersonRow({ person }: { readonly person: Person }) {
+  const { colour, id, isHere, isLeader, isSelf, isUninvited, key, name } = person;
+  const { openDialog } = useActions();
+  const isCompared = useChat((state) => !isSelf && state.compared.includes(key));
+  return (
+    <li className="person" data-peer={id} data-here={isHere}>
+      <Avatar name={name} colour={colour} size="medium" />
+      {/* It covers the whole line. */}
+      <button
+        type="button"
+        className="person-name"
+        title={isLeader ? t.people.leadsHint : undefined}
+        onClick={() => openDialog({ kind: 'person', who: key })}
+      >
+        <bdi>{name}</bdi>
+      </button>
+      <span className="person-marks">
+        {isSelf && <span className="person-you">{t.words.you}</span>}
+        {isCompared && (
+          <ShieldCheck
+            className="person-compared"
+            size={14}
+            role="img"
+            aria-label={t.people.compared}
+          />
+        )}
+        {isUninvited && <TriangleAlert className="person-uninvited" size={14} aria-hidden />}
+      </span>
+      {isLeader && <span className="badge">{t.people.leads}</span>}
+      <PersonNotes person={person} />
+    </li>
+  );
+}
+
+/** The line below a person's name. */
+function PersonNotes({ person }: { readonly person: Person }) {
+  const { id, isAdmin, isHere, isUninvited, key } = person;
+  const now = useChat((state) => describeReading(state, key));
+  const reading = useHeldBack(now, (next, shown) =>
+    isHere && shown === t.people.hasReadAll && next !== '' ? READ_MS : 0,
+  );
+  const today = useToday();
+  const since = useChat((state) => describeAbsence(state, person, today));
+  const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
+  const namesake = useChat(({ status }) => describeNamesake(status, key));
+  const state = isHere ? t.status.online : since || t.status.away;
+  const lines = [t.status.id(id), state, belonging, namesake, reading];
+  const notes = lines.filter((note) => note !== '');
+  return <span className="person-note">{notes.join(' · ')}</span>;
+}

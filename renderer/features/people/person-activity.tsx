@@ -1,0 +1,62 @@
+/** When somebody came, and what they said last: so people know whom they have before them, also where two have one name. */
+import { useEffect, useState } from 'react';
+import type { PersonKey } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { lineOf } from '../../../shared/view/row-text.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatSince } from '../../text/dates.ts';
+import { previewOf } from '../../text/preview.ts';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { saidBy } from '../search/use-search.ts';
+
+/** Messages in which somebody's last one is looked for: a search by name also finds those with a longer one. */
+const LOOKED_AT = 100;
+
+interface Traces {
+  /** When they came, milliseconds since 1970; null as long as that is not known. */
+  readonly joinedAt: number | null;
+  readonly last: Row | null;
+}
+
+const NO_TRACES: Traces = { joinedAt: null, last: null };
+
+export function PersonTraces({ who }: { readonly who: PersonKey }) {
+  const { joinedAt, last } = useTraces(who);
+  const today = useToday();
+  return (
+    <>
+      {joinedAt !== null && <p>{t.person.joined(formatSince(joinedAt, today))}</p>}
+      {last?.kind === 'text' && (
+        <p>{t.person.wroteLast(formatSince(last.sentAt, today), previewOf(lineOf(last)))}</p>
+      )}
+    </>
+  );
+}
+
+function useTraces(who: PersonKey): Traces {
+  const { findPlace, loadRows, search } = useActions();
+  const name = useChat(({ status }) => authorIn(status, who));
+  const joined = useChat(({ status }) => {
+    const member = status?.members.find(({ key }) => key === who);
+    return member?.admitted ?? member?.joined;
+  });
+  const [traces, setTraces] = useState(NO_TRACES);
+  useEffect(() => {
+    let isCurrent = true;
+    async function look(): Promise<void> {
+      const { hits } = await search({ typed: saidBy(name), before: null, limit: LOOKED_AT });
+      const last = hits.find(({ row }) => row.author === who)?.row ?? null;
+      const from = joined === undefined ? null : await findPlace({ seq: joined });
+      const [row] = from === null ? [] : await loadRows({ from, limit: 1 });
+      const joinedAt = row?.seq === joined ? (row?.sentAt ?? null) : null;
+      if (isCurrent) setTraces({ joinedAt, last });
+    }
+    void look();
+    return () => {
+      isCurrent = false;
+    };
+  }, [findPlace, joined, loadRows, name, search, who]);
+  return traces;
+}

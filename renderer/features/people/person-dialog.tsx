@@ -1,0 +1,84 @@
+/** One person in the group: how they came, what they said last, whether they were compared, and what an admin can do. */
+import { useState } from 'react';
+import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { authorIn, describeWay, isAdmin, isSelf, peopleOf } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { PersonTraces } from './person-activity.tsx';
+import { RemovalQuestion } from './removal-dialog.tsx';
+
+export function PersonDialog(props: { readonly who: PersonKey; readonly onClose: () => void }) {
+  const { onClose, who } = props;
+  const { appoint, openDialog } = useActions();
+  const status = useChat((state) => state.status);
+  const isCompared = useChat((state) => state.compared.includes(who));
+  const [isRemoving, setRemoving] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const member = status?.members.find(({ key }) => key === who);
+  if (status === null || member === undefined || member.removed === true) return null;
+  const name = authorIn(status, who);
+
+  async function change(isAdmin: boolean): Promise<void> {
+    const changed = await appoint({ who, isAdmin });
+    setProblem(changed.ok ? null : changed.error.message);
+  }
+
+  if (isRemoving) {
+    return <RemovalQuestion who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
+  }
+  return (
+    <Dialog title={name} onClose={onClose}>
+      <Facts member={member} name={name} />
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        {!isSelf(status, who) && isAdmin(status) && (
+          <>
+            <button type="button" className="button" onClick={() => setRemoving(true)}>
+              {t.person.remove}
+            </button>
+            <button
+              type="button"
+              className="button"
+              onClick={() => void change(member.admin !== true)}
+            >
+              {member.admin === true ? t.person.dismiss : t.person.appoint}
+            </button>
+          </>
+        )}
+        {!isSelf(status, who) && member.uninvited !== true && !isCompared && (
+          <button
+            type="button"
+            className="button button-soft"
+            onClick={() => openDialog({ kind: 'compare' })}
+          >
+            {t.person.compare}
+          </button>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function Facts({ member, name }: { readonly member: MemberEntry; readonly name: string }) {
+  const { admin, invitedBy, key, uninvited } = member;
+  const status = useChat((state) => state.status);
+  const isCompared = useChat((state) => state.compared.includes(key));
+  const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
+  const way = here === undefined ? '' : describeWay(status, here);
+  const inviter = isSelf(status, invitedBy)
+    ? t.person.invitedByYou
+    : t.person.invitedBy(authorIn(status, invitedBy ?? ''));
+  return (
+    <>
+      {uninvited === true && <p className="dialog-note">{t.person.uninvited(name)}</p>}
+      {admin === true && <p>{t.person.admin}</p>}
+      {invitedBy !== undefined && <p>{inviter}</p>}
+      <PersonTraces who={key} />
+      {way !== '' && <p>{way}</p>}
+      {!isSelf(status, key) && uninvited !== true && (
+        <p>{isCompared ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
+      )}
+    </>
+  );
+}

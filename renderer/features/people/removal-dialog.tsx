@@ -1,0 +1,76 @@
+/** Asks an admin before somebody is removed, and whether the open invitations end with that. */
+import { useEffect, useState } from 'react';
+import type { PersonKey } from '../../../shared/model.ts';
+import { namesakesIn } from '../../../shared/names.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { authorIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Option } from '../../ui/toggle.tsx';
+import { PersonTraces } from './person-activity.tsx';
+
+export function RemovalQuestion(props: {
+  readonly who: PersonKey;
+  readonly onCancel: () => void;
+  readonly onClose: () => void;
+}) {
+  const { who } = props;
+  const { removeMember } = useActions();
+  const name = useChat(({ status }) => authorIn(status, who));
+  const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
+  const areOpen = useOpenInvites(who);
+  const [endsInvites, setEndsInvites] = useState(true);
+  const [problem, setProblem] = useState<string | null>(null);
+  const words = t.person.removing;
+
+  async function remove(): Promise<void> {
+    const removed = await removeMember({ who, endsInvites });
+    if (removed.ok) props.onClose();
+    else setProblem(removed.error.message);
+  }
+
+  return (
+    <Dialog title={words.title(name)} onClose={props.onClose}>
+      {isNamesake && (
+        <div className="dialog-note">
+          <p>{t.person.namesake}</p>
+          <PersonTraces who={who} />
+        </div>
+      )}
+      <p>{words.words(name)}</p>
+      {areOpen && (
+        <Option
+          words={words.endInvites}
+          hint={words.endInvitesHint(name)}
+          checked={endsInvites}
+          onChange={setEndsInvites}
+        />
+      )}
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={props.onCancel}>
+          {words.keep}
+        </button>
+        <button type="button" className="button button-alarm" onClick={() => void remove()}>
+          {words.remove}
+        </button>
+      </div>
+    </Dialog>
+  );
+}
+
+/** Whether people can join with an invitation that this member has not made. */
+function useOpenInvites(who: PersonKey): boolean {
+  const { getInvites } = useActions();
+  const [areOpen, setOpen] = useState(false);
+  useEffect(() => {
+    let isCurrent = true;
+    void getInvites().then((invites) => {
+      if (isCurrent) setOpen(invites?.some(({ maker }) => maker !== who) === true);
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [getInvites, who]);
+  return areOpen;
+}

@@ -1,0 +1,60 @@
+/** One code for the whole group: where two screens show the same, everybody has everybody's true key. */
+import { useEffect, useState } from 'react';
+import { belongs, type GroupCode } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import './safety-number-dialog.css';
+
+export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
+  const { getGroupCode, noteCompared } = useActions();
+  const [code, setCode] = useState<GroupCode | null>(null);
+  const [result, setResult] = useState<'done' | 'changed' | null>(null);
+  const members = useChat(({ status }) =>
+    (status?.members ?? [])
+      .filter(belongs)
+      .map(({ key }) => key)
+      .join(),
+  );
+  useEffect(() => void getGroupCode().then(setCode), [getGroupCode, members]);
+
+  if (code === null) return null;
+  return (
+    <Dialog title={t.comparing.title} onClose={onClose}>
+      <p>{t.comparing.words}</p>
+      <ol className="group-code mono" aria-label={t.comparing.digits}>
+        {code.digits.map((digits, at) => (
+          // Two groups of digits may be the same.
+          <li key={`${at} ${digits}`}>{digits}</li>
+        ))}
+      </ol>
+      <div>
+        <p className="field-label">{t.comparing.inWords}</p>
+        <p className="group-code-words" lang="en">
+          {code.words.join(' ')}
+        </p>
+      </div>
+      {result === 'done' ? (
+        <p role="status">{t.comparing.done}</p>
+      ) : (
+        <>
+          <p>{t.comparing.different}</p>
+          {result === 'changed' && <p role="alert">{t.comparing.changed}</p>}
+          <div className="dialog-actions">
+            <button
+              type="button"
+              className="button button-primary"
+              onClick={() =>
+                void noteCompared({ digits: code.digits }).then((compared) =>
+                  setResult(compared === null ? 'changed' : 'done'),
+                )
+              }
+            >
+              {t.comparing.isSame}
+            </button>
+          </div>
+        </>
+      )}
+    </Dialog>
+  );
+}

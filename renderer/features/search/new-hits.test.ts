@@ -1,0 +1,48 @@
+/** Messages that the last search could not know are found like all others. */
+import { expect, test } from 'vitest';
+import { conversationOf, keyOf, status, textRow, waitingMessage } from '../../testing/samples.ts';
+import { conversationIn } from '../../store/conversation/conversation.ts';
+import { findNew, isGoneSince } from './new-hits.ts';
+
+const written = new Date(2026, 10, 23, 12).getTime();
+const waiting = [
+  waitingMessage('Who brings the **big** pot?', { sentAt: written, author: keyOf(2) }),
+  waitingMessage('The pot is here', { sentAt: written }),
+];
+const state = { conversation: conversationIn(conversationOf([]), waiting), status: status() };
+
+test.each([
+  ['pot', [1, 0]],
+  ['po big', [0]],
+  ['"pot is"', [1]],
+  ['from:ben', [0]],
+  ['pot from:ann', [1]],
+  ['pot after:2026-11-23 before:2026-11-24', [1, 0]],
+  ['pot before:2026-11-23', []],
+  ['lake', []],
+  ['', []],
+  ['#2', []],
+])('%j finds %j', (typed, found) => {
+  const ids = findNew(state, typed, 0).map(({ row }) => row.id);
+  expect(ids).toEqual(found.map((index) => waiting[index]?.id));
+});
+
+test('what has become final since the last search is found, the newest first', () => {
+  const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: seq === 3 ? 'lake' : 'a pot' }));
+  const conversation = conversationIn(conversationOf(rows), waiting.slice(0, 1));
+  const found = findNew({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
+  expect(found).toEqual([waiting[0]?.id, 'm4', 'm2']);
+});
+
+test('a hit goes as soon as its message is deleted or hidden, final or not', () => {
+  const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: 'a pot', author: keyOf(1) }));
+  const changes = [
+    waitingMessage('', { said: { kind: 'deletion', message: 'm1' } }),
+    waitingMessage('', { said: { kind: 'hiding', message: 'm2', isHidden: true } }),
+    waitingMessage('', { said: { kind: 'deletion', message: 'm3' }, author: keyOf(2) }),
+  ];
+  const now = rows.map((row) => (row.seq === 4 ? { ...row, kind: 'erased' as const } : row));
+  const conversation = conversationIn(conversationOf(now), changes);
+  const gone = rows.map((row) => isGoneSince(conversation, { row, marks: [] }));
+  expect(gone).toEqual([true, true, false, true]);
+});

@@ -1,0 +1,90 @@
+/**
+ * Finds messages that the last search could not know: those that wait for their number, and those that have become final
+ * since. They are few enough to be looked through at each key. What was final before is found by the view
+ * (main/peer/view/view-database.ts), by the same rules. Pure.
+ */
+import type { Hit } from '../../../shared/ipc/contract.ts';
+import type { Seq } from '../../../shared/model.ts';
+import { isGone, type Row } from '../../../shared/view/row.ts';
+import {
+  findableIn,
+  findIn,
+  isCalled,
+  isEmptySearch,
+  parseSearch,
+  thingIn,
+  topicsMeant,
+} from '../../../shared/view/search-text.ts';
+import type { Mark, SearchText } from '../../../shared/view/search-text.ts';
+import { rowAfter, type WaitingRow } from '../../../shared/view/changes.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { finalRowAt } from '../../store/conversation/conversation.ts';
+import type { Conversation } from '../../store/conversation/conversation.ts';
+import { authorIn } from '../../store/selectors.ts';
+
+/** A message, and where in its text that stands which was looked for. */
+interface NewHit {
+  readonly row: (Row | WaitingRow) & { readonly kind: 'text' };
+  readonly marks: readonly Mark[];
+}
+
+/** Found by the view, or here. */
+export type AnyHit = Hit | NewHit;
+
+/** Final rows that are looked through at most, and letters in their texts. The next search finds the others. */
+const FINAL_MAX = 200;
+const LETTERS_MAX = 256 * 1024;
+
+/** `#1042` and a day lead to one place among the final rows. */
+const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
+
+/** The newest first. The last search has seen what was final up to the number `searched`. */
+export function findNew(
+  { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
+  typed: string,
+  searched: Seq,
+): readonly NewHit[] {
+  const wanted = parseSearch(typed);
+  const { from, has } = wanted;
+  if (isEmptySearch(wanted) || POINT.test(typed)) return [];
+  const topics = topicsMeant(wanted, status?.topics ?? []);
+  const isFrom = (author: string): boolean =>
+    from.length === 0 || from.some((beginning) => isCalled(authorIn(status, author), beginning));
+  const rows = [...conversation.onTop.rows.toReversed(), ...finalAfter(conversation, searched)];
+  return rows.flatMap((row): readonly NewHit[] => {
+    if (row.kind !== 'text' || !isFrom(row.author) || !isWithin(row.sentAt, wanted)) return [];
+    if (has.length > 0 && !has.some((thing) => thing === thingIn(row))) return [];
+    if (topics !== null && !topics.includes(row.topic ?? '')) return [];
+    const { hasAll, marks } = findIn(findableIn(row), wanted);
+    return hasAll ? [{ row, marks }] : [];
+  });
+}
+
+/** Whether the message of a hit was deleted or hidden after the search, also by an act that is not final. */
+export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolean {
+  if (row.kind !== 'text' || !('seq' in row)) return false;
+  // While a topic is shown, another row has this place.
+  const loaded = finalRowAt(conversation, row.place);
+  const now = loaded?.id === row.id ? loaded : row;
+  return isGone(rowAfter(now, conversation.onTop.changes.get(row.id) ?? []));
+}
+
+/** The final rows with higher numbers than this, the newest first. */
+function finalAfter(conversation: Conversation, seq: Seq): readonly Row[] {
+  const rows: Row[] = [];
+  let letters = 0;
+  for (let { places: place } = conversation; rows.length < FINAL_MAX; place -= 1) {
+    const row = finalRowAt(conversation, place);
+    if (row === undefined || row.seq <= seq || letters > LETTERS_MAX) break;
+    rows.push(row);
+    letters += row.kind === 'text' ? row.text.length : 0;
+  }
+  return rows;
+}
+
+function isWithin(sentAt: number, { after, before }: SearchText): boolean {
+  const startOf = (day: string): number => new Date(`${day}T00:00`).getTime();
+  return (
+    (after === null || sentAt >= startOf(after)) && (before === null || sentAt < startOf(before))
+  );
+}

@@ -1,0 +1,259 @@
+/**
+ * Looks for things in the whole conversation while they are typed. The focus stays in the field: Enter and the arrows go
+ * through the hits, and the conversation goes along. Escape ends it and leads back to where one was.
+ */
+import { Popover } from '@base-ui/react/popover';
+import { CalendarDays, X } from 'lucide-react';
+import { useEffect, useId, useRef, useState } from 'react';
+import type { KeyboardEvent, RefObject } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { findableIn } from '../../../shared/view/search-text.ts';
+import type { AnyHit } from './new-hits.ts';
+import { describeRow } from '../../store/conversation/rows.ts';
+import { authorIn, canSpeak } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatFull, formatShortDay } from '../../text/dates.ts';
+import { excerptOf } from '../../text/excerpt.ts';
+import { typedDay } from '../../text/month.ts';
+import { Calendar } from '../../ui/calendar.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { useBorrowedFocus } from '../../hooks/use-modal-focus.ts';
+import { saidBy, saidIn, useSearch } from './use-search.ts';
+import type { Search } from './use-search.ts';
+import { OfferedLine } from '../../ui/combobox-option.tsx';
+import { describeList } from '../lists/list-summary.ts';
+import { shownTopic, topicsIn } from '../../store/topics.ts';
+import './search-panel.css';
+
+export function SearchPanel(props: {
+  /** It stands above the conversation: there is no room beside it. */
+  readonly above: boolean;
+}) {
+  const { endSearch, goBack } = useActions();
+  const searching = useChat((state) => state.searching);
+  const search = useSearch();
+  const { at, hits, result, type, typed } = search;
+  const field = useBorrowedFocus<HTMLInputElement>(true);
+  const id = useId();
+
+  useEffect(() => {
+    const wanted = searching?.typed ?? null;
+    if (wanted !== null) type(wanted);
+    field.current?.focus();
+    // What stands there is replaced by what is typed; what somebody has just asked for is gone on with.
+    if (wanted === null) field.current?.select();
+  }, [field, searching, type]);
+
+  function onKeyDown(event: KeyboardEvent): void {
+    // An input method has these keys first, and so has the calendar.
+    const isElsewhere =
+      event.target instanceof Element && event.target.closest('.calendar') !== null;
+    if (event.nativeEvent.isComposing || isElsewhere) return;
+    if (event.key === 'Escape') {
+      if (search.hasLed()) goBack();
+      endSearch();
+    }
+    const by = event.target === field.current ? stepBy(event) : 0;
+    if (by === 0) return;
+    event.preventDefault();
+    search.step(by);
+  }
+
+  return (
+    <div
+      className="search"
+      role="search"
+      aria-label={t.words.search}
+      data-above={props.above}
+      onKeyDown={onKeyDown}
+    >
+      <div className="search-head">
+        <input
+          ref={field}
+          className="search-field"
+          type="text"
+          role="combobox"
+          aria-label={t.commands.search}
+          aria-autocomplete="list"
+          aria-expanded={hits.length > 0}
+          aria-controls={`${id}-hits`}
+          aria-activedescendant={at === -1 ? undefined : `${id}-${at}`}
+          placeholder={t.words.search}
+          autoComplete="off"
+          spellCheck={false}
+          value={typed}
+          onChange={(event) => search.type(event.target.value)}
+        />
+        <DayButton field={field} onChoose={search.leadTo} />
+        <EndButton onClick={endSearch} />
+      </div>
+      <p className="search-count" role="status">
+        {result === null ? '' : describeResult(result, hits.length)}
+      </p>
+      {result === null && <Hints type={type} field={field} />}
+      <Hits id={id} search={search} />
+    </div>
+  );
+}
+
+function Hits({ id, search }: { readonly id: string; readonly search: Search }) {
+  const { hits } = search;
+  return (
+    <div
+      className="search-hits"
+      id={`${id}-hits`}
+      role="listbox"
+      aria-label={t.search.found}
+      hidden={hits.length === 0}
+      onScroll={({ currentTarget: list }) => {
+        if (list.scrollHeight - list.scrollTop < 2 * list.clientHeight) search.findOlder();
+      }}
+    >
+      {hits.map((hit, index) => (
+        <HitLine
+          key={hit.row.id}
+          id={`${id}-${index}`}
+          hit={hit}
+          isShown={index === search.at}
+          onChoose={search.show}
+        />
+      ))}
+    </div>
+  );
+}
+
+function EndButton({ onClick }: { readonly onClick: () => void }) {
+  return (
+    <button
+      type="button"
+      className="icon-button"
+      aria-label={t.search.end}
+      title={t.search.endHint}
+      onClick={onClick}
+    >
+      <X size={18} aria-hidden />
+    </button>
+  );
+}
+
+/** How keys go through the hits, the newest of which is the first. */
+function stepBy({ key, shiftKey }: KeyboardEvent): 1 | -1 | 0 {
+  if (key === 'ArrowUp' || (key === 'Enter' && shiftKey)) return -1;
+  return key === 'ArrowDown' || key === 'Enter' ? 1 : 0;
+}
+
+function describeResult(result: NonNullable<Search['result']>, hits: number): string {
+  const { hasOlder, isComplete } = result;
+  const found = hasOlder ? t.search.newestHits(hits) : t.search.hits(hits);
+  const older = isComplete ? '' : ` ${t.search.stillReading}`;
+  return `${hits === 0 ? t.search.nothing : found}${older}`;
+}
+
+function HitLine(props: {
+  readonly id: string;
+  readonly hit: AnyHit;
+  readonly isShown: boolean;
+  readonly onChoose: (hit: AnyHit) => void;
+}) {
+  const { hit, id, isShown } = props;
+  const { author: key, sentAt } = hit.row;
+  const author = useChat(({ status }) => authorIn(status, key));
+  const isWaiting = useChat(({ status }) => canSpeak(status));
+  const today = useToday();
+  return (
+    <OfferedLine id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
+      <span className="hit-head">
+        <bdi className="hit-author">{author}</bdi>
+        <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
+        <span className="hit-number mono">
+          {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.stranded.place}
+        </span>
+      </span>
+      <HitText hit={hit} />
+      {hit.row.kind === 'text' && hit.row.list && (
+        <span className="hit-head">{describeList(hit.row.list)}</span>
+      )}
+    </OfferedLine>
+  );
+}
+
+function HitText({ hit: { marks, row } }: { readonly hit: AnyHit }) {
+  const words = useChat((state) => (row.kind === 'text' ? '' : describeRow(state.status, row)));
+  if (row.kind !== 'text') return <span className="hit-text">{words}</span>;
+  return (
+    <span className="hit-text" dir="auto">
+      {excerptOf(findableIn(row), marks).map(({ isMarked, text }, index) =>
+        isMarked ? <mark key={index}>{text}</mark> : text,
+      )}
+    </span>
+  );
+}
+
+/** What can be typed, with what that finds. Shown while nothing is looked for; a click types it. */
+function Hints(props: {
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly type: (typed: string) => void;
+}) {
+  function choose(typed: string): void {
+    props.type(`${typed} `);
+    props.field.current?.focus();
+  }
+
+  const somebody = useChat(({ status }) => {
+    const other = status?.members.find(({ departed, key }) => key !== status.key && !departed);
+    return authorIn(status, other?.key ?? status?.key ?? '');
+  });
+  const person = { typed: saidBy(somebody), finds: t.search.wroteBy(somebody) };
+  const topic = useChat((state) => (shownTopic(state) ?? topicsIn(state)[0])?.name);
+  const topics = topic === undefined ? [] : [{ typed: saidIn(topic), finds: t.topics.finds }];
+  return (
+    <ul className="search-hints">
+      {[person, ...topics, ...Object.values(t.search.hints)].map(({ finds, typed }) => (
+        <li key={typed}>
+          <button type="button" onClick={() => choose(typed)}>
+            <span className="search-hint">{typed}</span>
+            {finds}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Leads to the first message of a day. The search takes a typed day as well. */
+function DayButton(props: {
+  readonly field: RefObject<HTMLInputElement | null>;
+  readonly onChoose: (day: string) => void;
+}) {
+  const [isOpen, setOpen] = useState(false);
+  const today = useToday();
+  // The calendar stays in the part of the page that it belongs to.
+  const home = useRef<HTMLSpanElement>(null);
+  return (
+    <span ref={home}>
+      <Popover.Root open={isOpen} onOpenChange={setOpen}>
+        <Popover.Trigger className="icon-button" aria-label={t.search.toDay} title={t.search.toDay}>
+          <CalendarDays size={18} aria-hidden />
+        </Popover.Trigger>
+        <Popover.Portal container={home}>
+          <Popover.Positioner
+            className="menu-place"
+            positionMethod="fixed"
+            align="end"
+            sideOffset={4}
+          >
+            <Popover.Popup className="menu" aria-label={t.search.toDay} finalFocus={props.field}>
+              <Calendar
+                today={today}
+                onChoose={(day) => {
+                  props.onChoose(typedDay(day));
+                  setOpen(false);
+                }}
+              />
+            </Popover.Popup>
+          </Popover.Positioner>
+        </Popover.Portal>
+      </Popover.Root>
+    </span>
+  );
+}

@@ -1,0 +1,50 @@
+/**
+ * Marks in the conversation what somebody looks for. The browser paints the marks over the text, so no row is drawn anew
+ * for them.
+ */
+import { useEffect } from 'react';
+import type { RefObject } from 'react';
+import { findIn, parseSearch } from '../../../shared/view/search-text.ts';
+import type { SearchText } from '../../../shared/view/search-text.ts';
+import { useChat } from '../../store/store-context.tsx';
+
+/** As the style sheet calls them. */
+const NAME = 'found';
+
+export function useMarks(list: RefObject<HTMLElement | null>): void {
+  const lookedFor = useChat((state) => state.lookedFor);
+  useEffect(() => {
+    const element = list.current;
+    const search = parseSearch(lookedFor);
+    if (element === null || search.words.length === 0) return undefined;
+    const mark = (): void => {
+      CSS.highlights.set(NAME, new Highlight(...rangesIn(element, search)));
+    };
+    mark();
+    // Rows come and go while it is scrolled.
+    const observer = new MutationObserver(mark);
+    observer.observe(element, { childList: true, characterData: true, subtree: true });
+    return () => {
+      observer.disconnect();
+      CSS.highlights.delete(NAME);
+    };
+  }, [list, lookedFor]);
+}
+
+function rangesIn(list: HTMLElement, search: SearchText): readonly Range[] {
+  return [...list.querySelectorAll('.text')].flatMap(textNodesIn).flatMap((node) =>
+    findIn(node.data, search).marks.map(([from, to]) => {
+      const range = new Range();
+      range.setStart(node, from);
+      range.setEnd(node, to);
+      return range;
+    }),
+  );
+}
+
+function textNodesIn(element: Element): readonly Text[] {
+  const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  const nodes: Text[] = [];
+  while (walker.nextNode() !== null) nodes.push(walker.currentNode as Text);
+  return nodes;
+}

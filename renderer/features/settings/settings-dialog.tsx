@@ -1,0 +1,176 @@
+/** What holds for the whole app. Every choice counts at once. */
+import { TEXT_SIZES } from '../../../shared/ipc/contract.ts';
+import type { Settings, Theme } from '../../../shared/ipc/contract.ts';
+import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { FileRoomPart } from '../files/disk-usage.tsx';
+import { Elsewhere } from '../invite/invite-reach.tsx';
+import { Option } from '../../ui/toggle.tsx';
+import { Select } from '../../ui/select.tsx';
+import { StayingOnline } from './staying-online.tsx';
+import './settings-dialog.css';
+
+const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'off'];
+
+const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
+
+export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
+  const { chooseSettings } = useActions();
+  const settings = useChat((state) => state.app.settings);
+  const hasGroup = useChat((state) => state.status !== null);
+  const choose = (part: Partial<Settings>) => chooseSettings({ ...settings, ...part });
+  return (
+    <Dialog title={t.settings.title} onClose={onClose}>
+      <Appearance settings={settings} choose={choose} />
+      <fieldset className="settings-part">
+        <legend className="section-title">{t.settings.notifications}</legend>
+        <Segments
+          name="notifications"
+          choices={NOTIFICATIONS}
+          words={t.settings.notify}
+          chosen={settings.notifications}
+          onChoose={(notifications) => choose({ notifications })}
+        />
+        <Option
+          checked={settings.previews}
+          disabled={settings.notifications === 'off'}
+          onChange={(previews) => choose({ previews })}
+          words={t.settings.previews}
+        />
+      </fieldset>
+      <fieldset className="settings-part">
+        <legend className="section-title">{t.settings.others}</legend>
+        <Option
+          checked={settings.showWriting}
+          onChange={(showWriting) => choose({ showWriting })}
+          words={t.settings.showWriting}
+        />
+        <Option
+          checked={settings.showReading}
+          onChange={(showReading) => choose({ showReading })}
+          words={t.settings.showReading}
+          hint={t.settings.showHint}
+        />
+      </fieldset>
+      <Writing settings={settings} choose={choose} />
+      <StayingOnline />
+      <Computer settings={settings} choose={choose} />
+      <FileRoomPart settings={settings} choose={choose} />
+      {hasGroup && (
+        <fieldset className="settings-part">
+          <legend className="section-title">{t.settings.group}</legend>
+          <Elsewhere />
+        </fieldset>
+      )}
+      <fieldset className="settings-part">
+        <legend className="section-title">{t.hood.title}</legend>
+        <Option
+          checked={settings.shareProtocol}
+          onChange={(shareProtocol) => choose({ shareProtocol })}
+          words={t.settings.shareProtocol}
+          hint={t.settings.shareProtocolHint}
+        />
+      </fieldset>
+    </Dialog>
+  );
+}
+
+interface PartProps {
+  readonly settings: Settings;
+  readonly choose: (part: Partial<Settings>) => void;
+}
+
+function Writing({ choose, settings }: PartProps) {
+  return (
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.settings.writing}</legend>
+      <Option
+        checked={settings.spelling}
+        onChange={(spelling) => choose({ spelling })}
+        words={t.settings.spelling}
+      />
+      <Option
+        checked={settings.linkPreviews}
+        onChange={(linkPreviews) => choose({ linkPreviews })}
+        words={t.settings.linkPreviews}
+        hint={t.settings.linkPreviewsHint}
+      />
+    </fieldset>
+  );
+}
+
+function Computer({ choose, settings }: PartProps) {
+  return (
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.settings.computer}</legend>
+      <Option
+        checked={settings.nearby}
+        onChange={(nearby) => choose({ nearby })}
+        words={t.settings.nearby}
+        hint={t.settings.nearbyHint}
+      />
+    </fieldset>
+  );
+}
+
+function Appearance({ choose, settings }: PartProps) {
+  return (
+    <fieldset className="settings-part">
+      <legend className="section-title">{t.settings.appearance}</legend>
+      <Segments
+        name="theme"
+        choices={THEMES}
+        words={t.settings.themes}
+        chosen={settings.theme}
+        onChoose={(theme) => choose({ theme })}
+      />
+      <div className="settings-choice">
+        <Select
+          label={t.settings.textSize}
+          chosen={settings.textSize}
+          choices={TEXT_SIZES}
+          describe={(size) => `${size} %`}
+          onChoose={(textSize) => choose({ textSize })}
+        />
+      </div>
+      <div className="settings-choice">
+        <Select
+          label={t.settings.language}
+          chosen={settings.language}
+          choices={LANGUAGE_CHOICES}
+          describe={(choice) =>
+            choice === 'system' ? t.settings.systemLanguage : LANGUAGES[choice]
+          }
+          onChoose={(language) => choose({ language })}
+        />
+      </div>
+    </fieldset>
+  );
+}
+
+/** A few choices side by side, of which one counts. */
+function Segments<Choice extends string>(props: {
+  readonly name: string;
+  readonly choices: readonly Choice[];
+  readonly words: Readonly<Record<Choice, string>>;
+  readonly chosen: Choice;
+  readonly onChoose: (choice: Choice) => void;
+}) {
+  const { choices, chosen, name, onChoose, words } = props;
+  return (
+    <div className="segments">
+      {choices.map((choice) => (
+        <label key={choice} className="segment">
+          <input
+            type="radio"
+            name={name}
+            checked={chosen === choice}
+            onChange={() => onChoose(choice)}
+          />
+          {words[choice]}
+        </label>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+/** Everything that keys can do. */
+import { COMMANDS, keysOf } from '../../../shared/ui-commands.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Keys } from '../../ui/keys.tsx';
+import './shortcuts-dialog.css';
+
+/** Keys that belong to a part of the window, and to no command. */
+const OTHERS: Readonly<Record<keyof typeof t.shortcuts, readonly string[]>> = {
+  firstNine: ['Mod+1 … 9'],
+  send: ['Enter'],
+  newLine: ['Shift+Enter'],
+  offers: ['@', ':', '/'],
+  editLast: ['Up'],
+  messages: ['Up', 'Down'],
+  ends: ['Home', 'End'],
+};
+
+export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
+  const others = Object.keys(OTHERS) as readonly (keyof typeof OTHERS)[];
+  const lines = [
+    ...COMMANDS.map(
+      (command) => [t.commands[command].replace(/ ?…/, ''), keysOf(command)] as const,
+    ),
+    ...others.map((name) => [t.shortcuts[name], OTHERS[name]] as const),
+  ];
+  return (
+    <Dialog title={t.commands.shortcuts} onClose={onClose}>
+      <dl className="shortcuts">
+        {lines.map(([words, chords]) =>
+          chords.length === 0 ? null : (
+            <div key={words}>
+              <dt>{words}</dt>
+              <dd>
+                {chords.map((chord) => (
+                  <Keys key={chord} chord={chord} />
+                ))}
+              </dd>
+            </div>
+          ),
+        )}
+      </dl>
+    </Dialog>
+  );
+}

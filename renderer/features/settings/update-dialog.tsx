@@ -1,0 +1,52 @@
+/** A newer version of the app: a quiet line below the groups, and what is new in it. */
+import type { Update } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import './update-dialog.css';
+
+export function UpdateLine() {
+  const { openDialog } = useActions();
+  const update = useChat((state) => state.app.update);
+  if (update === null) return null;
+  return (
+    <button type="button" className="update-line" onClick={() => openDialog({ kind: 'update' })}>
+      {t.update.line(update.version)}
+    </button>
+  );
+}
+
+export function UpdateDialog({
+  onClose,
+  update,
+}: {
+  readonly update: Update;
+  readonly onClose: () => void;
+}) {
+  const { takeUpdate } = useActions();
+  const { isReady, news, version } = update;
+  const take = (): void => {
+    onClose();
+    void takeUpdate({});
+  };
+  return (
+    <Dialog title={t.update.title(version)} onClose={onClose}>
+      {news.length > 0 && (
+        <ul className="update-news">
+          {news.map((point) => (
+            <li key={point}>{point}</li>
+          ))}
+        </ul>
+      )}
+      <p>{isReady ? t.update.ready : t.update.elsewhere}</p>
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={onClose}>
+          {t.update.later}
+        </button>
+        <button type="button" className="button button-primary" onClick={take}>
+          {isReady ? t.update.restart : t.update.open}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,84 @@
+/** The window of an open group: the conversation with its head and composer, and the details beside it. */
+import { useMemo } from 'react';
+import type { Phase } from '../../../shared/ipc/contract.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { describeSituation, patienceWith } from '../../store/group-health.ts';
+import { personOf } from '../../../shared/model.ts';
+import { removerIn } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isInClosedTopic } from '../../store/topics.ts';
+import { AlwaysOnLine } from '../status/always-on-line.tsx';
+import { ChoiceBar } from '../conversation/selection-bar.tsx';
+import { Composer } from '../composer/composer.tsx';
+import { DetailsPanel } from './details-panel.tsx';
+import { HeaderBar } from './header-bar.tsx';
+import { MessageList } from '../conversation/message-list.tsx';
+import { Notices } from './notices.tsx';
+import { NowPlaying } from '../media/now-playing.tsx';
+import { SearchPanel } from '../search/search-panel.tsx';
+import { TopicBar } from '../topics/topic-bar.tsx';
+import { useHeldBack } from '../../hooks/use-delayed-value.ts';
+import type { Sides } from './use-sidebars.ts';
+import { WelcomeLine } from '../conversation/welcome-line.tsx';
+import './chat-window.css';
+
+export function ChatWindow(props: {
+  /** This user has just been let in, after nobody had answered. */
+  readonly hasWaited: boolean;
+  readonly phase: Extract<Phase, { readonly kind: 'open' }>;
+  readonly sides: Sides;
+}) {
+  const { phase, sides } = props;
+  const { closeOver, details } = sides;
+  const isNarrow = details.over || sides.isStacked;
+  const { run } = useActions();
+  const isSearching = useChat((state) => state.searching !== null);
+  const isChoosing = useChat((state) => state.choice !== null);
+  const isClosed = useChat(isInClosedTopic);
+  const topic = useChat(({ conversation }) => conversation.topic);
+  const status = useChat((state) => state.status);
+  const isRemoved = removerIn(status) !== null;
+  const { language, protocol } = useChat((state) => state.app.settings);
+  const now = useMemo(
+    () => (status === null ? null : describeSituation(status)),
+    // oxlint-disable-next-line react/exhaustive-deps -- Its words are those of a language.
+    [language, status],
+  );
+  const situation = useHeldBack(now, patienceWith);
+  return (
+    <div
+      className="window"
+      data-searching={isSearching && !isNarrow}
+      data-stacked={sides.isStacked}
+    >
+      <div className="window-centre" onPointerDown={closeOver} onFocus={closeOver}>
+        <HeaderBar situation={situation} sides={sides} />
+        {isSearching && <SearchPanel above={isNarrow} />}
+        <TopicBar />
+        <Notices situation={situation} />
+        <NowPlaying />
+        <main className="window-main" aria-label={t.conversation.chat}>
+          {/* With the protocol, and in another language, the rows have other heights: another list. */}
+          <MessageList
+            key={`${language} ${protocol}`}
+            self={personOf(phase.key)}
+            group={phase.group}
+            onInvite={() => run('invite')}
+          />
+          {isChoosing && <ChoiceBar />}
+          {isClosed && !isChoosing && <p className="topic-closed">{t.topics.isClosed}</p>}
+          {!isRemoved && (
+            <>
+              {props.hasWaited && <WelcomeLine />}
+              <AlwaysOnLine situation={situation} />
+              <Composer key={topic} hint={situation?.composerHint ?? ''} />
+            </>
+          )}
+        </main>
+      </div>
+      {details.shown && (details.over || !isSearching) && (
+        <DetailsPanel over={details.over} situation={situation} />
+      )}
+    </div>
+  );
+}

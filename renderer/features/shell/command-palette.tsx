@@ -1,0 +1,42 @@
+/** One field for every group, person and command. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { offersFor } from './palette-items.ts';
+import type { Offer } from './palette-items.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Chooser } from '../../ui/combobox.tsx';
+import { saidBy } from '../search/use-search.ts';
+
+export function Palette({ onClose }: { readonly onClose: () => void }) {
+  const state = useChat((now) => now);
+  return (
+    <Chooser
+      title={t.palette.title}
+      placeholder={t.palette.placeholder}
+      offersFor={(typed) => offersFor(state, typed)}
+      onChoose={useChoose(onClose)}
+      onClose={onClose}
+    />
+  );
+}
+
+/** What becomes of an offer that somebody has chosen. */
+function useChoose(onClose: () => void): (offer: Offer) => void {
+  const { openSearch, run, selectGroup } = useActions();
+  return (offer) => {
+    // First, because a command may open the next dialog.
+    onClose();
+    switch (offer.kind) {
+      case 'group':
+        void selectGroup({ group: offer.group });
+        return;
+      case 'person':
+        openSearch(`${saidBy(offer.words)} `);
+        return;
+      case 'command':
+        run(offer.command);
+        return;
+      case 'search':
+        openSearch(offer.typed);
+    }
+  };
+}

@@ -1,0 +1,53 @@
+/**
+ * The right side. “People” and “Lists” are for everybody; “Under the hood” is for people who want to see the protocol at work.
+ * The first and the last are always there, so that changing between them keeps what they hold.
+ */
+import { Tabs } from '@base-ui/react/tabs';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Situation } from '../../store/group-health.ts';
+import { OpenLists } from '../lists/open-lists.tsx';
+import { OwnStatus } from '../status/own-status.tsx';
+import { People } from '../people/people.tsx';
+import { UnderTheHood } from '../status/under-the-hood.tsx';
+import { useBorrowedFocus } from '../../hooks/use-modal-focus.ts';
+import './details-panel.css';
+
+export function DetailsPanel(props: {
+  readonly over: boolean;
+  readonly situation: Situation | null;
+}) {
+  const side = useBorrowedFocus(props.over);
+  return (
+    <aside
+      ref={side}
+      tabIndex={-1}
+      className="details"
+      data-over={props.over}
+      aria-label={t.words.details}
+    >
+      <Tabs.Root className="details-root" defaultValue="people">
+        <Tabs.List className="tabs" aria-label={t.words.details} activateOnFocus>
+          <Tabs.Tab className="tab" value="people">
+            {t.people.title}
+          </Tabs.Tab>
+          <Tabs.Tab className="tab" value="lists">
+            {t.lists.title}
+          </Tabs.Tab>
+          <Tabs.Tab className="tab" value="hood">
+            {t.hood.title}
+          </Tabs.Tab>
+        </Tabs.List>
+        <Tabs.Panel className="details-body" value="people" keepMounted>
+          <People situation={props.situation} />
+        </Tabs.Panel>
+        <Tabs.Panel className="details-body" value="lists">
+          <OpenLists />
+        </Tabs.Panel>
+        <Tabs.Panel className="details-body" value="hood" keepMounted>
+          <UnderTheHood />
+        </Tabs.Panel>
+      </Tabs.Root>
+      <OwnStatus />
+    </aside>
+  );
+}

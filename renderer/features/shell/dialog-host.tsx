@@ -1,0 +1,89 @@
+/** The one dialog that lies over the window, whatever has opened it: a button, a menu, a shortcut or the palette. */
+import { useCallback } from 'react';
+import { assertNever } from '../../../shared/assert.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
+import { CompareDialog } from '../people/safety-number-dialog.tsx';
+import { ExportDialog } from '../groups/export-dialog.tsx';
+import { ForwardDialog } from '../message/forward-dialog.tsx';
+import { Gallery } from '../files/gallery.tsx';
+import { GoOnDialog } from '../groups/fork-dialog.tsx';
+import { GroupDialog } from '../groups/group-menu.tsx';
+import { InviteDialog } from '../invite/invite-dialog.tsx';
+import { ListDialog } from '../lists/list-dialog.tsx';
+import { ListForm } from '../lists/list-form.tsx';
+import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
+import { Palette } from './command-palette.tsx';
+import { PersonDialog } from '../people/person-dialog.tsx';
+import { SettingsDialog } from '../settings/settings-dialog.tsx';
+import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
+import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
+import { UpdateDialog } from '../settings/update-dialog.tsx';
+import { ConversationViewer } from '../media/lightbox.tsx';
+import { WaysDialog } from '../status/diagnostics-dialog.tsx';
+
+export function OpenDialog() {
+  const { openDialog } = useActions();
+  const dialog = useChat((state) => state.dialog);
+  const phase = useChat((state) => state.phase);
+  const groups = useChat((state) => state.app.groups);
+  const update = useChat((state) => state.app.update);
+  const close = useCallback(() => openDialog(null), [openDialog]);
+  switch (dialog?.kind) {
+    case undefined:
+      return null;
+    case 'palette':
+      return <Palette onClose={close} />;
+    case 'settings':
+      return <SettingsDialog onClose={close} />;
+    case 'shortcuts':
+      return <ShortcutsDialog onClose={close} />;
+    case 'invite':
+      return phase.kind === 'open' ? <InviteDialog phase={phase} onClose={close} /> : null;
+    case 'always-on':
+      return <AlwaysOnDialog onClose={close} />;
+    case 'compare':
+      return <CompareDialog onClose={close} />;
+    case 'gallery':
+      return phase.kind === 'open' ? <Gallery onClose={close} /> : null;
+    case 'go-on':
+      return <GoOnDialog onClose={close} />;
+    case 'person':
+      // A question about one person must not be left for the next.
+      return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
+    case 'picture':
+      return <ConversationViewer message={dialog.message} />;
+    case 'update':
+      return update === null ? null : <UpdateDialog update={update} onClose={close} />;
+    case 'ways':
+      return <WaysDialog onClose={close} />;
+    case 'forward':
+      return <ForwardDialog {...dialog} onClose={close} />;
+    case 'many-files':
+      return <ManyFilesDialog {...dialog} onClose={close} />;
+    case 'poll':
+    case 'task':
+    case 'list':
+    case 'queue':
+      return <ListForm key={dialog.kind} {...dialog} onClose={close} />;
+    case 'add-option':
+    case 'close-list':
+    case 'list-result':
+      return <ListDialog {...dialog} onClose={close} />;
+    case 'topic':
+      return <NewTopicDialog onClose={close} />;
+    case 'rename-topic':
+      return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
+    case 'name-group':
+    case 'name-self':
+    case 'export':
+    case 'leave-group': {
+      const group = groups.find(({ ref }) => ref === dialog.group);
+      if (group === undefined) return null;
+      if (dialog.kind === 'export') return <ExportDialog group={group} onClose={close} />;
+      return <GroupDialog group={group} question={dialog.kind} onClose={close} />;
+    }
+    default:
+      return assertNever(dialog, 'dialog');
+  }
+}

@@ -1,0 +1,123 @@
+/** The head of the conversation: which group, who is here, and how to invite others. */
+import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isPossible } from '../../store/ui-commands.ts';
+import { describeRoleAndLeader } from '../../store/role.ts';
+import { authorIn, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
+import type { Situation } from '../../store/group-health.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Avatar } from '../../ui/avatar.tsx';
+import { GroupMenu } from '../groups/group-menu.tsx';
+import { GroupsButton } from '../groups/groups-button.tsx';
+import { withKeys } from '../../hooks/use-shortcuts.ts';
+import type { Sides } from './use-sidebars.ts';
+import './header-bar.css';
+
+/** More faces say no more than the number beside them. */
+const FACES_MAX = 5;
+
+export function HeaderBar(props: { readonly situation: Situation | null; readonly sides: Sides }) {
+  const { sides, situation } = props;
+  const { details } = sides;
+  const { endSearch, run } = useActions();
+  const isSearching = useChat((state) => state.searching !== null);
+  const canInvite = useChat((state) => isPossible(state, 'invite'));
+  const title = useChat(groupTitle);
+  const role = useChat(({ status }) => (status === null ? '' : describeRoleAndLeader(status)));
+  const group = useChat(({ app }) => selectedGroup(app));
+
+  function toggleDetails(): void {
+    // The search stands in their place.
+    if (isSearching) endSearch();
+    if (!isSearching || !details.shown) details.toggle();
+  }
+
+  return (
+    <header className="header">
+      <GroupsButton side={sides.groups} />
+      <div className="header-group">
+        <h1 className="header-title">
+          <bdi>{title}</bdi>
+        </h1>
+        {/* It covers the name, too: in other chats a click there shows the members. */}
+        <button
+          type="button"
+          className="header-here"
+          data-tone={situation?.tone}
+          // Nothing is known of them while the group opens.
+          aria-label={situation === null ? t.people.title : undefined}
+          title={details.shown ? undefined : t.header.showDetails}
+          onClick={() => {
+            if (isSearching || !details.shown) toggleDetails();
+          }}
+        >
+          <Faces />
+          <span className="header-words">{situation?.label}</span>
+        </button>
+        {details.over && <p className="header-role">{role}</p>}
+      </div>
+      <SeenBy />
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.words.search}
+        title={withKeys(t.words.search, 'search')}
+        onClick={() => run('search')}
+      >
+        <Search size={18} aria-hidden />
+      </button>
+      {canInvite && (
+        <button type="button" className="button button-soft" onClick={() => run('invite')}>
+          <UserPlus size={16} aria-hidden />
+          {t.header.invite}
+        </button>
+      )}
+      {group !== undefined && <GroupMenu group={group} />}
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.words.details}
+        title={details.shown ? t.header.hideDetails : t.header.showDetails}
+        aria-expanded={details.shown}
+        onClick={toggleDetails}
+      >
+        <PanelRight size={18} aria-hidden />
+      </button>
+    </header>
+  );
+}
+
+/** Nobody is watched without knowing, and the switch is one click away. */
+function SeenBy() {
+  const { run } = useActions();
+  const status = useChat((state) => state.status);
+  const seenBy = useChat((state) => state.presence.seenBy);
+  if (seenBy.length === 0) return null;
+  const words = t.header.seenBy(t.and(seenBy.map((key) => authorIn(status, key))), seenBy.length);
+  return (
+    <button
+      type="button"
+      className="icon-button header-seen"
+      aria-label={words}
+      title={words}
+      onClick={() => run('settings')}
+    >
+      <Eye size={18} aria-hidden />
+    </button>
+  );
+}
+
+/** Those who are here. */
+function Faces() {
+  const status = useChat((state) => state.status);
+  if (status === null) return null;
+  const { here } = peopleOf(status);
+  if (here.length === 0) return null;
+  return (
+    <span className="faces">
+      {here.slice(0, FACES_MAX).map(({ colour, key, name }) => (
+        <Avatar key={key} colour={colour} name={name} size="small" />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,105 @@
+/** Lines under the header: a loud one when the history differs, and the newest error until dismissed. */
+import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { describeTurn } from '../../../shared/view/row-text.ts';
+import { companyIn, knownIn } from '../../store/selectors.ts';
+import type { Situation } from '../../store/group-health.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+
+export function Notices({ situation }: { readonly situation: Situation | null }) {
+  const notice = useChat((state) => state.notice);
+  const goneOnBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.goneOnBy : undefined));
+  const by = useChat(({ status }) => (goneOnBy === undefined ? null : knownIn(status, goneOnBy)));
+  /** A part of the group goes on here, too, and would be left behind. */
+  const isPart = useChat(
+    ({ status }) => status !== null && status.established && companyIn(status) === 'here',
+  );
+  const isStale = useChat(({ status }) => status?.stale === true && !status.established);
+  const { dismissNotice, goOn, joinAgain, openDialog, run } = useActions();
+  const alarm = situation?.tone === 'alarm';
+  const isRemoved = situation?.kind === 'removed';
+  return (
+    <>
+      {alarm && (
+        <div className="notice notice-alarm" role="alert">
+          <OctagonAlert size={20} aria-hidden />
+          <p>
+            <strong>{situation.headline}</strong> {situation.detail}
+          </p>
+          <button
+            type="button"
+            className="button"
+            onClick={() => (isRemoved ? run('leave-group') : void joinAgain())}
+          >
+            {isRemoved ? t.situation.removed.forget : t.cards.joinAgain}
+          </button>
+        </div>
+      )}
+      {goneOnBy !== undefined && (
+        <div className="notice" role="alert">
+          <TriangleAlert size={16} aria-hidden />
+          <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
+          <button type="button" className="button" onClick={() => void goOn({ how: 'along' })}>
+            {t.goingOn.comeAlong}
+          </button>
+        </div>
+      )}
+      {isStale && !alarm && goneOnBy === undefined && (
+        <div className="notice" role="status">
+          <TriangleAlert size={16} aria-hidden />
+          <p>{t.goingOn.oldCopy}</p>
+          <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
+            {t.goingOn.alone}
+          </button>
+        </div>
+      )}
+      {notice !== null && !(alarm && notice.code === 'DIVERGED') && (
+        <div className="notice" role="alert">
+          <TriangleAlert size={16} aria-hidden />
+          <p>{notice.message}</p>
+          <button
+            type="button"
+            className="icon-button"
+            aria-label={t.header.dismiss}
+            title={t.header.dismiss}
+            onClick={dismissNotice}
+          >
+            <X size={16} aria-hidden />
+          </button>
+        </div>
+      )}
+      <TurnNotice />
+    </>
+  );
+}
+
+/** A list may stand far up when its last seat is taken, or when this user moves up. */
+function TurnNotice() {
+  const { dismissTurn, goTo } = useActions();
+  const news = useChat((state) => state.turn);
+  if (news === null) return null;
+
+  function show(seq: number): void {
+    dismissTurn();
+    goTo(seq);
+  }
+
+  return (
+    <div className="notice notice-news" role="status">
+      <ListChecks size={16} aria-hidden />
+      <p>{describeTurn(news.turn, news.question)}</p>
+      <button type="button" className="button" onClick={() => show(news.seq)}>
+        {t.lists.show}
+      </button>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.header.dismiss}
+        title={t.header.dismiss}
+        onClick={dismissTurn}
+      >
+        <X size={16} aria-hidden />
+      </button>
+    </div>
+  );
+}

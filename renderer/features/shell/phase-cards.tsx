@@ -1,0 +1,137 @@
+/** Cards of the phases in which there is nothing to do but know: loading, no answer, ended. */
+import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
+import { useState } from 'react';
+import { isLost, type NodeError } from '../../../shared/model.ts';
+import { endingOf } from '../../../shared/i18n/endings.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+import '../onboarding/start-card.css';
+
+/** Before the first snapshot. */
+export function LoadingCard() {
+  return (
+    <main className="start">
+      <div className="plain-card" role="status">
+        <LoaderCircle className="spinner" size={32} aria-hidden />
+        <p>{t.cards.opening}</p>
+      </div>
+    </main>
+  );
+}
+
+/** The main process did not answer. */
+export function UnreachableCard(props: { readonly message: string }) {
+  const { retry } = useActions();
+  return (
+    <main className="start">
+      <div className="plain-card">
+        <TriangleAlert size={32} aria-hidden />
+        <h1>{t.cards.unreachable}</h1>
+        <p role="alert">{props.message}</p>
+        <div className="plain-card-actions">
+          <button type="button" className="button button-primary" onClick={retry}>
+            {t.cards.tryAgain}
+          </button>
+        </div>
+      </div>
+    </main>
+  );
+}
+
+/** In the place of a window that cannot be drawn, whatever is wrong with it. */
+export function BrokenCard(props: { readonly onRetry: () => void }) {
+  return (
+    <main className="start">
+      <div className="plain-card">
+        <TriangleAlert size={32} aria-hidden />
+        <h1>{t.cards.broken.title}</h1>
+        <p role="alert">{t.cards.broken.words}</p>
+        <div className="plain-card-actions">
+          <button type="button" className="button button-primary" onClick={props.onRetry}>
+            {t.cards.broken.again}
+          </button>
+        </div>
+      </div>
+    </main>
+  );
+}
+
+interface EndedCardProps {
+  readonly error: NodeError | null;
+  /** Somebody wants to join the group anew, with an invitation. */
+  readonly onJoin: () => void;
+}
+
+/** The group has ended here: gracefully, or with an error that says what to do. */
+export function EndedCard({ error, onJoin }: EndedCardProps) {
+  if (error !== null) return <FailedCard error={error} onJoin={onJoin} />;
+  return (
+    <main className="start">
+      <div className="plain-card">
+        <LogOut size={32} aria-hidden />
+        <h1>{t.cards.away.title}</h1>
+        <p role="status">{t.cards.away.words}</p>
+        <div className="plain-card-actions">
+          <AgainButton />
+        </div>
+      </div>
+    </main>
+  );
+}
+
+function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeError }) {
+  const { copyText, selectGroup } = useActions();
+  const [copied, setCopied] = useState(false);
+  const { title, words } = endingOf(error);
+  return (
+    <main className="start">
+      <div className="plain-card">
+        <TriangleAlert size={32} aria-hidden />
+        <div className="plain-card-words" role="alert">
+          <h1>{title}</h1>
+          <p>{words}</p>
+        </div>
+        <details className="plain-card-small">
+          <summary>{t.words.details}</summary>
+          {/* In the words of the log. */}
+          <p lang="en">{error.message}</p>
+        </details>
+        <div className="plain-card-actions">
+          <button
+            type="button"
+            className="button"
+            onClick={() => {
+              void copyText({ text: `${error.code}: ${error.message}` }).then(setCopied);
+            }}
+          >
+            {copied ? t.words.copied : t.cards.copyDetails}
+          </button>
+          {!isLost(error) ? (
+            <AgainButton />
+          ) : (
+            <button
+              type="button"
+              className="button button-primary"
+              onClick={() => {
+                onJoin();
+                void selectGroup({ group: null });
+              }}
+            >
+              {t.cards.joinAgain}
+            </button>
+          )}
+        </div>
+      </div>
+    </main>
+  );
+}
+
+/** What was in the way may be gone. */
+function AgainButton() {
+  const { reopenGroup } = useActions();
+  return (
+    <button type="button" className="button button-primary" onClick={() => void reopenGroup()}>
+      {t.cards.openAgain}
+    </button>
+  );
+}

@@ -1,0 +1,149 @@
+/** Why others are not reached, and what helps: a test of the ways to and from this computer. */
+import { Check, CircleAlert, Copy, Info, LoaderCircle } from 'lucide-react';
+import { useCallback, useEffect, useState } from 'react';
+import { detailsOf, wordsOf } from '../../../shared/diagnostics/finding-text.ts';
+import type { Finding } from '../../../shared/diagnostics/findings.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { useMounted } from '../../hooks/use-mounted.ts';
+import './diagnostics-dialog.css';
+
+export function WaysDialog({ onClose }: { readonly onClose: () => void }) {
+  const { testWays } = useActions();
+  /** Null while the test goes on. */
+  const [findings, setFindings] = useState<readonly Finding[] | null>(null);
+  const mounted = useMounted();
+  const test = useCallback(async () => {
+    setFindings(null);
+    const found = await testWays();
+    if (mounted.current) setFindings(found);
+  }, [mounted, testWays]);
+  useEffect(() => void test(), [test]);
+  return (
+    <Dialog title={t.ways.title} onClose={onClose}>
+      <div role="status">
+        {findings === null ? (
+          <p className="ways-finding">
+            <LoaderCircle className="spinner" size={18} aria-hidden />
+            {t.ways.testing}
+          </p>
+        ) : (
+          <ul className="ways">
+            {findings.map((finding) => (
+              <li key={JSON.stringify(finding)} className="ways-finding">
+                <Mark finding={finding} />
+                <div>
+                  {wordsOf(finding, t)}
+                  <Details words={detailsOf(finding, t)} />
+                  <WayOut finding={finding} onDone={() => void test()} />
+                </div>
+              </li>
+            ))}
+          </ul>
+        )}
+      </div>
+      <div className="dialog-actions">
+        <button
+          type="button"
+          className="button"
+          disabled={findings === null}
+          onClick={() => void test()}
+        >
+          {t.ways.again}
+        </button>
+        <button type="button" className="button button-primary" onClick={onClose}>
+          {t.words.close}
+        </button>
+      </div>
+    </Dialog>
+  );
+}
+
+function Mark({ finding: { kind } }: { readonly finding: Finding }) {
+  if (kind === 'all-linked' || kind === 'called') {
+    return <Check className="ways-fine" size={18} aria-hidden />;
+  }
+  // Nothing is wrong, and nothing is proved.
+  if (kind === 'alone' || kind === 'nobody-to-call') return <Info size={18} aria-hidden />;
+  return <CircleAlert className="ways-trouble" size={18} aria-hidden />;
+}
+
+/** For those who know networks. */
+function Details({ words }: { readonly words: string }) {
+  if (words === '') return null;
+  return (
+    <details className="ways-details">
+      <summary>{t.words.details}</summary>
+      <p className="field-hint">{words}</p>
+    </details>
+  );
+}
+
+/** The button or the command that helps, if there is one. */
+function WayOut({ finding, onDone }: { readonly finding: Finding; readonly onDone: () => void }) {
+  const { listenEverywhere, reachAnywhere } = useActions();
+  switch (finding.kind) {
+    case 'only-here':
+      return <Remedy words={t.invite.letIn} apply={() => listenEverywhere()} onDone={onDone} />;
+    case 'elsewhere-off':
+      return (
+        <>
+          <p className="field-hint">{t.invite.anywhereHint}</p>
+          <Remedy
+            words={t.ways.letElsewhere}
+            apply={() => reachAnywhere({ isOn: true })}
+            onDone={onDone}
+          />
+        </>
+      );
+    case 'not-called':
+    case 'nobody-to-call':
+      return finding.command === null ? null : <Command text={finding.command} />;
+    default:
+      return null;
+  }
+}
+
+/** Changes something, after which the test is made again. */
+function Remedy(props: {
+  readonly words: string;
+  readonly apply: () => ReturnType<ReturnType<typeof useActions>['listenEverywhere']>;
+  readonly onDone: () => void;
+}) {
+  const [error, setError] = useState('');
+  const [isBusy, setBusy] = useState(false);
+
+  async function apply(): Promise<void> {
+    setBusy(true);
+    const answer = await props.apply();
+    setBusy(false);
+    if (answer.ok) props.onDone();
+    else setError(answer.error.message);
+  }
+
+  return (
+    <>
+      <button type="button" className="button" disabled={isBusy} onClick={() => void apply()}>
+        {props.words}
+      </button>
+      {error !== '' && <p role="alert">{error}</p>}
+    </>
+  );
+}
+
+function Command({ text }: { readonly text: string }) {
+  const { copyText } = useActions();
+  return (
+    <>
+      <p className="field-hint">{t.ways.letIn}</p>
+      <div className="ways-command">
+        <code>{text}</code>
+        <button type="button" className="button" onClick={() => void copyText({ text })}>
+          <Copy size={16} aria-hidden />
+          {t.words.copy}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+/** Role and leader at a glance, the code for joining by address, and gaps in the numbers. */
+import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  conversationOf,
+  member,
+  peer,
+  snapshot,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const asked = (fake, request) =>
+  fake.requests.filter(({ name }) => name === request).map(({ args }) => args);
+const panel = () => screen.findByRole('region', { name: 'This computer' });
+const factsIn = (region) =>
+  within(region)
+    .getAllByRole('definition')
+    .map((fact) => fact.textContent);
+
+test('the panel has my name, id, role, leader and address in every tab, and everybody’s id and state', async () => {
+  const now = status({ peers: [peer(2, { connected: false }), peer(3)] });
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
+  const facts = ['Ann (id 1)', 'Follower', 'Chiara (id 3)', '192.168.1.11:6001'];
+  expect(factsIn(await panel())).toEqual(facts);
+  const roster = within(screen.getByRole('tabpanel', { name: 'People' })).getAllByRole('listitem');
+  expect(roster.map((line) => line.textContent)).toEqual([
+    expect.stringMatching(/Ann.*id 1 · online/),
+    expect.stringMatching(/Chiara.*leads.*id 3 · online/),
+    expect.stringMatching(/Ben.*id 2 · away/),
+  ]);
+  await userEvent.click(screen.getByRole('tab', { name: 'Lists' }));
+  expect(factsIn(await panel())).toEqual(facts);
+});
+
+test.each([
+  [{ id: 3, at: 60_000 }, /Chiara has a higher id, and takes the lead at \d\d?:\d\d/],
+  [{ id: 1, at: null }, /You have a higher id, and take the lead after an hour in the group/],
+])('where a newcomer waits, the panel says who takes over and when', async (takeover, words) => {
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ takeover }) }) }));
+  expect((await panel()).textContent).toMatch(words);
+});
+
+test('a narrow window has my role and the leader in its head', async () => {
+  renderApp(createFakeBridge(), 400);
+  const head = await screen.findByRole('banner');
+  expect(await within(head).findByText('Follower · Chiara leads')).toBeDefined();
+});
+
+test('a narrow tile keeps the panel in sight, and its title follows the role', async () => {
+  const fake = createFakeBridge({ app: appView({ isTile: true }) });
+  renderApp(fake, 500);
+  await panel();
+  await waitFor(() => expect(document.title).toBe('Ann · follower'));
+  act(() => fake.emit('status-changed', status({ role: 'leader', leader: 1 })));
+  await waitFor(() => expect(document.title).toBe('Ann · leader'));
+});
+
+test('“Invite” shows address and code at once; a used code says who came, and offers the next', async () => {
+  const fake = createFakeBridge();
+  renderApp(fake);
+  await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
+  const part = await screen.findByRole('region', { name: 'For “Join by address”' });
+  await within(part).findByText(/^For one person in the same network/);
+  expect(factsIn(part)).toEqual(['192.168.1.11:6001', 'K7QF-M2XA-9RTBC']);
+  const came = (invitedWith) => {
+    const members = [...status().members, { ...member(4), voter: true, invitedWith }];
+    act(() => fake.emit('status-changed', status({ members })));
+  };
+  came('11'.repeat(32));
+  expect(factsIn(part)).toHaveLength(2);
+  came('c0'.repeat(32));
+  await within(part).findByText('Dmitri has joined with this code.');
+  await userEvent.click(within(part).getByRole('button', { name: 'Make a new code' }));
+  await waitFor(() => expect(asked(fake, 'makeCode')).toHaveLength(2));
+});
+
+test('pointing at #14 after #9 says what took the numbers between', async () => {
+  const rows = [textRow(1, { seq: 9, text: 'before' }), textRow(2, { seq: 14, text: 'after' })];
+  const fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
+  renderApp(fake);
+  const number = await screen.findByText('#14');
+  expect(asked(fake, 'getGap')).toEqual([]);
+  await userEvent.hover(number);
+  await waitFor(() =>
+    expect(number.title).toMatch(/^#10 to #13 went to 1 choice of a leader and 3 reactions\.\n/),
+  );
+  expect(asked(fake, 'getGap')).toMatchObject([{ from: 10, to: 13 }]);
+});

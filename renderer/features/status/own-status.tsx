@@ -1,0 +1,32 @@
+/** This peer in the group: name, id, role, address, and who leads. It stays in sight whichever tab is open. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';
+import { withId } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { Fact } from './status-row.tsx';
+
+export function OwnStatus() {
+  const status = useChat((state) => state.status);
+  if (status === null) return null;
+  const address = ownAddress(status);
+  const takeover = describeTakeover(status);
+  return (
+    <section className="own-status" aria-label={t.status.title}>
+      <dl className="facts">
+        <Fact name={t.status.you}>
+          <bdi>{withId(status, status.id)}</bdi>
+        </Fact>
+        <Fact name={t.hood.role}>{describeRole(status)}</Fact>
+        <Fact name={t.hood.leader}>
+          <bdi>{describeLeader(status)}</bdi>
+        </Fact>
+        {address !== null && (
+          <Fact name={t.status.address}>
+            <span className="own-address">{address}</span>
+          </Fact>
+        )}
+      </dl>
+      {takeover !== '' && <p className="details-note">{takeover}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,188 @@
+/** The protocol at work: how this peer stands in it, in figures. */
+import { Check, Copy, Eye } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import type { NodeStatus, PeerView } from '../../../shared/model.ts';
+import { viewQuorum } from '../../../shared/quorum-view.ts';
+import type { QuorumView } from '../../../shared/quorum-view.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { nameOf, withId } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Fact } from './status-row.tsx';
+import { Option } from '../../ui/toggle.tsx';
+
+export function UnderTheHood() {
+  const status = useChat((state) => state.status);
+  if (status === null) return <p className="details-note">{t.hood.waiting}</p>;
+  return (
+    <>
+      <Facts status={status} />
+      <HistoryFingerprint status={status} />
+      {/* A peer that has stopped takes part in no quorum: nobody who came back would change that. */}
+      {!status.diverged && <QuorumDots status={status} />}
+      <Connections status={status} />
+      <ProtocolSwitch />
+      <WatchButton />
+    </>
+  );
+}
+
+function Part(props: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <section className="details-part" aria-label={props.name}>
+      <h2 className="section-title">{props.name}</h2>
+      {props.children}
+    </section>
+  );
+}
+
+/** People who want to see the protocol can have elections and voters as lines in the conversation. */
+function ProtocolSwitch() {
+  const { chooseSettings } = useActions();
+  const settings = useChat((state) => state.app.settings);
+  return (
+    <Option
+      words={t.hood.showProtocol}
+      hint={t.hood.showProtocolHint}
+      checked={settings.protocol}
+      onChange={(protocol) => chooseSettings({ ...settings, protocol })}
+    />
+  );
+}
+
+/** A window of its own shows every message between the peers. */
+function WatchButton() {
+  const { watchProtocol } = useActions();
+  return (
+    <button type="button" className="button" onClick={() => void watchProtocol({ message: null })}>
+      <Eye size={16} aria-hidden />
+      {t.hood.watch}
+    </button>
+  );
+}
+
+/** One dot for each voter: it is there, or it is not, or it could help to complete the quorum. */
+function QuorumDots({ status }: { readonly status: NodeStatus }) {
+  const quorum = viewQuorum(status);
+  if (quorum.members.length === 0) return null;
+  const there = new Set(quorum.connected);
+  const wanted = new Set(quorum.wanted);
+  const oneIsEnough = quorum.anyOneOf.length > 0;
+  return (
+    <Part name={t.hood.quorum}>
+      <ul className="dots" data-quorum={quorum.isQuorum}>
+        {quorum.members.map((id) => {
+          const state = there.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
+          const needed = oneIsEnough ? t.hood.isNeeded : t.hood.isOneNeeded;
+          const words = { there: t.hood.isThere, needed, absent: t.hood.isAbsent }[state];
+          return (
+            <li
+              key={id}
+              className="dot"
+              data-state={state}
+              title={`${withId(status, id)} ${words}`}
+            >
+              <bdi>{nameOf(status, id)}</bdi>
+              <span className="sr-only"> {words}</span>
+            </li>
+          );
+        })}
+      </ul>
+      <p className="details-note">
+        {t.hood.connected(
+          quorum.connected.length,
+          quorum.members.length,
+          describeNeed(quorum, status),
+        )}
+      </p>
+    </Part>
+  );
+}
+
+function describeNeed({ lists, members }: QuorumView, status: NodeStatus): string {
+  if (lists.length > 1) return t.hood.neededOfBoth;
+  const needed = Math.floor(members.length / 2) + 1;
+  if (members.length % 2 === 1) return t.hood.needed(needed);
+  return t.hood.neededOr(needed, needed - 1, withId(status, Math.max(...members)));
+}
+
+function Facts({ status }: { readonly status: NodeStatus }) {
+  const [number, epochLeader] = status.epoch;
+  return (
+    <dl className="facts">
+      <Fact name={t.hood.epoch}>
+        <span className="mono" title={t.hood.ledBy(withId(status, epochLeader))}>
+          {t.count(number)}
+        </span>
+      </Fact>
+      <Fact name={t.hood.lastNumber}>
+        <span className="mono">{t.count(status.commit)}</span>
+      </Fact>
+      <Fact name={t.hood.messagesWaiting}>
+        <span className="mono">{t.count(status.pending)}</span>
+      </Fact>
+    </dl>
+  );
+}
+
+/** Digits of the hash that are shown; 40 bits, enough for people to compare by voice. */
+const SHORT_HASH = 10;
+
+function HistoryFingerprint({ status }: { readonly status: NodeStatus }) {
+  const { copyText } = useActions();
+  const [copied, setCopied] = useState<string | null>(null);
+  const text = `${status.hash.slice(0, SHORT_HASH)} at #${status.commit}`;
+  useEffect(() => setCopied(null), [text]);
+  if (status.commit === 0) return null;
+  return (
+    <Part name={t.hood.fingerprint}>
+      <div className="fingerprint">
+        <p className="mono" title={status.hash}>
+          <span className="fingerprint-hash">{grouped(status.hash.slice(0, SHORT_HASH))}</span>{' '}
+          <span className="fingerprint-at">{t.hood.fingerprintAt(status.commit)}</span>
+        </p>
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={copied === text ? t.hood.fingerprintCopied : t.hood.copyFingerprint}
+          title={t.words.copy}
+          onClick={() => {
+            void copyText({ text: `${status.hash} at #${status.commit}` }).then((isDone) =>
+              setCopied(isDone ? text : null),
+            );
+          }}
+        >
+          {copied === text ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
+        </button>
+      </div>
+      <p className="details-note">{t.hood.fingerprintHint}</p>
+    </Part>
+  );
+}
+
+function grouped(hash: string): string {
+  return hash.replace(/(.{5})(?=.)/g, '$1 ');
+}
+
+/** How fast each of the others answers. */
+function Connections({ status }: { readonly status: NodeStatus }) {
+  if (status.peers.length === 0) return null;
+  return (
+    <Part name={t.hood.connections}>
+      <dl className="facts">
+        {status.peers.map((peer) => (
+          <Fact key={peer.id} name={withId(status, peer.id)}>
+            {describeLatency(peer)}
+          </Fact>
+        ))}
+      </dl>
+    </Part>
+  );
+}
+
+function describeLatency({ connected, rttMs, suspected }: PeerView): ReactNode {
+  if (!connected) return t.hood.notConnected;
+  if (suspected) return t.hood.silent;
+  if (rttMs === null) return t.hood.isConnected;
+  return <span className="mono">{rttMs < 1 ? '< 1 ms' : `${t.count(Math.round(rttMs))} ms`}</span>;
+}

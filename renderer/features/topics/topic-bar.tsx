@@ -1,0 +1,151 @@
+/** The topics of a group, above its conversation. Until somebody opens one, nothing stands there. */
+import { Menu } from '@base-ui/react/menu';
+import { Bell, BellOff, Settings2, Lock, LockOpen, PenLine, Plus } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { TopicId, TopicView } from '../../../shared/model.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
+import { canSpeak, selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { hasHiddenDraft, mayManage, topicsHere, topicsIn } from '../../store/topics.ts';
+import { MenuButton } from '../../ui/menu-button.tsx';
+import './topic-bar.css';
+
+export function TopicBar() {
+  const { run, showTopic } = useActions();
+  const topics = useChat(topicsIn);
+  const shown = useChat(({ conversation }) => conversation.topic);
+  const mayOpen = useChat(({ status }) => canSpeak(status));
+  const { unread } = useChat(topicsHere);
+  const inGroup = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
+  const withDraft = useChat(
+    useShallow((state) => topics.filter(({ id }) => hasHiddenDraft(state, id))),
+  );
+  if (topics.length === 0) return null;
+  const closed = topics
+    .filter(({ id, isClosed }) => isClosed && id !== shown && unread[id] === undefined)
+    .filter((topic) => !withDraft.includes(topic));
+  const current = topics.find(({ id }) => id === shown);
+  return (
+    <nav className="topics" aria-label={t.topics.title}>
+      <div className="topics-row">
+        <button
+          type="button"
+          className="topic"
+          aria-current={shown === undefined}
+          onClick={() => void showTopic({ topic: null })}
+        >
+          {t.topics.everything}
+          <DraftMark topic={null} />
+          {shown !== undefined && <Count unread={inGroup} />}
+        </button>
+        {topics
+          .filter((topic) => !closed.includes(topic))
+          .map((topic) => (
+            <TopicButton key={topic.id} topic={topic} isShown={topic.id === shown} />
+          ))}
+      </div>
+      {closed.length > 0 && (
+        <MenuButton label={t.topics.closedOnes} icon={<Lock size={16} aria-hidden />}>
+          {closed.map(({ id, name }) => (
+            <Menu.Item key={id} className="menu-item" onClick={() => void showTopic({ topic: id })}>
+              <bdi>{oneLine(name)}</bdi>
+            </Menu.Item>
+          ))}
+        </MenuButton>
+      )}
+      {current !== undefined && <TopicMenu topic={current} />}
+      {mayOpen && (
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={t.topics.open.title}
+          title={t.topics.open.title}
+          onClick={() => run('topic')}
+        >
+          <Plus size={16} aria-hidden />
+        </button>
+      )}
+    </nav>
+  );
+}
+
+function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly isShown: boolean }) {
+  const { showTopic } = useActions();
+  const isMuted = useChat((state) => topicsHere(state).muted.includes(topic.id));
+  // Of the topic on screen the window itself knows better.
+  const unread = useChat((state) =>
+    isShown ? state.attention.unseen : (topicsHere(state).unread[topic.id] ?? 0),
+  );
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (isShown) button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [isShown]);
+  return (
+    <button
+      ref={button}
+      type="button"
+      className="topic"
+      aria-current={isShown}
+      data-muted={isMuted}
+      onClick={() => void showTopic({ topic: topic.id })}
+    >
+      <bdi>{oneLine(topic.name)}</bdi>
+      {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
+      {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
+      <DraftMark topic={topic.id} />
+      <Count unread={unread} />
+    </button>
+  );
+}
+
+function DraftMark({ topic }: { readonly topic: TopicId | null }) {
+  const hasDraft = useChat((state) => hasHiddenDraft(state, topic));
+  return hasDraft ? <PenLine size={12} role="img" aria-label={t.groups.draft} /> : null;
+}
+
+function Count({ unread }: { readonly unread: number }) {
+  if (unread === 0) return null;
+  return (
+    <span className="topic-count">
+      {' '}
+      {t.topics.unread(unread, TOPIC_UNREAD_MAX)}
+      <span className="sr-only"> {t.topics.unreadAloud}</span>
+    </span>
+  );
+}
+
+/** What can be done with the topic on screen. */
+function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topic: TopicView }) {
+  const { closeTopic, muteTopic, openDialog } = useActions();
+  const isMuted = useChat((state) => topicsHere(state).muted.includes(topic));
+  const mayChange = useChat(({ status }) => mayManage(status, by));
+  return (
+    <MenuButton label={t.topics.actions(oneLine(name))} icon={<Settings2 size={16} aria-hidden />}>
+      <Menu.Item className="menu-item" onClick={() => void muteTopic({ topic, isMuted: !isMuted })}>
+        {isMuted ? <Bell size={16} aria-hidden /> : <BellOff size={16} aria-hidden />}
+        {isMuted ? t.topics.unmute : t.topics.mute}
+      </Menu.Item>
+      {mayChange && (
+        <>
+          <Menu.Item
+            className="menu-item"
+            onClick={() => openDialog({ kind: 'rename-topic', topic })}
+          >
+            <PenLine size={16} aria-hidden />
+            {t.topics.renameIt}
+          </Menu.Item>
+          <Menu.Item
+            className="menu-item"
+            onClick={() => void closeTopic({ topic, isClosed: !isClosed })}
+          >
+            {isClosed ? <LockOpen size={16} aria-hidden /> : <Lock size={16} aria-hidden />}
+            {isClosed ? t.topics.reopen : t.topics.close}
+          </Menu.Item>
+        </>
+      )}
+    </MenuButton>
+  );
+}

@@ -1,0 +1,111 @@
+/** Topics outside of their bar: the label beside a message, the menu that moves a message, and the dialogs for a name. */
+import { Menu } from '@base-ui/react/menu';
+import { Check, ChevronRight, FolderInput } from 'lucide-react';
+import type { TopicId } from '../../../shared/model.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { mayManage, topicsIn, topicWith } from '../../store/topics.ts';
+import { NameDialog } from '../people/name-dialog.tsx';
+import './topic-bar.css';
+
+/** A click shows only this topic. While it is shown, no message needs its label. */
+export function TopicLabel({
+  isReachable,
+  topic,
+}: {
+  readonly topic: TopicId;
+  readonly isReachable: boolean;
+}) {
+  const { showTopic } = useActions();
+  const name = useChat((state) =>
+    state.conversation.topic === topic ? '' : oneLine(topicWith(state, topic)?.name ?? ''),
+  );
+  if (name === '') return null;
+  return (
+    <button
+      type="button"
+      className="row-topic"
+      title={t.topics.show(name)}
+      tabIndex={isReachable ? 0 : -1}
+      onClick={() => void showTopic({ topic })}
+    >
+      <bdi>{name}</bdi>
+    </button>
+  );
+}
+
+/** For the author of a message and for admins, where the group has topics. */
+export function MoveMenu({
+  message: { author, id: message, topic = '' },
+}: {
+  readonly message: TextRow;
+}) {
+  const { moveMessage, report } = useActions();
+  const topics = useChat(topicsIn).filter(({ id, isClosed }) => !isClosed || id === topic);
+  const mayMove = useChat(({ status }) => mayManage(status, author));
+  if (!mayMove || topics.length === 0) return null;
+
+  async function move(to: TopicId): Promise<void> {
+    if (to === topic) return;
+    const moved = await moveMessage({ message, topic: to === '' ? null : to });
+    if (!moved.ok) report(moved.error.message);
+  }
+
+  return (
+    <Menu.SubmenuRoot>
+      <Menu.SubmenuTrigger className="menu-item">
+        <FolderInput size={16} aria-hidden />
+        {t.topics.move}
+        <ChevronRight className="menu-more" size={16} aria-hidden />
+      </Menu.SubmenuTrigger>
+      <Menu.Positioner className="menu-place" positionMethod="fixed" alignOffset={-5}>
+        <Menu.Popup className="menu">
+          <Menu.RadioGroup value={topic} onValueChange={(to: TopicId) => void move(to)}>
+            {[{ id: '', name: t.topics.none }, ...topics].map(({ id, name }) => (
+              <Menu.RadioItem key={id} className="menu-item menu-choice" value={id} closeOnClick>
+                <Menu.RadioItemIndicator className="menu-chosen">
+                  <Check size={16} aria-hidden />
+                </Menu.RadioItemIndicator>
+                <bdi>{oneLine(name)}</bdi>
+              </Menu.RadioItem>
+            ))}
+          </Menu.RadioGroup>
+        </Menu.Popup>
+      </Menu.Positioner>
+    </Menu.SubmenuRoot>
+  );
+}
+
+/** Opens a topic, and shows it. */
+export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
+  const { openTopic, showTopic } = useActions();
+
+  async function open(name: string) {
+    const opened = await openTopic({ name });
+    if (opened.ok) await showTopic({ topic: opened.value });
+    return opened;
+  }
+
+  return <NameDialog {...t.topics.open} name="" onSave={open} onClose={onClose} />;
+}
+
+export function RenameTopicDialog({
+  onClose,
+  topic,
+}: {
+  readonly topic: TopicId;
+  readonly onClose: () => void;
+}) {
+  const { renameTopic } = useActions();
+  const name = useChat((state) => topicWith(state, topic)?.name ?? '');
+  return (
+    <NameDialog
+      {...t.topics.rename}
+      name={name}
+      onSave={(next) => renameTopic({ topic, name: next })}
+      onClose={onClose}
+    />
+  );
+}

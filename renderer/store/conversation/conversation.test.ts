@@ -1,0 +1,90 @@
+/** The part of the conversation that the page holds: any order, any repetition, bounded memory. */
+import { describe, expect, test } from 'vitest';
+import {
+  changeTo,
+  conversationOf,
+  textRow,
+  textRows,
+  waitingMessage,
+} from '../../testing/samples.ts';
+import {
+  conversationIn,
+  EMPTY_CONVERSATION,
+  PAGE_SIZE,
+  PAGES_MAX,
+  finalRowAt,
+  isPageComplete,
+  pageOf,
+  withChange,
+  withRows,
+  withViewport,
+  withWaiting,
+} from './conversation.ts';
+
+/** A conversation of so many rows, none of them loaded. */
+function long(places: number) {
+  return conversationIn(conversationOf([], { places, seq: places }), []);
+}
+
+test('rows come in any order and more than once, and the result is the same', () => {
+  const parts = [textRows(95, 105), textRows(1, 94), textRows(106, 106)];
+  const once = parts.reduce(withRows, long(107));
+  const again = [...parts, ...parts.toReversed()].reduce(withRows, long(107));
+  expect(again).toEqual(once);
+  expect(finalRowAt(once, 100)).toEqual(textRow(100));
+  expect(finalRowAt(once, 107)).toBeUndefined();
+});
+
+test('a page is complete when every row of it up to the end is there', () => {
+  const some = withRows(long(130), textRows(50, 130));
+  expect([0, 1, 2].map((page) => isPageComplete(some, page))).toEqual([false, true, false]);
+  expect(isPageComplete(withRows(some, textRows(1, 49)), 0)).toBe(true);
+});
+
+test.each([
+  [1, 0],
+  [PAGE_SIZE, 0],
+  [PAGE_SIZE + 1, 1],
+])('place %i is on page %i', (place, page) => {
+  expect(pageOf(place)).toBe(page);
+});
+
+describe('waiting messages', () => {
+  const a = waitingMessage('a', { id: 'a' });
+  const b = waitingMessage('b', { id: 'b' });
+
+  test('keep the order in which they were accepted until they have a place', () => {
+    const both = [a, b].reduce(withWaiting, EMPTY_CONVERSATION);
+    expect(both.waiting).toEqual([a, b]);
+    const ordered = withWaiting(both, { ...b, n: 1 });
+    expect(ordered.waiting.map((one) => one.id)).toEqual(['b', 'a']);
+    const moved = withWaiting(withWaiting(ordered, { ...a, n: 1 }), { ...b, n: 2 });
+    expect(moved.waiting.map((one) => [one.id, one.n])).toEqual([
+      ['a', 1],
+      ['b', 2],
+    ]);
+  });
+
+  test('a late accepted event does not take the place away', () => {
+    const ordered = withWaiting(EMPTY_CONVERSATION, { ...a, n: 3 });
+    expect(withWaiting(ordered, a).waiting).toEqual([{ ...a, n: 3 }]);
+  });
+
+  test('leave when they are final, and do not come back', () => {
+    const waiting = [a, b].reduce(withWaiting, EMPTY_CONVERSATION);
+    const final = withChange(waiting, changeTo(textRow(1, { id: 'a' })));
+    expect(final.waiting).toEqual([b]);
+    expect(withWaiting(final, { ...a, n: 1 })).toBe(final);
+  });
+});
+
+test('pages far from the reader and from the end are let go', () => {
+  let conversation = withViewport(long(200 * PAGE_SIZE), 50 * PAGE_SIZE);
+  for (let page = 0; page < 200; page += 1) {
+    conversation = withRows(conversation, textRows(page * PAGE_SIZE + 1, (page + 1) * PAGE_SIZE));
+  }
+  expect(conversation.pages.size).toBe(PAGES_MAX);
+  expect(finalRowAt(conversation, conversation.places)).toBeDefined();
+  expect(finalRowAt(conversation, 50 * PAGE_SIZE)).toBeDefined();
+  expect(finalRowAt(conversation, 1)).toBeUndefined();
+});

@@ -1,0 +1,55 @@
+/** Forwards a message, and with a picture its whole album. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Place } from '../../../shared/view/row.ts';
+import { joinsAlbum } from './albums.ts';
+import type { Asks } from '../requests.ts';
+import type { ChatState, Dialog } from '../chat-state.ts';
+import { finalRowAt, PAGE_SIZE, pageOf, within, withRows, withViewport } from './conversation.ts';
+import { forwardOf, placeOf } from './references.ts';
+import { isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
+
+export function createForwarding(
+  asks: Pick<Asks, 'loadRows'>,
+  store: StoreApi<ChatState>,
+  openDialog: (dialog: Dialog) => void,
+): (message: TextRow) => Promise<void> {
+  return async (message) => {
+    const { app, conversation, status } = store.getState();
+    const isPicture = message.said.file?.media === 'picture';
+    const messages = isPicture ? await albumOf(message, conversation, asks) : [message];
+    if (store.getState().app.selected === app.selected) openDialog(forwardOf(messages, status));
+  };
+}
+
+/** The pictures of a message's album in their order, also those beyond the loaded rows. */
+async function albumOf(
+  message: TextRow,
+  shown: ChatState['conversation'],
+  { loadRows }: Pick<Asks, 'loadRows'>,
+): Promise<readonly TextRow[]> {
+  let conversation = shown;
+  const start = placeOf(conversation, message.id);
+  if (start === null) return [message];
+
+  async function load(place: Place): Promise<ShownRow> {
+    if (place <= conversation.places && finalRowAt(conversation, place) === undefined) {
+      const from = pageOf(place) * PAGE_SIZE + 1;
+      const rows = await loadRows({ from, limit: PAGE_SIZE, ...within(conversation) });
+      conversation = withRows(withViewport(conversation, place), rows);
+    }
+    return rowAt(conversation, place);
+  }
+
+  const album: ShownRow[] = [message];
+  for (let place = start - 1; place >= 1; place -= 1) {
+    const above = await load(place);
+    if (!joinsAlbum(album[0] ?? message, above)) break;
+    album.unshift(above);
+  }
+  for (let place = start + 1; place <= rowCount(conversation); place += 1) {
+    const below = await load(place);
+    if (!joinsAlbum(below, album.at(-1) ?? message)) break;
+    album.push(below);
+  }
+  return album.filter(isText);
+}

@@ -1,0 +1,51 @@
+/** What the details of a message say of the disks of others. */
+import { expect, test } from 'vitest';
+import { keyOf, peer, snapshot, status } from '../../testing/samples.ts';
+import { holdersOf, isOnlyHere, isReadByAll } from './holders.ts';
+
+const [ann, ben, chiara] = [keyOf(1), keyOf(2), keyOf(3)];
+const { presence } = snapshot();
+
+test('after a restart, alone, only what was heard before is said of the others', () => {
+  const alone = status({ peers: [] });
+  expect(holdersOf({ presence, status: alone }, { author: ann, seq: 7 })).toEqual({
+    stored: [ann],
+    lacking: [],
+  });
+  const lastSeen = { [ben]: { at: 1, storedTo: 9 }, [chiara]: { at: 1, storedTo: 6 } };
+  const known = { presence: { ...presence, lastSeen }, status: alone };
+  expect(holdersOf(known, { author: ann, seq: 7 })).toEqual({
+    stored: [ben, ann],
+    lacking: [chiara],
+  });
+});
+
+test('an author has a message that waits, and those who are here say what they have', () => {
+  const now = { presence, status: status({ peers: [peer(2, { commit: 6 }), peer(3)] }) };
+  expect(holdersOf(now, { author: ben, seq: null })).toEqual({ stored: [ben, ann], lacking: [] });
+  expect(holdersOf(now, { author: ann, seq: 7 })).toEqual({
+    stored: [chiara, ann],
+    lacking: [ben],
+  });
+});
+
+test('a message is only here until somebody comes or is known to have it', () => {
+  const message = { author: ann, seq: 7 };
+  const heard = (storedTo: number) => ({
+    presence: { ...presence, lastSeen: { [ben]: { at: 1, storedTo } } },
+    status: status({ peers: [] }),
+  });
+  expect(isOnlyHere(heard(6), message)).toBe(true);
+  expect(isOnlyHere(heard(7), message)).toBe(false);
+  expect(isOnlyHere({ ...heard(6), status: status({ peers: [peer(2)] }) }, message)).toBe(false);
+});
+
+test('a message is read by all once everybody else has got there, and tells it', () => {
+  const reading = (readTo: Readonly<Record<string, number>>) => ({
+    presence: { ...presence, readTo },
+    status: status(),
+  });
+  expect(isReadByAll(reading({ [ben]: 7 }), 7)).toBe(false);
+  expect(isReadByAll(reading({ [ben]: 9, [chiara]: 7 }), 7)).toBe(true);
+  expect(isReadByAll(reading({ [ben]: 9, [chiara]: 7 }), 8)).toBe(false);
+});

@@ -1,0 +1,152 @@
+/** What components draw of the conversation: messages, quiet lines, groups of rows, days. */
+import { describe, expect, test } from 'vitest';
+import type { Row } from '../../../shared/view/row.ts';
+import {
+  SAMPLE_NOW,
+  conversationOf,
+  foundedRow,
+  joinedRow,
+  keyOf,
+  protocolRun,
+  status,
+  textRow,
+  textRows,
+  waitingMessage,
+} from '../../testing/samples.ts';
+import {
+  conversationIn,
+  finalRowAt,
+  PAGE_SIZE,
+  PAGES_MAX,
+  withRows,
+  withViewport,
+} from './conversation.ts';
+import {
+  continuesGroup,
+  describeRow,
+  describeRun,
+  newestAbove,
+  type Note,
+  rowAt,
+  rowCount,
+} from './rows.ts';
+
+describe('quiet lines', () => {
+  const { id, place, protocol, sentAt, seq } = textRow(1);
+  const base = { id, place, protocol, sentAt, seq, author: keyOf(2) };
+  const notes: readonly (readonly [Row, string])[] = [
+    [foundedRow(), 'Ann started the group'],
+    [joinedRow(2, [2]), 'Ben Okafor joined'],
+    [joinedRow(2, [1, 3]), 'Ann and Chiara joined'],
+    [joinedRow(2, [9]), 'Somebody new joined'],
+    [
+      { ...base, kind: 'group-name', name: 'Lake\nweekend' },
+      'Ben Okafor named the group “Lake weekend”',
+    ],
+    [{ ...base, kind: 'member-name', name: 'Ben', was: 'Benjamin' }, 'Benjamin is now called Ben'],
+    [{ ...base, kind: 'member-name', name: 'Ben', was: '' }, 'Somebody is now called Ben'],
+  ];
+  test.each(notes)('say who it was (%#)', (row, words) => {
+    expect(describeRow(status(), row as Note)).toBe(words);
+  });
+
+  test.each([
+    [protocolRun(4, 4), 'Chiara leads · epoch 4'],
+    [
+      protocolRun(4, 9, { back: [keyOf(1)], away: [keyOf(2), keyOf(3)] }),
+      '6 elections · Chiara leads · epoch 4 · Ann is back · Ben Okafor and Chiara are away',
+    ],
+    [{ ...protocolRun(4, 4), elections: 0, leader: null }, /same people/],
+  ])('of the protocol say what came of it (%#)', (run, words) => {
+    expect(describeRun(status(), run)).toMatch(words);
+  });
+});
+
+test('what waits stands below what is final, and its deletions count already', () => {
+  const waiting = [
+    waitingMessage('a', { id: 'a', n: 1 }),
+    waitingMessage('', { said: { kind: 'deletion', message: 'm2' }, author: keyOf(2) }),
+    waitingMessage('b', { id: 'b' }),
+  ];
+  const conversation = conversationIn(conversationOf(textRows(1, 2)), waiting);
+  const rows = Array.from({ length: rowCount(conversation) + 1 }, (_, i) => {
+    const row = rowAt(conversation, i + 1);
+    if (row.kind !== 'message') return row.kind;
+    return [row.state, row.said.kind === 'text' ? row.said.text : row.said.kind];
+  });
+  expect(rows).toEqual([
+    ['final', 'message 1'],
+    ['final', 'erased'],
+    ['provisional', 'a'],
+    ['pending', 'b'],
+    'gap',
+  ]);
+});
+
+describe('groups of rows', () => {
+  const conversation = conversationIn(
+    conversationOf([
+      ...textRows(1, 2),
+      textRow(3, { author: keyOf(3) }),
+      textRow(4, { author: keyOf(3), sentAt: SAMPLE_NOW + 3_600_000 }),
+      joinedRow(5, [3]),
+      textRow(6, { author: keyOf(3) }),
+    ]),
+    [],
+  );
+  test.each([
+    [1, false],
+    [2, true],
+    [3, false],
+    [4, false],
+    [5, false],
+    [6, false],
+  ])('row %i continues the group: %s', (place, expected) => {
+    const above = place === 1 ? null : rowAt(conversation, place - 1);
+    expect(continuesGroup(rowAt(conversation, place), above)).toBe(expected);
+  });
+});
+
+describe('the newest time above rows', () => {
+  const at = (day: number) => ({ sentAt: SAMPLE_NOW + day * 86_400_000 });
+  const rows = [textRow(1, at(1)), textRow(2, at(3)), textRow(501, at(2))];
+  const waiting = [waitingMessage('a', { ...at(4), n: 1 }), waitingMessage('b', at(2))];
+  const conversation = conversationIn(conversationOf(rows), waiting);
+
+  test.each([
+    [1, [0, 1, 3]],
+    [2, [1, 3]],
+    // What lies between is not loaded.
+    [501, [3, 3, 4]],
+    [503, [4]],
+  ])('from row %i', (from, days) => {
+    const times = days.map((day) => (day === 0 ? 0 : at(day).sentAt));
+    const range = { from, to: from + days.length - 1, until: Infinity };
+    expect(newestAbove(conversation, range)).toEqual(times);
+  });
+
+  test('is known also of pages that were let go', () => {
+    const pages = Array.from({ length: PAGES_MAX + 5 }, (_, page) =>
+      textRow(1_000 + page * PAGE_SIZE),
+    );
+    const later = withRows(withViewport({ ...conversation, places: 9_000 }, 5_000), pages);
+    expect(finalRowAt(later, 2)).toBeUndefined();
+    const range = { from: 900, to: 900, until: Infinity };
+    expect(newestAbove(later, range)).toEqual([at(3).sentAt]);
+  });
+
+  test.each([8.64e15, 2 ** 53])('is none that is still to come: %d', (sentAt) => {
+    const ahead = withRows(conversation, [textRow(3, { sentAt })]);
+    const until = at(4).sentAt;
+    for (const from of [4, 500]) {
+      expect(newestAbove(ahead, { from, to: from, until })).toEqual([at(3).sentAt]);
+    }
+  });
+});
+
+test('a row stays the same object while other pages come, so it is not drawn again', () => {
+  const before = { ...conversationIn(conversationOf(textRows(1, 2)), []), places: 900 };
+  const after = withRows(before, textRows(500, 501));
+  expect(rowAt(after, 500).kind).toBe('message');
+  expect(rowAt(after, 2)).toBe(rowAt(before, 2));
+});

@@ -1,0 +1,303 @@
+/**
+ * The rows of the list, final and waiting, as components draw them. Pure, and cheap enough to be asked for the rows on
+ * screen at every render: nothing here walks the conversation.
+ */
+import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import { personOf } from '../../../shared/model.ts';
+import type { MessageWhat, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
+import { rowAfter, type WaitingRow } from '../../../shared/view/changes.ts';
+import { wordsOf } from '../../../shared/view/row-text.ts';
+import type { List } from '../../../shared/record/list.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../chat-state.ts';
+import { finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
+import type { Conversation } from './conversation.ts';
+import { authorIn, awaitedAmong, awaitedVoters, canSpeak, nameOf, peopleOf } from '../selectors.ts';
+
+/**
+ * How settled a message is. Nobody else has an unsent one; a pending one is on its way; those who are here have a
+ * provisional one. A stranded one gets no number, because nothing comes or goes here any more. A doubtful one is final
+ * here, in a history that is not the group's.
+ */
+export type MessageState = 'unsent' | 'pending' | 'provisional' | 'stranded' | 'final' | 'doubtful';
+
+/** Something that somebody has said. */
+export interface MessageRow {
+  readonly kind: 'message';
+  readonly id: MessageId;
+  readonly state: MessageState;
+  /** Final number; null while it has none. */
+  readonly seq: Seq | null;
+  readonly author: PersonKey;
+  /** How it reads now. The same object as long as nothing changes, so that a row is not drawn again for nothing. */
+  readonly said: MessageWhat;
+  /** Its list by the final steps alone; missing unless it is a final list. */
+  readonly settled?: List | undefined;
+  readonly topic?: TopicId | undefined;
+  readonly sentAt: number;
+  /** When it came here, if that was long after it was written. */
+  readonly arrivedAt?: number | undefined;
+  /** What happened in the protocol since the row above. */
+  readonly protocol: ProtocolRun | null;
+}
+
+/** A text, whether its author has signed it or not. */
+export type TextRow = MessageRow & {
+  readonly said: Extract<MessageWhat, { readonly kind: 'text' }>;
+};
+
+export function isText(row: ShownRow): row is TextRow {
+  return row.kind === 'message' && row.said.kind === 'text';
+}
+
+/** A quiet line: who came, and who or what has a new name. */
+export interface NoteRow {
+  readonly kind: 'note';
+  readonly id: MessageId;
+  readonly seq: Seq;
+  readonly sentAt: number;
+  readonly protocol: ProtocolRun | null;
+  readonly about: Note;
+}
+
+export type Note = Exclude<Row, Pick<MessageWhat, 'kind'>>;
+
+/** A row that this window has not loaded. */
+export interface GapRow {
+  readonly kind: 'gap';
+}
+
+export type ShownRow = MessageRow | NoteRow | GapRow;
+
+const GAP: GapRow = { kind: 'gap' };
+
+/** Final rows come first, then the waiting ones; the first has place 1. */
+export function rowCount({ onTop, places }: Conversation): number {
+  return places + onTop.rows.length;
+}
+
+/** The row at a place. */
+export function rowAt(conversation: Conversation, place: Place): ShownRow {
+  const { onTop, places } = conversation;
+  if (place > places) {
+    const waiting = onTop.rows[place - places - 1];
+    if (waiting === undefined) return GAP;
+    const state = waiting.n === null ? 'pending' : 'provisional';
+    return messageIn(waiting, { state, seq: null, protocol: null });
+  }
+  const stored = finalRowAt(conversation, place);
+  return stored === undefined ? GAP : rowShown(conversation, stored);
+}
+
+/** A row with its neighbour above, and with the lines that are drawn around it. */
+export interface RowInPlace {
+  readonly row: ShownRow;
+  /** Null for the first row. */
+  readonly above: ShownRow | null;
+  /** People who have joined right above or below the row, and whose admission has no number yet. */
+  readonly arrivedAbove: readonly PersonKey[] | undefined;
+  readonly arrivedBelow: readonly PersonKey[] | undefined;
+  /** For the last final row: what has happened in the protocol since. */
+  readonly end: ProtocolRun | null;
+}
+
+export function rowInPlace(conversation: Conversation, place: Place): RowInPlace {
+  const { arrivals } = conversation.onTop;
+  const row = rowAt(conversation, place);
+  return {
+    row,
+    above: place === 1 ? null : rowAt(conversation, place - 1),
+    arrivedAbove: row.kind === 'gap' ? undefined : arrivals.get(row.id),
+    arrivedBelow: place === rowCount(conversation) ? arrivals.get(null) : undefined,
+    end: place === conversation.places ? conversation.end : null,
+  };
+}
+
+/** The place of the newest message that this window has; lines about people may stand below it. */
+export function newestMessagePlace(conversation: Conversation): Place {
+  let place = rowCount(conversation);
+  while (place > 1 && rowAt(conversation, place).kind === 'note') place -= 1;
+  return place;
+}
+
+/** Rows from one place to another, both included. */
+export interface Span {
+  readonly from: Place;
+  readonly to: Place;
+}
+
+/** The rows of a span if this window has all of them. */
+export function rowsBetween(
+  conversation: Conversation,
+  { from, to }: Span,
+): readonly (MessageRow | NoteRow)[] | null {
+  const rows: (MessageRow | NoteRow)[] = [];
+  for (let place = from; place <= to; place += 1) {
+    const row = rowAt(conversation, place);
+    if (row.kind === 'gap') return null;
+    rows.push(row);
+  }
+  return rows;
+}
+
+/** A row without waiting changes is the same object each time, so the list does not draw it again. */
+const unchanged = new WeakMap<Row, MessageRow | NoteRow>();
+
+/** A final row, with what waits and changes it. */
+export function rowShown({ onTop }: Conversation, stored: Row): MessageRow | NoteRow {
+  const changes = onTop.changes.get(stored.id);
+  if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
+  const shown = unchanged.get(stored) ?? shownAs(stored, stored);
+  unchanged.set(stored, shown);
+  return shown;
+}
+
+function shownAs(row: Row, stored: Row): MessageRow | NoteRow {
+  const { id, protocol, sentAt, seq } = row;
+  switch (row.kind) {
+    case 'text':
+    case 'erased':
+    case 'hidden':
+    case 'unknown': {
+      const settled = stored.kind === 'text' ? stored.list : undefined;
+      return messageIn(row, { state: 'final', seq, protocol, ...(settled && { settled }) });
+    }
+    default:
+      return { kind: 'note', id, seq, sentAt, protocol, about: row };
+  }
+}
+
+function messageIn(
+  said: WaitingRow | Extract<Row, Pick<MessageWhat, 'kind'>>,
+  standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'settled'>,
+): MessageRow {
+  const { arrivedAt, author, id, sentAt, topic } = said;
+  return {
+    kind: 'message',
+    id,
+    author,
+    sentAt,
+    said,
+    ...(topic !== undefined && { topic }),
+    ...(arrivedAt !== undefined && { arrivedAt }),
+    ...standing,
+  };
+}
+
+/**
+ * For each place from one to another, the newest time at which anything above it was written, as far as this window has
+ * loaded it; 0 where nothing was. Times that are not before `until` are still to come and do not count: a clock was
+ * wrong, or somebody lied. Looks at these places, at one page, and at one number for each other page, but for those in
+ * which somebody was ahead.
+ */
+export function newestAbove(
+  conversation: Conversation,
+  { from, to, until }: { readonly from: Place; readonly to: Place; readonly until: number },
+): readonly number[] {
+  const { newestIn, onTop, places } = conversation;
+  const writtenAt = (place: Place): number => {
+    const row = place > places ? onTop.rows[place - places - 1] : finalRowAt(conversation, place);
+    return row !== undefined && row.sentAt < until ? row.sentAt : 0;
+  };
+  const page = pageOf(Math.max(1, Math.min(from, places)));
+  let newest = 0;
+  for (const [other, there] of newestIn) {
+    if (other >= page) continue;
+    if (there < until) newest = Math.max(newest, there);
+    else for (const place of placesOn(other)) newest = Math.max(newest, writtenAt(place));
+  }
+  const found: number[] = [];
+  for (let place = page * PAGE_SIZE + 1; place <= to; place += 1) {
+    if (place >= from) found.push(newest);
+    newest = Math.max(newest, writtenAt(place));
+  }
+  return found;
+}
+
+function placesOn(page: number): readonly Place[] {
+  return Array.from({ length: PAGE_SIZE }, (_, slot) => page * PAGE_SIZE + slot + 1);
+}
+
+/** Rows of an author this close together are one group. */
+const GROUP_MS_MAX = 5 * 60_000;
+
+/** Whether a row continues the group of the row above it, and needs no name of its own. */
+export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
+  return (
+    row.kind === 'message' &&
+    above?.kind === 'message' &&
+    row.author === above.author &&
+    row.topic === above.topic &&
+    Math.abs((row.arrivedAt ?? 0) - (above.arrivedAt ?? 0)) <= GROUP_MS_MAX &&
+    Math.abs(row.sentAt - above.sentAt) <= GROUP_MS_MAX
+  );
+}
+
+/**
+ * What a message's state is worth: a history that differs may do so from any number on, because it is noticed
+ * only where the two meet.
+ */
+export function stateIn({ status, unsent }: ChatState, { id, state }: MessageRow): MessageState {
+  if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
+  if (!canSpeak(status)) return 'stranded';
+  return unsent.has(id) ? 'unsent' : state;
+}
+
+/**
+ * The people that a message waits for: the next one who comes, whoever completes the quorum, or the leader, who gives it
+ * its number. Empty where nobody is named.
+ */
+export function awaitedBy({ status }: ChatState, state: MessageState): string {
+  if (status === null) return '';
+  if (state === 'unsent') return awaitedAmong(peopleOf(status).away);
+  if (state === 'provisional') return awaitedVoters(status);
+  const { established, id, leader } = status;
+  const isOnItsWay = state === 'pending' && established && leader !== null && leader !== id;
+  return isOnItsWay ? nameOf(status, leader) : '';
+}
+
+/** What a row says: its text, or “Ann joined”. */
+export function describeRow(status: NodeStatus | null, row: Row): string {
+  if (row.kind === 'joined') return describeArrival(status, row.people);
+  return wordsOf(row, (who) => authorIn(status, who), oneLine);
+}
+
+/** The same for people whose admission has no number yet. Empty if it lets nobody in who is new. */
+export function describeWaitingArrival(
+  status: NodeStatus | null,
+  people: readonly PersonKey[],
+): string {
+  const newcomers = (status?.members ?? [])
+    .filter(({ admitted, invitedBy }) => invitedBy !== undefined && admitted === undefined)
+    .map(({ key }) => personOf(key))
+    .filter((who) => people.includes(who));
+  return newcomers.length === 0 ? '' : describeArrival(status, newcomers);
+}
+
+/** “Ben joined, invited by Ann”. */
+function describeArrival(status: NodeStatus | null, people: readonly PersonKey[]): string {
+  const names = namesIn(status, people);
+  const members = people.map((who) => status?.members.find(({ key }) => key === who));
+  if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
+  const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
+  const isOne = by !== undefined && others.length === 0;
+  return isOne ? t.rows.invited(names, authorIn(status, by)) : t.rows.joined(names);
+}
+
+/** “3 elections · Ben leads · epoch 4 · Ann is away”. */
+export function describeRun(status: NodeStatus | null, run: ProtocolRun): string {
+  const { away, back, elections, leader } = run;
+  const parts = [
+    ...(elections > 1 ? [t.rows.elections(elections)] : []),
+    ...(leader === null ? [] : [t.rows.leads(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),
+    ...(back.length > 0 ? [t.rows.back(namesIn(status, back))] : []),
+    ...(away.length > 0 ? [t.rows.away(namesIn(status, away))] : []),
+  ];
+  // Somebody has moved, or was gone for a moment.
+  return parts.length > 0 ? parts.join(' · ') : t.rows.sameVoters;
+}
+
+function namesIn(status: NodeStatus | null, people: readonly PersonKey[]): readonly string[] {
+  return people.map((key) => authorIn(status, key));
+}

@@ -1,0 +1,97 @@
+/** The messages that somebody chooses, to copy, forward or delete all of them. They are known by their ids, wherever they stand. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { MessageId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatEvent } from '../reducer.ts';
+import type { Asks } from '../requests.ts';
+import type { ChatState, Choice } from '../chat-state.ts';
+import { within } from './conversation.ts';
+import { messageWith, placeOf } from './references.ts';
+import { isText, rowsBetween, type TextRow } from './rows.ts';
+
+/** Each of them is forwarded and deleted by itself, so there are at most this many. */
+export const CHOSEN_MAX = 100;
+
+/** Rows that one request may ask for. */
+const ROWS_MAX = 500;
+
+export interface ChoiceActions {
+  /** From now on messages can be chosen; this one is, unless it is null. */
+  readonly beginChoice: (message: MessageId | null) => void;
+  /** Chooses a message, or no longer. With `isRange` all messages from the last chosen one to this one are chosen. */
+  readonly choose: (message: MessageId, isRange: boolean) => void;
+  readonly endChoice: () => void;
+}
+
+/** The chosen messages in their order, without those that somebody has deleted since. */
+export function chosenIn(state: ChatState): readonly TextRow[] {
+  const { choice, conversation } = state;
+  const { onTop, seq: last } = conversation;
+  // Those that wait stand behind the final ones.
+  const rank = ({ id, seq }: TextRow): number =>
+    seq ?? last + 1 + onTop.rows.findIndex((row) => row.id === id);
+  return [...(choice?.messages ?? [])]
+    .flatMap((id) => messageWith(state, id) ?? [])
+    .filter(isText)
+    .toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** `report` shows why something did not work. */
+export function createChoice(
+  { loadRows }: Pick<Asks, 'loadRows'>,
+  store: StoreApi<ChatState>,
+  apply: (event: ChatEvent) => void,
+  report: (message: string) => void,
+): ChoiceActions {
+  const change = (choice: Choice | null): void => apply({ kind: 'choice-changed', choice });
+  const refuse = (): void => report(t.choice.most(CHOSEN_MAX));
+
+  function add(messages: readonly MessageId[], last: MessageId): void {
+    const chosen = chosenIn(store.getState()).map(({ id }) => id);
+    const all = new Set([...chosen, ...messages]);
+    if (all.size > CHOSEN_MAX) refuse();
+    else change({ messages: all, last });
+  }
+
+  /** Rows between the two that this window has let go are loaded first. */
+  async function addRange(first: MessageId, last: MessageId): Promise<void> {
+    const { choice, conversation, far } = store.getState();
+    const places = [first, last].map((id) => placeOf(conversation, id) ?? far.get(id)?.place ?? 0);
+    const [from, to] = [Math.min(...places), Math.max(...places)];
+    if (from === 0) {
+      add([last], last);
+      return;
+    }
+    if (to - from >= ROWS_MAX) {
+      refuse();
+      return;
+    }
+    if (rowsBetween(conversation, { from, to }) === null) {
+      apply({
+        kind: 'rows-loaded',
+        rows: await loadRows({ from, limit: to - from + 1, ...within(conversation) }),
+      });
+      if (store.getState().choice !== choice) return;
+    }
+    const rows = rowsBetween(store.getState().conversation, { from, to }) ?? [];
+    add(
+      rows.filter(isText).map(({ id }) => id),
+      last,
+    );
+  }
+
+  return {
+    beginChoice: (message) =>
+      change({ messages: new Set(message === null ? [] : [message]), last: message }),
+    choose: (message, isRange) => {
+      const { choice } = store.getState();
+      if (choice === null) return;
+      const { last, messages } = choice;
+      if (isRange && last !== null) void addRange(last, message);
+      else if (messages.has(message)) {
+        change({ messages: new Set([...messages].filter((id) => id !== message)), last: message });
+      } else add([message], message);
+    },
+    endChoice: () => change(null),
+  };
+}

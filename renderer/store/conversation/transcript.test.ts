@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { conversationOf, joinedRow, SAMPLE_NOW, status, textRow } from '../../testing/samples.ts';
+import { conversationIn } from './conversation.ts';
+import { rowAt, rowCount } from './rows.ts';
+import { transcriptOf } from './transcript.ts';
+import type { Row } from '../../../shared/view/row.ts';
+
+const HOUR_MS = 3_600_000;
+
+function copied(...rows: readonly Row[]): string {
+  const conversation = conversationIn(conversationOf(rows), []);
+  const all = Array.from({ length: rowCount(conversation) }, (_, i) => rowAt(conversation, i + 1));
+  return transcriptOf(all, status(), SAMPLE_NOW + 24 * HOUR_MS);
+}
+
+test('several messages have names and times, and one is its text alone', () => {
+  const one = textRow(1, { text: 'one **two**', sentAt: SAMPLE_NOW });
+  const code = textRow(2, { text: '```js\nf();\n```', sentAt: SAMPLE_NOW + HOUR_MS });
+  expect(copied(one)).toBe('one two');
+  expect(copied(one, code, joinedRow(3, [3]))).toMatch(
+    /^Ben Okafor, \d+:00.*, one two\nBen Okafor, \d+:00.*, f\(\);$/,
+  );
+});
+
+test('each of several days begins with its date', () => {
+  const rows = [0, 1, 24].map((hours, i) =>
+    textRow(i + 1, { sentAt: SAMPLE_NOW + hours * HOUR_MS }),
+  );
+  const lines = copied(...rows).split('\n');
+  expect(lines.map((line) => line.replace(/.*, /, ''))).toEqual([
+    'Yesterday',
+    'message 1',
+    'message 2',
+    'Today',
+    'message 3',
+  ]);
+});

@@ -1,0 +1,41 @@
+/** Rows of a conversation as text, for the clipboard: who said what, and when. Pure. */
+import type { NodeStatus } from '../../../shared/model.ts';
+import { plainText } from '../../../shared/markup/plain-text.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { lineOf, resultLines } from '../../../shared/view/row-text.ts';
+import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
+import type { MessageRow, ShownRow } from './rows.ts';
+import { authorIn } from '../selectors.ts';
+
+/**
+ * A line for each message, as “Ann, 18:30, See you there”; one message alone is its text. Where they are of several days,
+ * each day begins with its date. Lines about who came and went are left out. `today` is when the present day begins.
+ */
+export function transcriptOf(
+  rows: readonly ShownRow[],
+  status: NodeStatus | null,
+  today: number,
+): string {
+  const messages = rows.filter((row) => row.kind === 'message');
+  const [first, ...others] = messages;
+  if (first === undefined) return '';
+  if (others.length === 0) return textOf(first, status);
+  const hasDays = others.some(({ sentAt }) => dayOf(sentAt) !== dayOf(first.sentAt));
+  return messages
+    .map((row, index) => {
+      const { author, sentAt } = row;
+      const above = messages[index - 1];
+      const begins = above === undefined || dayOf(above.sentAt) !== dayOf(sentAt);
+      const line = `${authorIn(status, author)}, ${formatTime(sentAt)}, ${textOf(row, status)}`;
+      return hasDays && begins ? `${formatDay(sentAt, today)}\n${line}` : line;
+    })
+    .join('\n');
+}
+
+function textOf({ said }: MessageRow, status: NodeStatus | null): string {
+  if (said.kind === 'hidden') return t.rows.hidden(authorIn(status, said.by));
+  if (said.kind !== 'text') return t.rows[said.kind];
+  const result =
+    said.list === undefined ? [] : resultLines(said.list, (who) => authorIn(status, who));
+  return [plainText(lineOf(said)), ...result].join('\n');
+}

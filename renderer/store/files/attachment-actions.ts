@@ -1,0 +1,47 @@
+/** What people do with files that came with messages, in other programs. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { MessageId } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Asks } from '../requests.ts';
+import type { ChatState } from '../chat-state.ts';
+import { addressOf } from './file-url.ts';
+import { pixelsAt } from './picture-copy.ts';
+
+export interface SentFileActions {
+  /** Saves the file of a message where somebody wants it. */
+  readonly saveFileOf: (message: MessageId) => Promise<void>;
+  /** Has another program open a copy of it. */
+  readonly openFileOf: (message: MessageId) => Promise<void>;
+  /** Drags a copy of it out of the window. */
+  readonly dragFileOf: (message: MessageId) => Promise<void>;
+  /** Puts the picture of a message on the clipboard. */
+  readonly copyPictureOf: (message: MessageId) => Promise<void>;
+}
+
+/** `report` shows why something did not work. */
+export function createSentFiles(
+  asks: Pick<Asks, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
+  store: StoreApi<ChatState>,
+  report: (message: string) => void,
+): SentFileActions {
+  return {
+    saveFileOf: async (message) => {
+      const saved = await asks.saveFile({ message });
+      if (!saved.ok) report(saved.error.message);
+    },
+    openFileOf: async (message) => {
+      const opened = await asks.openFile({ message });
+      if (!opened.ok) report(opened.error.message);
+    },
+    dragFileOf: async (message) => {
+      const dragged = await asks.dragFile({ message });
+      if (!dragged.ok) report(dragged.error.message);
+    },
+    copyPictureOf: async (message) => {
+      const { selected } = store.getState().app;
+      const pixels = await pixelsAt(addressOf(selected, message)).catch(() => null);
+      const isCopied = pixels !== null && (await asks.copyPicture(pixels));
+      if (!isCopied) report(t.files.notPictured);
+    },
+  };
+}

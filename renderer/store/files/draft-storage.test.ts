@@ -1,0 +1,45 @@
+/** What the page stores of files that wait, and what it brings back. */
+import { afterEach, expect, test } from 'vitest';
+import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
+import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { type ChatStore, createChatStore } from '../chat-store.ts';
+
+let chat: ChatStore;
+
+afterEach(() => chat.close());
+
+async function open(own: Partial<LockstepBridge> = {}) {
+  const fake = createFakeBridge();
+  chat = createChatStore({ ...fake.bridge, ...own });
+  await expect.poll(() => chat.store.getState().phase.kind).toBe('open');
+  return (name: string) =>
+    fake.requests.filter((request) => request.name === name).map(({ args }) => args);
+}
+
+test('a file beyond the limit is stored by its name, and comes back as one to add again', async () => {
+  const video = new File(['frames'], 'trip.bin');
+  Object.defineProperty(video, 'size', { value: DRAFT_BYTES_MAX + 1 });
+  const before = await open();
+  chat.actions.attachFiles([video]);
+  await chat.actions.untilFilesStored();
+  expect(before('addToDraftFile')).toEqual([]);
+  chat.close();
+
+  const stored = { ...(before('keepDraftFile')[0] as StoredDraftFile), isWhole: false };
+  const asked = await open({ getDraftFiles: async () => [stored] });
+  expect(await chat.actions.sendFiles({ text: 'Look', re: null })).toBe('Look');
+  expect(chat.store.getState().notice?.message).toBe(t.files.unreadable('trip.bin'));
+  expect(asked('beginFile')).toEqual([]);
+  chat.actions.detachFile(chat.store.getState().ownFiles[0]!.id);
+  expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
+});
+
+test('the caption of a file on its way returns to the draft when the app ends', async () => {
+  const asked = await open({ beginFile: () => new Promise(() => undefined) });
+  chat.actions.attachFiles([new File(['pegs'], 'list.txt')]);
+  void chat.actions.sendFiles({ text: 'For the tent', re: null });
+  window.dispatchEvent(new Event('pagehide'));
+  expect(asked('returnToDraft')).toEqual([{ group: 'here', text: 'For the tent' }]);
+});

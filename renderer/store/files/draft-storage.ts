@@ -1,0 +1,111 @@
+/** Mirrors the files that wait in drafts to the disk (main/peer/groups/drafts/draft-files.ts), and reads them back at the next start. */
+import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
+import type { Asks } from '../requests.ts';
+import type { OwnFile } from './draft-attachments.ts';
+
+interface Stored {
+  readonly key: number;
+  /** As it was last described to the app. */
+  readonly file: OwnFile;
+  /** What it takes of {@link DRAFT_BYTES_MAX}. */
+  readonly bytes: number;
+}
+
+export class StoredFiles {
+  readonly #asks: Asks;
+  /** By the ids of the page's files. */
+  readonly #stored = new Map<number, Stored>();
+  #lastKey = 0;
+  /** Files are copied one at a time. */
+  #copies: Promise<unknown> = Promise.resolve();
+  /** Recordings don't wait for them: they exist nowhere else. */
+  #others: Promise<unknown> = Promise.resolve();
+
+  constructor(asks: Asks) {
+    this.#asks = asks;
+  }
+
+  /** Resolves when the disk has all changes so far. */
+  async untilStored(): Promise<void> {
+    await Promise.all([this.#copies, this.#others]);
+  }
+
+  /** `add` puts a file back into its draft; it gets null for one whose bytes are gone. */
+  async restore(add: (stored: StoredDraftFile, file: File | null) => void): Promise<void> {
+    for (const stored of await this.#asks.getDraftFiles()) {
+      add(stored, stored.isWhole ? await this.#read(stored) : null);
+    }
+  }
+
+  /** Notes that the disk has this file already. */
+  adopt(file: OwnFile, key: number): void {
+    this.#lastKey = Math.max(this.#lastKey, key);
+    this.#stored.set(file.id, { key, file, bytes: file.file.size });
+  }
+
+  /** Makes the disk hold these files and no others. */
+  mirror(files: readonly OwnFile[]): void {
+    const ids = new Set(files.map(({ id }) => id));
+    for (const [id, { file, key }] of this.#stored) {
+      if (ids.has(id)) continue;
+      this.#stored.delete(id);
+      this.#await(this.#asks.dropDraftFile({ group: file.group, key }));
+    }
+    for (const file of files) {
+      const stored = this.#stored.get(file.id);
+      if (stored === undefined) this.#store(file);
+      else if (stored.file.isUnchanged !== file.isUnchanged && !file.isLost)
+        this.#describe({ ...stored, file });
+    }
+  }
+
+  #store(file: OwnFile): void {
+    this.#lastKey = Math.max(this.#lastKey + 1, Date.now());
+    const used = [...this.#stored.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+    const isCopied = file.isRecording || used + file.file.size <= DRAFT_BYTES_MAX;
+    const stored = { key: this.#lastKey, file, bytes: isCopied ? file.file.size : 0 };
+    this.#describe(stored);
+    if (file.isRecording) this.#await(this.#copy(stored));
+    else if (isCopied) this.#copies = this.#copies.then(() => this.#copy(stored));
+  }
+
+  #describe(stored: Stored): void {
+    const { facts, file, group, id, isRecording, isUnchanged, topic } = stored.file;
+    this.#stored.set(id, stored);
+    const { name, size, type } = file;
+    const wave = isRecording && facts !== null ? [...facts.preview] : null;
+    const { key } = stored;
+    this.#await(
+      this.#asks.keepDraftFile({ group, key, topic, name, type, size, isUnchanged, wave }),
+    );
+  }
+
+  /** A copy that is cut short leaves the name, so the next start says which file to add again. */
+  async #copy({ file: { file, group, id }, key }: Stored): Promise<void> {
+    for (let at = 0; at < file.size && this.#stored.has(id); at += PIECE_BYTES) {
+      const piece = await file
+        .slice(at, at + PIECE_BYTES)
+        .arrayBuffer()
+        .catch(() => null);
+      if (piece === null) return;
+      if (!(await this.#asks.addToDraftFile({ group, key, bytes: new Uint8Array(piece) }))) return;
+    }
+  }
+
+  async #read({ group, key, name, size, type }: StoredDraftFile): Promise<File | null> {
+    const pieces: Blob[] = [];
+    for (let at = 0; at < size; at += PIECE_BYTES) {
+      const piece = await this.#asks.readDraftFile({ group, key, at });
+      if (piece === null) return null;
+      // Blobs are held outside the page's heap.
+      pieces.push(new Blob([piece as Uint8Array<ArrayBuffer>]));
+    }
+    const file = new File(pieces, name, { type });
+    return file.size === size ? file : null;
+  }
+
+  #await(request: Promise<unknown>): void {
+    this.#others = Promise.all([this.#others, request]).then(() => null);
+  }
+}

@@ -1,0 +1,126 @@
+/** What is sent of a file, and what a record says of it. Pictures are measured as they are shown, and get a thumbnail. */
+import { type ByteSource, unlessMalformed } from '../../../shared/files/bytes.ts';
+import {
+  CLEANED_BYTES_MAX,
+  type Metadata,
+  stripMetadata,
+} from '../../../shared/files/strip-metadata.ts';
+import { headerOfHeif, heifFormatOf } from '../../../shared/files/heif.ts';
+import { headOf, kindOf } from '../../../shared/files/sniff.ts';
+import { fileNameOf } from '../../../shared/files/names.ts';
+import { probe } from '../../../shared/files/probe.ts';
+import { type Size, stripWebp, traitsOfWebp } from '../../../shared/files/webp.ts';
+import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { convertHeic } from '../../features/files/heic/convert-heic.ts';
+import { playedFacts } from './media-metadata.ts';
+import { NO_PREVIEW, previewOf } from './thumbnail.ts';
+import { redraw } from './re-encode.ts';
+
+export type FileFacts = Pick<Attachment, 'height' | 'media' | 'name' | 'preview' | 'width'> & {
+  /** For the sender alone; no record has it. A recording of this app has none. */
+  readonly metadata?: Metadata;
+};
+
+/** A picture with more pixels is sent as a file: the page would need more memory than it may have. */
+const DECODED_MAX = 100_000_000;
+const LOSSY_QUALITY = 0.92;
+
+interface Prepared {
+  readonly body: Blob;
+  readonly name: string;
+  readonly metadata: Metadata;
+}
+
+/** Converting takes seconds, so it is done once for each file. */
+const converted = new WeakMap<File, Prepared>();
+
+export async function factsOf(file: File): Promise<FileFacts> {
+  const { body, metadata, name } = await prepare(file);
+  const other = { ...asFile({ name }), metadata };
+  const probed = await probe(sourceOf(body));
+  if (probed.media === 'file') return other;
+  if (probed.media !== 'picture') return { ...other, ...(await playedFacts(body, probed)) };
+  if (!isDecodable(probed)) return other;
+  try {
+    // It turns the picture as the camera was held.
+    const picture = await createImageBitmap(body);
+    const { height, width } = picture;
+    const preview = await previewOf(picture);
+    picture.close();
+    if (Math.max(width, height) > PIXELS_MAX) return other;
+    return { ...other, media: 'picture', width, height, preview };
+  } catch {
+    // It is damaged. Somebody may want to send it all the same.
+    return other;
+  }
+}
+
+/** What a record says of a file that is only to be saved. */
+export function asFile({ name }: Pick<File, 'name'>): FileFacts {
+  return { name: fileNameOf(name), media: 'file', width: 0, height: 0, preview: NO_PREVIEW };
+}
+
+/** The bytes that {@link factsOf} describes. */
+export async function bodyOf(file: File): Promise<Blob> {
+  return (await prepare(file)).body;
+}
+
+async function prepare(file: File): Promise<Prepared> {
+  const known = converted.get(file);
+  if (known !== undefined) return known;
+  const { metadata, parts } = await stripMetadata(sourceOf(file));
+  if (metadata === 'none') return { body: file, name: file.name, metadata };
+  const body = new Blob(
+    parts.map((part) => (part instanceof Uint8Array ? (part as BlobPart) : file.slice(...part))),
+  );
+  const picture = await convert(body, metadata).catch(() => null);
+  if (picture === null) return { body, name: file.name, metadata };
+  const prepared = { body: picture, name: nameFor(file, picture), metadata: 'stripped' } as const;
+  converted.set(file, prepared);
+  return prepared;
+}
+
+/** A new picture, where the members could not see this one as it is meant, or where it could not be stripped. Null for all others. */
+async function convert(body: Blob, metadata: Metadata): Promise<Blob | null> {
+  if (body.size > CLEANED_BYTES_MAX) return null;
+  const head = await headOf(sourceOf(body));
+  if (heifFormatOf(head) === 'heic') {
+    return isDecodable(unlessMalformed(() => headerOfHeif(head))?.size) ? convertHeic(body) : null;
+  }
+  const kind = kindOf(head);
+  if (kind === null || !isDecodable(kind.size)) return null;
+  if (kind.type === 'image/webp' && metadata === 'stripped') return uprightWebp(body);
+  if (metadata === 'stripped' || kind.type === 'image/gif') return null;
+  const type = kind.type === 'image/jpeg' ? kind.type : 'image/png';
+  return redraw(body, { type, quality: LOSSY_QUALITY });
+}
+
+/** Chromium ignores the orientation of a WebP picture. An animation stays as it is: a canvas has one frame. */
+async function uprightWebp(webp: Blob): Promise<Blob | null> {
+  const bytes = new Uint8Array(await webp.arrayBuffer());
+  const { isAnimated, isLossless, orientation } = traitsOfWebp(bytes);
+  // Without its Exif data, so that a Chromium that does heed it can't turn the picture twice.
+  const stored = orientation === null || isAnimated ? null : stripWebp(bytes, null);
+  if (stored === null) return null;
+  const encoding = { type: 'image/webp', quality: isLossless ? 1 : LOSSY_QUALITY };
+  return redraw(new Blob([stored as BlobPart]), encoding, orientation ?? 1);
+}
+
+function isDecodable(size: Size | null | undefined): boolean {
+  return size !== null && size !== undefined && size.width * size.height <= DECODED_MAX;
+}
+
+/** Other programs go by the extension. */
+function nameFor({ name }: File, { type }: Blob): string {
+  const extension = type === 'image/jpeg' ? 'jpg' : type.replace('image/', '');
+  const fits = name.toLowerCase().replace(/jpeg$/, 'jpg').endsWith(`.${extension}`);
+  return fits ? name : `${name.replace(/\.[a-z]{3,4}$/i, '')}.${extension}`;
+}
+
+function sourceOf(blob: Blob): ByteSource {
+  return {
+    size: blob.size,
+    read: async (from, length) =>
+      new Uint8Array(await blob.slice(from, from + length).arrayBuffer()),
+  };
+}

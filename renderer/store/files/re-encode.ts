@@ -1,0 +1,32 @@
+/** Pictures that are sent as the window draws them. Only their pixels survive that. */
+import { isQuarterTurn } from '../../../shared/files/exif.ts';
+
+/** By Exif orientation: the matrix that brings the stored pixels upright, around their centre. */
+const TURNS: Readonly<Record<number, readonly [number, number, number, number]>> = {
+  2: [-1, 0, 0, 1],
+  3: [-1, 0, 0, -1],
+  4: [1, 0, 0, -1],
+  5: [0, 1, 1, 0],
+  6: [0, 1, -1, 0],
+  7: [0, -1, -1, 0],
+  8: [0, -1, 1, 0],
+};
+
+/** Rejects if the picture can't be decoded. `orientation` is one that the decoder does not apply itself. */
+export async function redraw(
+  file: Blob,
+  encoding: ImageEncodeOptions,
+  orientation = 1,
+): Promise<Blob> {
+  const picture = await createImageBitmap(file);
+  const { height, width } = picture;
+  const canvas = isQuarterTurn(orientation)
+    ? new OffscreenCanvas(height, width)
+    : new OffscreenCanvas(width, height);
+  const context = canvas.getContext('2d');
+  const [a, b, c, d] = TURNS[orientation] ?? [1, 0, 0, 1];
+  context?.setTransform(a, b, c, d, canvas.width / 2, canvas.height / 2);
+  context?.drawImage(picture, -width / 2, -height / 2);
+  picture.close();
+  return canvas.convertToBlob(encoding);
+}

@@ -1,0 +1,26 @@
+/** The small copy of a picture that goes with the record of a file. */
+import { PREVIEW_BYTES_MAX, PREVIEW_PIXELS_MAX } from '../../../shared/record/attachment.ts';
+
+/** Sides of a preview and how good it is, the best first. */
+const TRIES = [PREVIEW_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
+  [0.7, 0.4, 0.2].map((quality) => ({ pixels, quality })),
+);
+export const NO_PREVIEW = new Uint8Array(0);
+
+/** The best small copy that fits into a record. */
+export async function previewOf(picture: ImageBitmap): Promise<Uint8Array> {
+  for (const { pixels, quality } of TRIES) {
+    const share = Math.min(1, pixels / Math.max(picture.width, picture.height));
+    const [width, height] = [picture.width, picture.height].map((side) =>
+      Math.max(1, Math.round(side * share)),
+    ) as [number, number];
+    const canvas = new OffscreenCanvas(width, height);
+    const context = canvas.getContext('2d');
+    if (context === null) return NO_PREVIEW;
+    context.imageSmoothingQuality = 'high';
+    context.drawImage(picture, 0, 0, width, height);
+    const small = await canvas.convertToBlob({ type: 'image/webp', quality });
+    if (small.size <= PREVIEW_BYTES_MAX) return new Uint8Array(await small.arrayBuffer());
+  }
+  return NO_PREVIEW;
+}

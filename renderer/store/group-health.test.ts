@@ -1,0 +1,258 @@
+/** Every situation's words, exactly as the window shows them. */
+import { describe, expect, test } from 'vitest';
+import type { NodeStatus } from '../../shared/model.ts';
+import { keyOf, member, peer, status } from '../testing/samples.ts';
+import { describeSituation, patienceWith } from './group-health.ts';
+
+const gone = { connected: false } as const;
+const silent = { suspected: true } as const;
+const unled = { established: false, leader: null } as const;
+
+const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, sentence: string])[] = [
+  [
+    {},
+    'established',
+    'You, Ben Okafor and Chiara are online. Chiara’s computer leads: it numbers the messages.',
+  ],
+  [
+    { id: 3, key: keyOf(3), role: 'leader', peers: [peer(1), peer(2)] },
+    'established',
+    'You, Ann and Ben Okafor are online. Your computer leads: it numbers the messages.',
+  ],
+  [
+    // There is nobody yet to whom anything could have been sent.
+    { leader: 1, role: 'leader', voters: [1], peers: [], members: [{ ...member(1), voter: true }] },
+    'established',
+    'Nobody else is here yet. People who join later can read what you write now.',
+  ],
+  [
+    // A quorum by itself, but the others have nothing yet of what is said now.
+    { leader: 1, role: 'leader', voters: [1], peers: [peer(2, gone), peer(3, gone)] },
+    'alone',
+    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+  ],
+  [
+    { pending: 1, peers: [peer(2, gone), peer(3)] },
+    'established',
+    '1 message is on its way. Chiara’s computer leads: it numbers the messages.',
+  ],
+  [
+    { pending: 1200 },
+    'established',
+    '1,200 messages are on their way. Chiara’s computer leads: it numbers the messages.',
+  ],
+  [
+    { established: false, leader: 1, role: 'leader', peers: [peer(2, gone), peer(3, gone)] },
+    'alone',
+    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+  ],
+  [
+    { ...unled, peers: [peer(2, silent), peer(3, gone)] },
+    'alone',
+    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+  ],
+  [
+    // Somebody new whose way into the group has gone again.
+    { ...unled, voters: [], peers: [peer(2, gone)] },
+    'alone',
+    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+  ],
+  [
+    { ...unled, voters: [], peers: [peer(2)] },
+    'opening',
+    'Getting the conversation from the others. You can write already.',
+  ],
+  [
+    {
+      established: false,
+      leader: 2,
+      voters: [1, 2, 3, 4, 5],
+      peers: [peer(2), peer(3, gone), peer(4, gone), peer(5, gone)],
+    },
+    'few',
+    'You and Ben Okafor are online. The others catch up when one of you is online, too.',
+  ],
+  [
+    // Ann has come back with somebody new, and without Ben nothing can be decided.
+    {
+      established: false,
+      leader: 3,
+      voters: [1, 2],
+      peers: [peer(2, gone), peer(3)],
+      members: [1, 2, 3].map((id) => ({ ...member(id), voter: id < 3 })),
+    },
+    'few',
+    'You and Chiara are online. The others catch up when one of you is online, too.',
+  ],
+  [
+    // One of two is enough.
+    {
+      established: false,
+      leader: 4,
+      peers: [peer(2, gone), peer(3, gone), peer(4)],
+      members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id < 4 })),
+    },
+    'few',
+    'You and Dmitri are online. The others catch up when one of you is online, too.',
+  ],
+  [
+    // Dmitri completes the quorum that Ann knows. But Ben, Chiara and he may have dropped her vote.
+    {
+      established: false,
+      leader: 5,
+      voters: [1, 2, 3, 4],
+      peers: [peer(5)],
+      members: [1, 2, 3, 4, 5].map((id) => ({ ...member(id), voter: id < 5 })),
+    },
+    'few',
+    'You and Edda are online. The others catch up when one of you is online, too.',
+  ],
+  [
+    // A newcomer, whom no list has, among two of five voters.
+    { established: false, leader: 3, voters: [2, 3, 4, 5, 6], peers: [peer(2), peer(3)] },
+    'few',
+    'You, Ben Okafor and Chiara are online. The others catch up when one of you is online, too.',
+  ],
+  [
+    {
+      established: false,
+      leader: 4,
+      voters: [4, 5, 6, 7, 8, 9, 10],
+      peers: [peer(2), peer(3), peer(4)],
+      members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id === 4 })),
+    },
+    'few',
+    'You and 3 others are online. The others catch up when one of you is online, too.',
+  ],
+  [
+    {
+      voters: [1, 2],
+      lists: [
+        [1, 2, 3],
+        [1, 2],
+      ],
+      peers: [peer(2)],
+      leader: 2,
+    },
+    'established',
+    'You and Ben Okafor are online. Ben Okafor’s computer leads: it numbers the messages.',
+  ],
+  [
+    { role: 'candidate', ...unled },
+    'electing',
+    'The group is choosing a leader. You can go on writing.',
+  ],
+  [{ established: false }, 'taking-over', 'Chiara is taking the lead. You can go on writing.'],
+  [
+    { established: false, leader: 1, role: 'leader' },
+    'taking-over',
+    'You are taking the lead. You can go on writing.',
+  ],
+  [
+    { synchronising: true, established: false },
+    'synchronising',
+    'Chiara is about to lead. First the missing messages have to arrive. You can go on writing.',
+  ],
+  [
+    { synchronising: true, established: false, leader: 1 },
+    'synchronising',
+    'You are about to lead. First the missing messages have to arrive. You can go on writing.',
+  ],
+  [
+    { synchronising: true, ...unled },
+    'synchronising',
+    'Somebody is about to lead. First the missing messages have to arrive. You can go on writing.',
+  ],
+  [
+    { progress: { at: 12_400, target: 80_000 } },
+    'catching-up',
+    'Catching up. 12,400 of 80,000 are here. You can write already.',
+  ],
+  [
+    { progress: { at: 9, target: 9 } },
+    'established',
+    'You, Ben Okafor and Chiara are online. Chiara’s computer leads: it numbers the messages.',
+  ],
+  [
+    { diverged: true, progress: { at: 1, target: 9 } },
+    'diverged',
+    'The conversation on this computer differs from the group’s. Nothing new arrives, and what you write ' +
+      'stays here. Join again to go on.',
+  ],
+];
+
+test.each(cases)('case %#', (part, kind, sentence) => {
+  const situation = describeSituation(status(part));
+  const words = `${situation.headline} ${situation.detail}`;
+  expect({ kind: situation.kind, sentence: words }).toEqual({ kind, sentence });
+});
+
+describe('beside the sentence', () => {
+  test.each([
+    [{}, 'calm', '3 online', ''],
+    [{ peers: [peer(2, gone), peer(3)] }, 'calm', '2 online, 1 away', ''],
+    [{ progress: { at: 12_400, target: 80_000 } }, 'busy', 'Catching up 15%', ''],
+    [
+      { diverged: true },
+      'alarm',
+      'Stopped here',
+      'What you write stays on this computer until you join again.',
+    ],
+    [
+      { ...unled, peers: [] },
+      'waiting',
+      'Nobody else is here',
+      'Your messages are sent as soon as Ben Okafor or Chiara is back.',
+    ],
+    [
+      { established: false, leader: 2, voters: [1, 2, 3, 4, 5], peers: [peer(2)] },
+      'calm',
+      '2 online, 1 away',
+      'Whoever is online sees your messages at once. The others get them later.',
+    ],
+    [
+      { id: 1, leader: 1, voters: [1], peers: [], members: [{ ...member(1), voter: true }] },
+      'calm',
+      'Only you so far',
+      '',
+    ],
+  ] as const)('tone, label and hint %#', (part, tone, label, composerHint) => {
+    expect(describeSituation(status(part))).toMatchObject({ tone, label, composerHint });
+  });
+
+  test('no word needs a course in distributed systems', () => {
+    for (const [part] of cases) {
+      const { composerHint, detail, headline, label } = describeSituation(status(part));
+      const words = [label, headline, detail, composerHint].join(' ');
+      expect(words).not.toMatch(/peer|quorum|voter|provisional|epoch|elect|entries/i);
+    }
+  });
+});
+
+describe('how long a situation must last to be shown', () => {
+  const calm = status();
+  const passing = 300;
+  const electing = status({ role: 'candidate', ...unled });
+  const cases: readonly (readonly [
+    what: string,
+    next: NodeStatus,
+    shown: NodeStatus | null,
+    ms: number,
+  ])[] = [
+    ['a message on its way', status({ pending: 1 }), calm, passing],
+    ['another one, when that is shown', status({ pending: 2 }), status({ pending: 1 }), 0],
+    ['everything final again', calm, status({ pending: 1 }), 0],
+    ['an election', electing, calm, passing],
+    ['an election that goes on', electing, electing, 0],
+    ['what follows it', status({ established: false }), electing, passing],
+    ['a new leader', status({ leader: 2 }), electing, 0],
+    ['too few', status({ ...unled, voters: [1, 2, 3, 4, 5] }), calm, passing],
+    ['a history that differs', status({ diverged: true }), calm, 0],
+    ['the first one, if it may pass', electing, null, passing],
+    ['nobody yet', status({ ...unled, peers: [] }), null, 1000],
+  ];
+  test.each(cases)('%s', (_, next, shown, ms) => {
+    const before = shown === null ? null : describeSituation(shown);
+    expect(patienceWith(describeSituation(next), before)).toBe(ms);
+  });
+});

@@ -1,0 +1,235 @@
+/**
+ * How the group stands, in everyday words. What only the protocol has words for is told “under the hood”. Pure:
+ * status in, words out. It must never promise more than the status says: no cause is named that the status does not
+ * carry.
+ */
+import type { NodeStatus } from '../../shared/model.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { viewQuorum } from '../../shared/quorum-view.ts';
+import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
+import type { Person } from './selectors.ts';
+
+/** `calm`: all well. `busy`: under way. `waiting`: messages have to wait for others. `alarm`: stopped. */
+export type Tone = 'calm' | 'busy' | 'waiting' | 'alarm';
+
+export interface Situation {
+  readonly kind:
+    | 'diverged'
+    | 'removed'
+    | 'opening'
+    | 'alone'
+    | 'few'
+    | 'catching-up'
+    | 'synchronising'
+    | 'established'
+    | 'taking-over'
+    | 'electing';
+  readonly tone: Tone;
+  /** A few words for the header. */
+  readonly label: string;
+  /** The leader, or what there is instead, in a short sentence. */
+  readonly headline: string;
+  /** What that means for the reader. */
+  readonly detail: string;
+  /** What the composer says about new messages; empty when they become final at once. */
+  readonly composerHint: string;
+  readonly progress: Progress | null;
+  /** Shown when it has lasted so long, milliseconds: what it says is often over in a moment. */
+  readonly patienceMs: number;
+}
+
+type Progress = NonNullable<NodeStatus['progress']>;
+
+/** An election, or a message on its way to its number, is usually over before anybody could read of it. */
+const PASSING_MS = 300;
+
+/** Links to the others come up one after the other; until then nobody has had the time to answer. */
+const GREETING_MS = 1_000;
+
+/** How the node stands, in words. */
+export function describeSituation(status: NodeStatus): Situation {
+  const remover = removerIn(status);
+  if (remover !== null) return removed(remover);
+  if (status.diverged) return diverged();
+  const { progress } = status;
+  if (progress !== null && progress.at < progress.target) return catchingUp(progress);
+  const quorum = viewQuorum(status);
+  const { away, here } = peopleOf(status);
+  const label = whoIsHere(here.length, away.length);
+  const others = here.filter((person) => !person.isSelf);
+  // One member can be a quorum: its messages are final then, and still nobody else has them.
+  if (others.length === 0 && (away.length > 0 || !status.established)) return alone(label, away);
+  if (status.established) return established(status, label, others);
+  if (status.voters.length === 0) return opening(label);
+  if (status.synchronising) return synchronising(status, label);
+  if (!quorum.isQuorum) return few(others, label);
+  return status.leader === null ? electing(label) : takingOver(status, label);
+}
+
+/** “3 online, 1 away”. */
+function whoIsHere(here: number, away: number): string {
+  if (here <= 1) return away === 0 ? t.situation.onlyYou : t.situation.nobodyElse;
+  return t.situation.here(here, away);
+}
+
+/** “Ben” and “Chiara”, or “3 others”. */
+function namesOf(others: readonly Person[]): readonly string[] {
+  return others.length <= 2 ? others.map(({ name }) => name) : [t.situation.others(others.length)];
+}
+
+function diverged(): Situation {
+  const { composer, detail, headline, label } = t.situation.diverged;
+  return {
+    kind: 'diverged',
+    tone: 'alarm',
+    ...{ label, headline, detail, composerHint: composer },
+    progress: null,
+    patienceMs: 0,
+  };
+}
+
+/** An admin has removed this app's user. */
+function removed(by: string): Situation {
+  const { detail, headline, label } = t.situation.removed;
+  return {
+    kind: 'removed',
+    tone: 'alarm',
+    ...{ label, headline: headline(by), detail, composerHint: '' },
+    progress: null,
+    patienceMs: 0,
+  };
+}
+
+function alone(label: string, away: readonly Person[]): Situation {
+  const { headline } = t.situation.alone;
+  const detail = t.situation.alone.detail(awaitedAmong(away));
+  return {
+    kind: 'alone',
+    tone: 'waiting',
+    label,
+    ...{ headline, detail, composerHint: detail },
+    progress: null,
+    patienceMs: GREETING_MS,
+  };
+}
+
+/** Somebody new has found the group, and nothing of its history has come yet. */
+function opening(label: string): Situation {
+  return {
+    kind: 'opening',
+    tone: 'busy',
+    label,
+    ...t.situation.opening,
+    composerHint: '',
+    progress: null,
+    patienceMs: PASSING_MS,
+  };
+}
+
+/** Too few are here for final numbers. The sign beside a message says whose return helps. */
+function few(others: readonly Person[], label: string): Situation {
+  const words = t.situation.few;
+  return {
+    kind: 'few',
+    tone: 'calm',
+    label,
+    headline: words.headline(namesOf(others)),
+    detail: words.detail,
+    composerHint: words.composer,
+    progress: null,
+    patienceMs: PASSING_MS,
+  };
+}
+
+function catchingUp(progress: Progress): Situation {
+  const { at, target } = progress;
+  const { detail, headline, label } = t.situation.catchingUp;
+  return {
+    kind: 'catching-up',
+    tone: 'busy',
+    label: label(Math.floor((at / target) * 100)),
+    headline,
+    detail: detail(at, target),
+    composerHint: '',
+    progress,
+    patienceMs: PASSING_MS,
+  };
+}
+
+function synchronising(status: NodeStatus, label: string): Situation {
+  const who = status.leader;
+  const words = t.situation.synchronising;
+  const headline =
+    who === null
+      ? words.somebody
+      : who === status.id
+        ? words.you
+        : words.other(nameOf(status, who));
+  return {
+    kind: 'synchronising',
+    tone: 'busy',
+    label,
+    headline,
+    detail: words.detail,
+    composerHint: t.situation.waits,
+    progress: null,
+    patienceMs: PASSING_MS,
+  };
+}
+
+function established(status: NodeStatus, label: string, others: readonly Person[]): Situation {
+  const isOnlyMember = others.length === 0;
+  const { id, leader, pending } = status;
+  const words = t.situation.established;
+  const whoLeads = leader === null ? words.nobody : words.other(nameOf(status, leader));
+  const allSent = isOnlyMember ? words.first : words.allSent(namesOf(others));
+  const order = leader === id ? words.you : whoLeads;
+  return {
+    kind: 'established',
+    tone: 'calm',
+    label,
+    headline: pending === 0 ? allSent : words.sending(pending),
+    detail: isOnlyMember ? words.onlyYou : order,
+    composerHint: '',
+    progress: null,
+    patienceMs: pending === 0 ? 0 : PASSING_MS,
+  };
+}
+
+function takingOver(status: NodeStatus, label: string): Situation {
+  const { leader } = status;
+  const { other, you } = t.situation.takingOver;
+  return {
+    kind: 'taking-over',
+    tone: 'busy',
+    label,
+    headline: leader === null || leader === status.id ? you : other(nameOf(status, leader)),
+    detail: t.situation.goOn,
+    composerHint: t.situation.waits,
+    progress: null,
+    patienceMs: PASSING_MS,
+  };
+}
+
+function electing(label: string): Situation {
+  return {
+    kind: 'electing',
+    tone: 'busy',
+    label,
+    headline: t.situation.electing,
+    detail: t.situation.goOn,
+    composerHint: t.situation.waits,
+    progress: null,
+    patienceMs: PASSING_MS,
+  };
+}
+
+/**
+ * How long a situation must have lasted to take the place of the one that is shown, milliseconds. What is
+ * shown already, passing as it may be, goes on being up to date.
+ */
+export function patienceWith(next: Situation | null, shown: Situation | null): number {
+  if (next === null) return 0;
+  const goesOn = shown !== null && shown.patienceMs > 0 && shown.kind === next.kind;
+  return goesOn ? 0 : next.patienceMs;
+}

@@ -1,0 +1,337 @@
+/** The reducer: what each event changes, and what it leaves alone. */
+import { describe, expect, test } from 'vitest';
+import {
+  appView,
+  firstView,
+  groupCard,
+  changeTo,
+  member,
+  conversationOf,
+  openPhase,
+  peer,
+  settings,
+  snapshot,
+  status,
+  textRow,
+  textRows,
+  waitingMessage,
+  keyOf,
+} from '../testing/samples.ts';
+import { INITIAL_STATE, applyEvent } from './reducer.ts';
+import type { ChatEvent } from './reducer.ts';
+import type { ChatState } from './chat-state.ts';
+import { isText, rowAt, rowCount } from './conversation/rows.ts';
+
+function after(...events: readonly ChatEvent[]): ChatState {
+  return events.reduce(applyEvent, INITIAL_STATE);
+}
+
+/** A group of so many rows, of which this many were read. */
+function opened(last: number, read: number | null = null): ChatEvent {
+  const first = read === null || read === last ? null : read + 1;
+  const of = {
+    status: status({ commit: last, peers: [peer(2, { commit: last })] }),
+    conversation: conversationOf(textRows(1, last)),
+    unread: read === null ? null : { count: last - read, first, calls: 0 },
+    draft: 'half a',
+  };
+  return { kind: 'snapshot-loaded', app: appView(), snapshot: snapshot(of) };
+}
+
+function final(place: number, part: Parameters<typeof textRow>[1] = {}): ChatEvent {
+  return { kind: 'rows-changed', payload: changeTo(textRow(place, part)) };
+}
+
+/** The same, while this peer was catching up. */
+function missed(...places: readonly number[]): ChatEvent {
+  const rows = places.map((place) => textRow(place));
+  return { kind: 'rows-changed', payload: { ...changeTo(...rows), missedTo: places.at(-1) ?? 0 } };
+}
+
+const lookAt: ChatEvent = { kind: 'attention-changed', looking: true };
+const lookAway: ChatEvent = { kind: 'attention-changed', looking: false };
+
+function texts(state: ChatState): readonly string[] {
+  return Array.from({ length: rowCount(state.conversation) }, (_, i) => {
+    const row = rowAt(state.conversation, i + 1);
+    return isText(row) ? `${row.state} ${row.said.text}` : row.kind;
+  });
+}
+
+test('a snapshot fills everything and replaces what was there', () => {
+  const state = after(final(7), opened(2));
+  expect(state).toMatchObject({
+    phase: openPhase(),
+    draft: 'half a',
+    conversation: { places: 2 },
+    attention: { seen: 2, unseen: 0, freshFrom: null },
+  });
+});
+
+test('a message of this user is pending, then provisional, then final, and stands once', () => {
+  const mine = waitingMessage('hello', { id: 'id' });
+  const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
+  expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
+  const ordered = applyEvent(accepted, { kind: 'message-ordered', payload: { ...mine, n: 1 } });
+  expect(texts(ordered)).toEqual(['final message 1', 'provisional hello']);
+  const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
+  expect(texts(done)).toEqual(['final message 1', 'final hello']);
+});
+
+test('events that the snapshot already holds change nothing', () => {
+  const mine = waitingMessage('m', { id: 'm2', author: keyOf(2) });
+  const state = after(opened(2), { kind: 'message-accepted', payload: mine }, final(2));
+  expect(texts(state)).toEqual(['final message 1', 'final message 2']);
+  expect(state.attention.unseen).toBe(0);
+});
+
+test('older rows loaded while scrolling take their places', () => {
+  const tail: ChatEvent = {
+    kind: 'snapshot-loaded',
+    app: appView(),
+    snapshot: snapshot({ conversation: conversationOf([textRow(3)]) }),
+  };
+  expect(texts(after(tail))).toEqual(['gap', 'gap', 'final message 3']);
+  const loaded = after(tail, { kind: 'rows-loaded', rows: textRows(1, 2) });
+  expect(texts(loaded)).toEqual(['final message 1', 'final message 2', 'final message 3']);
+});
+
+describe('new since you looked', () => {
+  const cases: readonly (readonly [
+    what: string,
+    events: readonly ChatEvent[],
+    expected: { readonly freshFrom: number | null; readonly unseen: number },
+  ])[] = [
+    ['nothing while looking', [lookAt, final(3)], { freshFrom: null, unseen: 0 }],
+    ['from the first one', [final(3), final(4)], { freshFrom: 3, unseen: 2 }],
+    [
+      'own messages are no news',
+      [final(3, { author: keyOf(1) }), final(4)],
+      { freshFrom: 4, unseen: 1 },
+    ],
+    ['looking clears the count alone', [final(3), lookAt], { freshFrom: 3, unseen: 0 }],
+    [
+      'the divider stays while scrolling back to it',
+      [final(3), lookAt, lookAway],
+      { freshFrom: 3, unseen: 0 },
+    ],
+    [
+      'later news take the divider',
+      [final(3), lookAt, lookAway, final(4)],
+      { freshFrom: 4, unseen: 1 },
+    ],
+    [
+      'writing takes it away',
+      [final(3), lookAt, { kind: 'message-accepted', payload: waitingMessage('x') }],
+      { freshFrom: null, unseen: 0 },
+    ],
+    [
+      'a provisional message of somebody else counts once',
+      [
+        {
+          kind: 'message-ordered',
+          payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
+        },
+        final(3, { id: 'y' }),
+      ],
+      { freshFrom: 3, unseen: 1 },
+    ],
+    [
+      'what was read while it waited is no news once it is final',
+      [
+        lookAt,
+        {
+          kind: 'message-ordered',
+          payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
+        },
+        lookAway,
+        final(3, { id: 'y' }),
+      ],
+      { freshFrom: null, unseen: 0 },
+    ],
+  ];
+  test.each(cases)('%s', (_, events, expected) => {
+    expect(after(opened(2, 2), ...events).attention).toMatchObject(expected);
+  });
+
+  test('what came while the app was closed stands below the divider, and counts until it is seen', () => {
+    expect(after(opened(9, 6)).attention).toMatchObject({ freshFrom: 7, unseen: 3, seen: 6 });
+    expect(after(opened(9, 6), lookAt).attention).toMatchObject({ freshFrom: 7, seen: 9 });
+    expect(after(opened(9, 9)).attention).toMatchObject({ freshFrom: null });
+    expect(after(opened(9, null)).attention).toMatchObject({ freshFrom: null });
+  });
+
+  test.each([
+    ['before the first look', [opened(9, 9), missed(10), missed(11), lookAt], { seen: 11 }],
+    [
+      'below somebody who looks',
+      [opened(9, 9), lookAt, missed(10), missed(11)],
+      { seen: 9, unseen: 2 },
+    ],
+    [
+      'live ones behind them',
+      [opened(9, 9), lookAt, missed(10), final(11)],
+      { seen: 9, unseen: 2 },
+    ],
+    ['until it is on screen', [opened(9, 9), lookAt, missed(10), lookAt], { seen: 10, unseen: 0 }],
+    [
+      'until somebody turns to them',
+      [opened(9, 9), lookAt, missed(10), lookAway, lookAt],
+      { seen: 10 },
+    ],
+    ['in two parts', [opened(9, 9), missed(10), lookAt, lookAway, missed(11)], { seen: 10 }],
+  ] as const)('what was missed and comes late is below the divider: %s', (_, events, expected) => {
+    expect(after(...events).attention).toMatchObject({ freshFrom: 10, ...expected });
+  });
+
+  describe('many that were missed', () => {
+    /** The view reads them piece by piece. Of the last piece it tells the newest rows, also some that it has counted. */
+    const pieces: readonly ChatEvent[] = [
+      { ...changeTo(), seq: 3_000, places: 3_000, skipped: { count: 2_991, first: 10 } },
+      { ...changeTo(), seq: 6_000, places: 6_000, skipped: { count: 3_000, first: 3_001 } },
+      changeTo(...textRows(5_851, 6_050)),
+    ].map((payload) => ({
+      kind: 'rows-changed',
+      payload: { ...payload, missedTo: payload.seq },
+    }));
+    const behind: ChatEvent = {
+      kind: 'status-changed',
+      payload: status({ commit: 9, peers: [peer(2, { commit: 6_050 })] }),
+    };
+    const write: ChatEvent = { kind: 'message-accepted', payload: waitingMessage('x') };
+    const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
+
+    test('are counted once each, and stand below one divider', () => {
+      const attention = { freshFrom: 10, seen: 9, unseen: 6_041, returning: true };
+      expect(after(opened(9, 9), lookAt, ...pieces).attention).toMatchObject(attention);
+      expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unseen: 0 });
+      // A snapshot may hold some of them already.
+      expect(after(opened(3_000, 9), first).attention).toMatchObject({ unseen: 2_991 });
+    });
+
+    test.each([
+      ['before they have seen any', [first, write, ...others]],
+      ['at the end of what has come', [first, write, lookAt, write, ...others]],
+    ])('stay below it while somebody writes %s', (_, events) => {
+      const state = after(opened(9, 9), behind, lookAt, ...events);
+      expect(state.attention.freshFrom).toBe(10);
+      expect(after(opened(9, 9), behind, lookAt, ...events, lookAt, write).attention).toMatchObject(
+        { freshFrom: null, unseen: 0 },
+      );
+    });
+  });
+
+  test('what comes after this user has joined is news, whatever the clock of its author says', () => {
+    const members = [{ ...member(1), voter: true, joined: 10 }];
+    const joined: ChatEvent = { kind: 'status-changed', payload: status({ members }) };
+    const events = [opened(9, null), joined, final(10), final(11)];
+    expect(after(...events).attention).toMatchObject({ freshFrom: 11, unseen: 1 });
+    expect(after(...events, lookAt, final(12)).attention).toMatchObject({ unseen: 0 });
+  });
+
+  test('behind what the snapshot held, the divider stays where it is', () => {
+    expect(after(opened(9, 6), lookAt, missed(10)).attention).toMatchObject({
+      freshFrom: 7,
+      seen: 9,
+    });
+  });
+
+  test.each([
+    ['own messages', [opened(9, 9), lookAt, final(10, { author: keyOf(1) })]],
+    [
+      'live ones, whatever the clock of their author says',
+      [opened(9, 9), lookAt, final(10, { sentAt: 5 })],
+    ],
+    ['the history that a first join brings', [opened(9, null), lookAt, missed(10)]],
+    ['the same while nobody looks', [opened(9, null), missed(10)]],
+    [
+      'what was read while it waited',
+      [
+        opened(9, 9),
+        lookAt,
+        {
+          kind: 'message-ordered',
+          payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
+        },
+        final(10, { id: 'y' }),
+      ],
+    ],
+  ] as const)('was not missed: %s', (_, events) => {
+    expect(after(...events).attention).toMatchObject({ freshFrom: null, unseen: 0 });
+  });
+});
+
+describe('phases', () => {
+  test('the first card empties the window', () => {
+    const first: ChatEvent = { kind: 'snapshot-loaded', app: firstView(), snapshot: null };
+    expect(after(opened(3), first)).toMatchObject({
+      app: { selected: null },
+      phase: { kind: 'start' },
+      status: null,
+      draft: '',
+      conversation: { places: 0 },
+    });
+  });
+
+  test('nobody has looked at the next group yet', () => {
+    const app = appView({ selected: 'b' });
+    const next: ChatEvent = { kind: 'snapshot-loaded', app, snapshot: snapshot() };
+    expect(after(opened(3), lookAt, next).attention).toMatchObject({ looking: false });
+  });
+
+  test('nobody else has what was written while nobody else is here', () => {
+    const mine = waitingMessage('a', { id: 'mine' });
+    const waiting = [mine, waitingMessage('b', { author: keyOf(2) })];
+    const alone = status({ established: false, leader: 1, peers: [] });
+    const here = { kind: 'snapshot-loaded', app: appView() } as const;
+    const unsent = after({ ...here, snapshot: snapshot({ waiting, status: alone }) }).unsent;
+    expect([...unsent]).toEqual(['mine']);
+    expect(after({ ...here, snapshot: snapshot({ waiting }) }).unsent.size).toBe(0);
+  });
+
+  test('the same group again, or its end, keeps it', () => {
+    const again = after(opened(3), { kind: 'phase-changed', payload: openPhase() });
+    expect(again.conversation.places).toBe(3);
+    const ended = after(opened(3), {
+      kind: 'phase-changed',
+      payload: { kind: 'ended', error: null },
+    });
+    expect(ended.conversation.places).toBe(3);
+  });
+});
+
+test('the small events', () => {
+  const error = { code: 'UNREACHABLE', message: 'no answer', fatal: false } as const;
+  const chosen = settings({ theme: 'dark', previews: false });
+  const state = after(
+    opened(1),
+    { kind: 'error-reported', payload: error },
+    { kind: 'settings-chosen', settings: chosen },
+    { kind: 'status-changed', payload: status({ pending: 4 }) },
+    { kind: 'viewport-moved', place: 1 },
+  );
+  expect(state).toMatchObject({ notice: error, app: { settings: chosen }, status: { pending: 4 } });
+  expect(applyEvent(state, { kind: 'notice-dismissed' }).notice).toBeNull();
+  expect(after({ kind: 'snapshot-failed', message: 'x' }).phase).toEqual({
+    kind: 'unreachable',
+    message: 'x',
+  });
+});
+
+test('parts of the app that say the same stay the same', () => {
+  const state = after(opened(1));
+  const app = structuredClone(appView({ groups: [groupCard({ unread: 1 })] }));
+  const next = applyEvent(state, { kind: 'app-changed', payload: app }).app;
+  expect([next.start, next.settings]).toEqual([state.app.start, state.app.settings]);
+  expect([next.start === state.app.start, next.settings === state.app.settings]).toEqual([
+    true,
+    true,
+  ]);
+  expect(next.groups).toEqual(app.groups);
+});
+
+test('an event that the contract does not know is a bug', () => {
+  expect(() => applyEvent(INITIAL_STATE, { kind: 'other' } as unknown as ChatEvent)).toThrow(
+    /event/,
+  );
+});

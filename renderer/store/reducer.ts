@@ -1,0 +1,476 @@
+/**
+ * The one way in which the page's state changes: (state, event) → state, pure, over every event of the
+ * contract and the few that the window itself makes (a snapshot came, a page was loaded, the reader looked
+ * away). It never asks the bridge for anything and knows no clock.
+ */
+import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
+import { assertNever } from '../../shared/assert.ts';
+import { FIRST_SETTINGS } from '../../shared/ipc/contract.ts';
+import type {
+  Aim,
+  Announced,
+  AppView,
+  GroupEvent,
+  GroupRef,
+  Phase,
+  PresenceView,
+  RowsChange,
+  Settings,
+  Snapshot,
+} from '../../shared/ipc/contract.ts';
+import {
+  type FileState,
+  type MessageId,
+  type PersonKey,
+  personOf,
+  type Seq,
+  type WaitingMessage,
+} from '../../shared/model.ts';
+import type { Place, Row } from '../../shared/view/row.ts';
+import type {
+  Attention,
+  ChatState,
+  Choice,
+  Destination,
+  Dialog,
+  LocalPhase,
+  Searching,
+} from './chat-state.ts';
+import {
+  conversationIn,
+  EMPTY_CONVERSATION,
+  withChange,
+  withRows,
+  withViewport,
+  withWaiting,
+} from './conversation/conversation.ts';
+import { loadedRow, placeOf } from './conversation/references.ts';
+import { isAlone, isSelf } from './selectors.ts';
+
+/** Every event of the contract, and those that the window makes itself. */
+export type ChatEvent =
+  | GroupEvent
+  | { readonly kind: 'app-changed'; readonly payload: AppView }
+  | {
+      readonly kind: 'snapshot-loaded';
+      readonly app: AppView;
+      /** Of the selected group; null while there is none. */
+      readonly snapshot: Snapshot | null;
+    }
+  | { readonly kind: 'snapshot-failed'; readonly message: string }
+  | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
+  | { readonly kind: 'viewport-moved'; readonly place: Place }
+  | { readonly kind: 'aim-chosen'; readonly aim: Aim | null }
+  | { readonly kind: 'choice-changed'; readonly choice: Choice | null }
+  | {
+      readonly kind: 'far-loaded';
+      readonly asked: readonly MessageId[];
+      readonly rows: readonly Row[];
+    }
+  | { readonly kind: 'destination-chosen'; readonly destination: Destination }
+  | { readonly kind: 'search-wanted'; readonly searching: Searching | null }
+  | { readonly kind: 'search-typed'; readonly typed: string }
+  | { readonly kind: 'dialog-opened'; readonly dialog: Dialog | null }
+  | { readonly kind: 'attention-changed'; readonly looking: boolean }
+  | { readonly kind: 'settings-chosen'; readonly settings: Settings }
+  | { readonly kind: 'settings-saved' }
+  | {
+      readonly kind: 'announced-chosen';
+      readonly group: GroupRef;
+      readonly announced: Announced | null;
+    }
+  | { readonly kind: 'people-compared'; readonly compared: readonly PersonKey[] }
+  | { readonly kind: 'notice-dismissed' }
+  | { readonly kind: 'turn-dismissed' }
+  | {
+      readonly kind: 'unsent-changed';
+      readonly unsent: Partial<Pick<ChatState, 'discarded' | 'ownFiles' | 'typedLists'>>;
+    };
+
+const NOTHING_SEEN: Attention = {
+  looking: false,
+  seen: 0,
+  freshFrom: null,
+  returning: false,
+  firstVisit: false,
+  unseen: 0,
+};
+
+const NONE_UNSENT: ReadonlySet<MessageId> = new Set();
+
+const NOBODY_DOES: PresenceView = { writing: [], readTo: {}, lastSeen: {}, seenBy: [] };
+
+const NONE_FAR: ReadonlyMap<MessageId, Row | null> = new Map();
+
+const NO_FILES: ReadonlyMap<string, FileState> = new Map();
+
+const NO_GROUP = {
+  status: null,
+  conversation: EMPTY_CONVERSATION,
+  presence: NOBODY_DOES,
+  compared: [],
+  attention: NOTHING_SEEN,
+  unsent: NONE_UNSENT,
+  lastSent: null,
+  draft: '',
+  aim: null,
+  choice: null,
+  far: NONE_FAR,
+  files: NO_FILES,
+  destination: null,
+  searching: null,
+  lookedFor: '',
+  turn: null,
+  notice: null,
+} as const satisfies Partial<ChatState>;
+
+export const INITIAL_STATE: ChatState = {
+  ...NO_GROUP,
+  ownFiles: [],
+  discarded: null,
+  typedLists: new Map(),
+  settingsUnsaved: 0,
+  dialog: null,
+  app: {
+    groups: [],
+    selected: null,
+    settings: FIRST_SETTINGS,
+    region: 'en-GB',
+    start: {
+      proposed: { id: null, name: '', host: '', port: 0 },
+      invite: '',
+      isCopied: false,
+      error: null,
+      version: '',
+    },
+    nearby: NOBODY_NEARBY,
+    update: null,
+  },
+  phase: { kind: 'loading' },
+};
+
+/** The state after an event. */
+export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
+  switch (event.kind) {
+    case 'app-changed':
+      return { ...state, app: appAfter(state, event.payload) };
+    case 'phase-changed':
+      return applyPhase(state, event.payload);
+    case 'status-changed':
+      return {
+        ...state,
+        status: event.payload,
+        unsent: isAlone(event.payload) ? state.unsent : NONE_UNSENT,
+      };
+    case 'presence-changed':
+      return { ...state, presence: event.payload };
+    case 'message-accepted':
+      return applyAccepted(state, event.payload);
+    case 'message-ordered':
+      return applyOrdered(state, event.payload);
+    case 'rows-changed':
+      return applyRows(state, event.payload);
+    case 'file-changed':
+      return applyFile(state, event.payload);
+    case 'unsent-changed':
+      return { ...state, ...event.unsent };
+    case 'error-reported':
+      return { ...state, notice: event.payload };
+    case 'list-turned':
+    case 'turn-dismissed':
+      return { ...state, turn: event.kind === 'list-turned' ? event.payload : null };
+    case 'message-wanted':
+      return applyWanted(state, event.payload);
+    case 'snapshot-loaded':
+      return applySnapshot(state, event);
+    case 'snapshot-failed':
+      return { ...state, phase: { kind: 'unreachable', message: event.message } };
+    case 'rows-loaded':
+      return { ...state, conversation: withRows(state.conversation, event.rows) };
+    case 'viewport-moved':
+      return { ...state, conversation: withViewport(state.conversation, event.place) };
+    case 'aim-chosen':
+      return { ...state, aim: event.aim };
+    case 'choice-changed':
+      return applyChoice(state, event.choice);
+    case 'far-loaded':
+      return applyFar(state, event);
+    case 'destination-chosen':
+      return { ...state, destination: event.destination };
+    case 'search-wanted':
+      return { ...state, searching: event.searching, lookedFor: event.searching?.typed ?? '' };
+    case 'search-typed':
+      return { ...state, lookedFor: event.typed };
+    case 'dialog-opened':
+      return { ...state, dialog: event.dialog };
+    case 'attention-changed':
+      return applyAttention(state, event.looking);
+    case 'settings-chosen':
+      return applySettings(state, event.settings);
+    case 'announced-chosen':
+      return applyAnnounced(state, event);
+    case 'settings-saved':
+      return { ...state, settingsUnsaved: state.settingsUnsaved - 1 };
+    case 'people-compared':
+      return { ...state, compared: event.compared };
+    case 'notice-dismissed':
+      return { ...state, notice: null };
+    default:
+      return assertNever(event, 'event');
+  }
+}
+
+/** Shows a message. One that is not loaded is so far up that the group opens where the news begin. */
+function applyWanted(state: ChatState, message: MessageId): ChatState {
+  const place = placeOf(state.conversation, message);
+  if (place === null) return state;
+  return { ...state, destination: { kind: 'row', place, goesOn: false } };
+}
+
+function applyFile(state: ChatState, file: FileState): ChatState {
+  return { ...state, files: new Map([...state.files, [file.digest, file]]) };
+}
+
+/** They count at once, although the app has not kept them yet. */
+function applySettings(state: ChatState, settings: Settings): ChatState {
+  const settingsUnsaved = state.settingsUnsaved + 1;
+  return { ...state, app: { ...state.app, settings }, settingsUnsaved };
+}
+
+function applyAnnounced(
+  state: ChatState,
+  { announced, group }: Extract<ChatEvent, { readonly kind: 'announced-chosen' }>,
+): ChatState {
+  const { app } = state;
+  const groups = app.groups.map((card) => (card.ref === group ? { ...card, announced } : card));
+  return { ...state, app: { ...app, groups } };
+}
+
+/** Chosen messages stay known when the window lets go of the rows around them. */
+function applyChoice(state: ChatState, choice: Choice | null): ChatState {
+  const rows = [...(choice?.messages ?? [])].flatMap(
+    (id) => loadedRow(state.conversation, id) ?? [],
+  );
+  const far = new Map([...state.far, ...rows.map((row) => [row.id, row] as const)]);
+  return { ...state, choice, far };
+}
+
+/** Messages that others refer to have been looked for; those that were not found are remembered, too. */
+function applyFar(
+  state: ChatState,
+  { asked, rows }: Extract<ChatEvent, { readonly kind: 'far-loaded' }>,
+): ChatState {
+  const far = new Map(state.far);
+  for (const id of asked) far.set(id, null);
+  for (const row of rows) far.set(row.id, row);
+  return { ...state, far };
+}
+
+/**
+ * Data from the main process always consists of new objects. Parts that say the same as before keep their old
+ * objects, so that components need not draw again. Settings that are on their way there stay.
+ */
+function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): AppView {
+  const kept = <T>(old: T, given: T): T =>
+    JSON.stringify(old) === JSON.stringify(given) ? old : given;
+  return {
+    groups: kept(before.groups, now.groups),
+    selected: now.selected,
+    settings: settingsUnsaved > 0 ? before.settings : kept(before.settings, now.settings),
+    region: now.region,
+    ...(now.isTile && { isTile: true }),
+    start: kept(before.start, now.start),
+    nearby: kept(before.nearby, now.nearby),
+    update: kept(before.update, now.update),
+  };
+}
+
+/** A group that is opened anew empties the window; its own snapshot fills it again. */
+function applyPhase(state: ChatState, phase: Phase): ChatState {
+  const keeps = phase.kind === 'open' && groupOf(state.phase) === phase.group;
+  if (keeps || phase.kind === 'ended') return { ...state, phase };
+  return { ...state, ...NO_GROUP, phase };
+}
+
+function groupOf(phase: Phase | LocalPhase): string | null {
+  return phase.kind === 'open' ? phase.group : null;
+}
+
+function selfOf(phase: Phase | LocalPhase): PersonKey | null {
+  return phase.kind === 'open' ? personOf(phase.key) : null;
+}
+
+/** Nothing of the old window survives: the snapshot is complete. */
+function applySnapshot(
+  state: ChatState,
+  given: Extract<ChatEvent, { readonly kind: 'snapshot-loaded' }>,
+): ChatState {
+  const { snapshot } = given;
+  const app = appAfter(state, given.app);
+  const { dialog, discarded, ownFiles, settingsUnsaved, typedLists } = state;
+  const outside = { app, discarded, ownFiles, settingsUnsaved, typedLists };
+  if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
+  const { aim, compared, draft, notice, phase, presence, status, waiting } = snapshot;
+  const conversation = conversationIn(snapshot.conversation, waiting);
+  const attention = {
+    ...attentionAt(snapshot),
+    looking: state.app.selected === app.selected && state.attention.looking,
+  };
+  const unsent = unsentIn(snapshot);
+  // The composer and the search stay, and with them what is being written and looked for.
+  const isSame = state.app.selected === app.selected;
+  const searching = isSame ? state.searching : null;
+  const lookedFor = searching === null ? '' : state.lookedFor;
+  const isSameDraft = isSame && state.conversation.topic === conversation.topic;
+  const kept = { dialog, searching, lookedFor, aim: (isSameDraft ? state.aim : null) ?? aim };
+  const shown = { phase, status, conversation, presence, compared, attention, unsent };
+  return { ...NO_GROUP, ...shown, ...kept, ...outside, draft, notice };
+}
+
+/** While nobody else is here, nobody else has what this user has written. */
+function unsentIn({ status, waiting }: Snapshot): ReadonlySet<MessageId> {
+  if (status === null || !isAlone(status)) return NONE_UNSENT;
+  const own = waiting.filter(({ author }) => isSelf(status, author));
+  return new Set(own.map(({ id }) => id));
+}
+
+/** What a snapshot holds that the reader has not seen. */
+function attentionAt({ conversation, unread }: Snapshot): Attention {
+  const { places } = conversation;
+  if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
+  const { count, first } = unread;
+  return {
+    ...NOTHING_SEEN,
+    seen: first === null ? places : first - 1,
+    freshFrom: first,
+    returning: first !== null,
+    unseen: count,
+  };
+}
+
+/** Messages of somebody else that have come: one, or many that have no rows here yet. */
+interface News {
+  readonly id: MessageId | null;
+  readonly place: Place;
+  readonly seq: Seq;
+  readonly count: number;
+}
+
+/** What has come behind what was there. */
+function newsIn(
+  { isShifted, rows, skipped }: RowsChange,
+  self: PersonKey | null,
+  { places, seq: last }: ChatState['conversation'],
+): News[] {
+  const said = rows.filter(({ author, kind }) => {
+    return (kind === 'text' || kind === 'unknown') && author !== self;
+  });
+  const news = said.map(({ id, place, seq }): News => ({ id, place, seq, count: 1 }));
+  // The first of them comes right after what was there, or a little later.
+  if (skipped !== null) news.unshift({ ...skipped, id: null, place: skipped.first, seq: last + 1 });
+  // A move pushes old rows behind the end that the conversation had.
+  return news.filter(({ place, seq }) => (isShifted === true ? seq > last : place > places));
+}
+
+/** Whether a message has a row among those that wait. */
+function isWaiting({ onTop }: ChatState['conversation'], message: MessageId): boolean {
+  return onTop.rows.some(({ id }) => id === message);
+}
+
+function applyAccepted(state: ChatState, message: WaitingMessage): ChatState {
+  const { id } = message;
+  const conversation = withWaiting(state.conversation, message);
+  const isUnsent = state.status !== null && isAlone(state.status);
+  return clearFresh({
+    ...state,
+    unsent: isUnsent ? new Set([...state.unsent, id]) : state.unsent,
+    // A reaction to something far up leads nobody away from there.
+    lastSent: isWaiting(conversation, id) ? id : state.lastSent,
+    conversation,
+  });
+}
+
+function applyOrdered(state: ChatState, message: WaitingMessage): ChatState {
+  const conversation = withWaiting(state.conversation, message);
+  const isNew = conversation.waiting.length > state.conversation.waiting.length;
+  const isToRead = isWaiting(conversation, message.id) && message.author !== selfOf(state.phase);
+  const counts = isNew && !state.attention.looking && isToRead;
+  const unseen = state.attention.unseen + (counts ? 1 : 0);
+  return { ...state, conversation, attention: { ...state.attention, unseen } };
+}
+
+function applyRows(state: ChatState, change: RowsChange): ChatState {
+  const conversation = withChange(state.conversation, change);
+  const { attention } = state;
+  // Messages that waited were seen, or counted, when they appeared.
+  const stood = new Set(state.conversation.waiting.map(({ id }) => id));
+  const self = selfOf(state.phase);
+  const member = state.status?.members.find(({ key }) => key === self);
+  const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;
+  const news = newsIn(change, self, state.conversation).filter(
+    ({ seq }) => !attention.firstVisit || seq > joined,
+  );
+  const unseen = news.filter(({ id }) => id === null || !stood.has(id));
+  // Somebody who has just come has missed nothing.
+  const missed = attention.firstVisit
+    ? undefined
+    : unseen.find(({ seq }) => seq <= change.missedTo);
+  const returning = attention.returning || missed !== undefined;
+  // Somebody who looks sees what comes; what a catch-up pours in may be more than a screen shows.
+  const next: Attention =
+    attention.looking && !returning
+      ? { ...attention, seen: conversation.places }
+      : {
+          ...attention,
+          returning,
+          // With nothing unseen, what stood there was seen before it became final.
+          freshFrom: freshFromAfter(attention, attention.unseen === 0 ? unseen : news, missed),
+          unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
+        };
+  return { ...state, conversation, attention: next, far: farAfter(state, change.rows) };
+}
+
+/** Whatever changes a row far away is told, too. A chosen message may have waited until now. */
+function farAfter({ choice, far }: ChatState, rows: readonly Row[]): ChatState['far'] {
+  const isKept = ({ id }: Row): boolean => far.has(id) || choice?.messages.has(id) === true;
+  const changed = rows.filter(isKept);
+  return changed.length === 0
+    ? far
+    : new Map([...far, ...changed.map((row) => [row.id, row] as const)]);
+}
+
+/** All that was missed has one divider, above its first; later news take it once somebody has looked. */
+function freshFromAfter(
+  attention: Attention,
+  news: readonly News[],
+  missed: News | undefined,
+): Place | null {
+  if (attention.looking) return attention.freshFrom ?? missed?.place ?? null;
+  // It marks something that nobody has looked at yet.
+  const isStanding = attention.freshFrom !== null && attention.seen < attention.freshFrom;
+  const keeps = isStanding || missed !== undefined ? attention.freshFrom : null;
+  return keeps ?? news[0]?.place ?? attention.freshFrom;
+}
+
+/** Looking clears the count; the divider stays until news that come while nobody looks take it. */
+function applyAttention(state: ChatState, looking: boolean): ChatState {
+  const { attention, conversation } = state;
+  if (looking === attention.looking && !(looking && attention.returning)) return state;
+  const next: Attention = looking
+    ? { ...attention, looking, seen: conversation.places, returning: false, unseen: 0 }
+    : { ...attention, looking };
+  return { ...state, attention: next };
+}
+
+/** Somebody who writes has read what is above, unless they have missed something and not seen all of it yet. */
+function clearFresh(state: ChatState): ChatState {
+  const { freshFrom, returning } = state.attention;
+  if (freshFrom === null || returning || isCatchingUp(state)) return state;
+  return { ...state, attention: { ...state.attention, freshFrom: null } };
+}
+
+/** Whether others have final messages that are not here yet. */
+function isCatchingUp({ conversation, status }: ChatState): boolean {
+  const others = status?.peers.filter(({ connected, suspected }) => connected && !suspected) ?? [];
+  return others.some(({ commit }) => commit > conversation.seq);
+}

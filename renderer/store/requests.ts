@@ -1,0 +1,50 @@
+/**
+ * Everything that the page can ask of the app, as functions that always answer: where the app did not, the answer is the
+ * one that the request has for that. Main logs its own failures.
+ */
+import type { GroupRef } from '../../shared/ipc/contract.ts';
+import {
+  type Answer,
+  type Args,
+  type LockstepBridge,
+  REQUEST_NAMES,
+  type RequestName,
+  REQUESTS,
+} from '../../shared/ipc/requests.ts';
+import { t } from '../../shared/i18n/texts.ts';
+
+/** What is about a group is about the selected one, unless it names another. */
+interface Here {
+  readonly group?: GroupRef;
+}
+
+type ArgsHere<Name extends RequestName> =
+  Args<Name> extends { readonly group: GroupRef }
+    ? keyof Args<Name> extends 'group'
+      ? [args?: Here]
+      : [args: Here & Omit<Args<Name>, 'group'>]
+    : keyof Args<Name> extends never
+      ? // So that nobody hands on what an event handler gets.
+        [args?: Readonly<Record<string, never>>]
+      : [args: Args<Name>];
+
+export type Asks = {
+  readonly [Name in RequestName]: (...args: ArgsHere<Name>) => Promise<Answer<Name>>;
+};
+
+/** Asks through a bridge; `selected` is the group on screen. */
+export function createAsks(bridge: LockstepBridge, selected: () => GroupRef | null): Asks {
+  const ask = async (name: RequestName, args: object): Promise<unknown> => {
+    const { isInGroup, unanswered } = REQUESTS[name];
+    const all = isInGroup ? { group: selected(), ...args } : args;
+    if (isInGroup && 'group' in all && all.group === null) return unanswered(t.errors.notInGroup);
+    const toApp = bridge[name] as (args: object) => Promise<unknown>;
+    return toApp(all).catch((error: unknown) => unanswered(describeFailure(error)));
+  };
+  const asks = REQUEST_NAMES.map((name) => [name, (args = {}) => ask(name, args)] as const);
+  return Object.fromEntries(asks) as unknown as Asks;
+}
+
+export function describeFailure(error: unknown): string {
+  return t.errors.noAnswer(error instanceof Error ? error.message : '');
+}

@@ -1,0 +1,162 @@
+/** Carries out what menus, shortcuts and the palette offer (shared/ui-commands.ts). */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Command } from '../../shared/ui-commands.ts';
+import { TEXT_SIZES } from '../../shared/ipc/contract.ts';
+import type { AppView, GroupRef, Settings } from '../../shared/ipc/contract.ts';
+import type { ChatState } from './chat-state.ts';
+import type { ChatActions } from './chat-actions.ts';
+import { newestMessage } from './conversation/references.ts';
+import { canSpeak, countedIn, isQuiet, otherGroups, removerIn } from './selectors.ts';
+import { shownTopic } from './topics.ts';
+
+/** What commands are made of. */
+type Means = Pick<
+  ChatActions,
+  | 'announceGroup'
+  | 'beginChoice'
+  | 'chooseSettings'
+  | 'forwardMessage'
+  | 'openDialog'
+  | 'openSearch'
+  | 'selectGroup'
+>;
+
+/** Whether there is anything for a command to do now. */
+export function isPossible(state: ChatState, command: Command): boolean {
+  const { app, phase } = state;
+  switch (command) {
+    case 'search':
+    case 'gallery':
+    case 'export':
+      return phase.kind === 'open';
+    case 'invite':
+    case 'name-group':
+    case 'name-self':
+      return phase.kind === 'open' && removerIn(state.status) === null;
+    case 'poll':
+    case 'task':
+    case 'list':
+    case 'queue':
+      return (
+        phase.kind === 'open' && canSpeak(state.status) && shownTopic(state)?.isClosed !== true
+      );
+    case 'topic':
+      return phase.kind === 'open' && canSpeak(state.status);
+    case 'ways':
+      return phase.kind === 'open' || phase.kind === 'joining';
+    case 'forward':
+      return newestMessage(state) !== null && otherGroups(state).length > 0;
+    case 'select-messages':
+      return phase.kind === 'open' && newestMessage(state) !== null && state.choice === null;
+    case 'mute':
+    case 'leave-group':
+      return app.selected !== null;
+    case 'next-group':
+    case 'previous-group':
+      return app.groups.some(({ ref }) => ref !== app.selected);
+    case 'next-unread':
+      return nextUnread(state) !== null;
+    default:
+      return true;
+  }
+}
+
+/** Carries out a command; nothing happens where it makes no sense. */
+export function createRunner(store: StoreApi<ChatState>, means: Means): (command: Command) => void {
+  const { announceGroup, beginChoice, chooseSettings, openDialog, openSearch, selectGroup } = means;
+
+  /** The group that was asked for last, until another one comes on screen: the next command goes on from there. */
+  let wanted: { readonly group: GroupRef | null } | null = null;
+  store.subscribe(({ app }, before) => {
+    if (app.selected !== before.app.selected) wanted = null;
+  });
+
+  /** The state as it will be with that group. */
+  function soon(state: ChatState): ChatState {
+    return wanted === null ? state : { ...state, app: { ...state.app, selected: wanted.group } };
+  }
+
+  /** What lies over the window would hide it. */
+  function show(group: GroupRef | null): void {
+    wanted = { group };
+    openDialog(null);
+    void selectGroup({ group });
+  }
+
+  return (command) => {
+    const state = store.getState();
+    if (!isPossible(state, command)) return;
+    const { groups, selected, settings } = state.app;
+    switch (command) {
+      case 'search':
+        openSearch();
+        return;
+      case 'new-group':
+        show(null);
+        return;
+      case 'next-group':
+        show(neighbour(soon(state).app, 1));
+        return;
+      case 'previous-group':
+        show(neighbour(soon(state).app, -1));
+        return;
+      case 'next-unread':
+        show(nextUnread(soon(state)));
+        return;
+      case 'mute':
+        if (selected === null) return;
+        void announceGroup({
+          announced: isQuiet(groups.find(({ ref }) => ref === selected)) ? null : 'off',
+        });
+        return;
+      case 'larger-text':
+      case 'smaller-text':
+      case 'normal-text':
+        chooseSettings({ ...settings, textSize: nextSize(settings, command) });
+        return;
+      case 'forward': {
+        const newest = newestMessage(state);
+        if (newest !== null) void means.forwardMessage(newest);
+        return;
+      }
+      case 'select-messages':
+        openDialog(null);
+        beginChoice(null);
+        return;
+      case 'name-group':
+      case 'name-self':
+      case 'export':
+      case 'leave-group':
+        if (selected !== null) openDialog({ kind: command, group: selected });
+        return;
+      default:
+        openDialog({ kind: command });
+    }
+  };
+}
+
+/** The group below the selected one, or above it; the list is a ring. */
+function neighbour({ groups, selected }: AppView, by: 1 | -1): GroupRef | null {
+  const at = groups.findIndex(({ ref }) => ref === selected);
+  // From the first card it goes down to the first group, and up to the last.
+  const next = at === -1 && by === -1 ? -1 : at + by;
+  return groups.at(next % groups.length)?.ref ?? null;
+}
+
+/** The first group below the selected one, round the list, in which something is new; null if there is none. */
+function nextUnread(state: ChatState): GroupRef | null {
+  const { groups, selected } = state.app;
+  const at = groups.findIndex(({ ref }) => ref === selected);
+  const others = [...groups.slice(at + 1), ...groups.slice(0, Math.max(0, at))];
+  const next = others.find((group) => countedIn(state, group) > 0);
+  return next?.ref ?? null;
+}
+
+function nextSize(
+  { textSize }: Settings,
+  command: 'larger-text' | 'smaller-text' | 'normal-text',
+): Settings['textSize'] {
+  if (command === 'normal-text') return 100;
+  const at = TEXT_SIZES.indexOf(textSize);
+  return TEXT_SIZES[command === 'larger-text' ? at + 1 : at - 1] ?? textSize;
+}

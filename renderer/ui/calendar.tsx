@@ -1,0 +1,142 @@
+/** A month of days up to today, of which one can be chosen. The arrows go through the days, Page Up and Page Down through the months. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import { t } from '../../shared/i18n/texts.ts';
+import { formatDay, formatMonth, formatWeekday } from '../text/dates.ts';
+import { daysAfter, isSameMonth, monthsAfter, weeksAround } from '../text/month.ts';
+import './calendar.css';
+
+export function Calendar(props: {
+  /** Start of the present day, milliseconds since 1970. */
+  readonly today: number;
+  /** Told the start of a day. */
+  readonly onChoose: (day: number) => void;
+}) {
+  const { onChoose, today } = props;
+  const [reached, setReached] = useState({ day: today, isByKey: true });
+  const { day, isByKey } = reached;
+  const button = useRef<HTMLButtonElement>(null);
+  const weeks = weeksAround(day);
+  const go = (to: number, byKey: boolean) =>
+    setReached({ day: Math.min(to, today), isByKey: byKey });
+
+  // The keys take the focus along.
+  useEffect(() => {
+    if (isByKey) button.current?.focus();
+  }, [day, isByKey]);
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const to = dayBy(event.key, day, weeks);
+    if (to === undefined) return;
+    event.preventDefault();
+    go(to, true);
+  }
+
+  return (
+    <div className="calendar">
+      <Head day={day} today={today} onTurn={(to) => go(to, false)} />
+      {/* The arrows reach each of its cells. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role */}
+      <table role="grid" aria-label={formatMonth(day)} onKeyDown={onKeyDown}>
+        <thead>
+          <tr>
+            {weeks[0]?.map((each) => (
+              <th key={each} scope="col">
+                {formatWeekday(each)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {weeks.map((week) => (
+            <tr key={week[0]}>
+              {week.map((each) => (
+                <td key={each}>
+                  {isSameMonth(each, day) && (
+                    <button
+                      ref={each === day ? button : undefined}
+                      type="button"
+                      className="calendar-day"
+                      tabIndex={each === day ? 0 : -1}
+                      aria-label={formatDay(each, today)}
+                      aria-current={each === today ? 'date' : undefined}
+                      disabled={each > today}
+                      onClick={() => onChoose(each)}
+                    >
+                      {new Date(each).getDate()}
+                    </button>
+                  )}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** Which month it is, between the buttons that turn to others. */
+function Head(props: {
+  readonly day: number;
+  readonly today: number;
+  readonly onTurn: (day: number) => void;
+}) {
+  const { day, onTurn, today } = props;
+  const isNewest = isSameMonth(day, today);
+  return (
+    <header className="calendar-head">
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.search.monthBefore}
+        onClick={() => onTurn(monthsAfter(day, -1))}
+      >
+        <ChevronLeft size={18} aria-hidden />
+      </button>
+      <strong role="status">{formatMonth(day)}</strong>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={t.search.monthAfter}
+        // Not `disabled`: the focus would be lost at the last month.
+        aria-disabled={isNewest}
+        onClick={() => {
+          if (!isNewest) onTurn(monthsAfter(day, 1));
+        }}
+      >
+        <ChevronRight size={18} aria-hidden />
+      </button>
+    </header>
+  );
+}
+
+/** The day to which a key leads; undefined for other keys. */
+function dayBy(
+  key: string,
+  day: number,
+  weeks: readonly (readonly number[])[],
+): number | undefined {
+  const week = weeks.find((days) => days.includes(day));
+  switch (key) {
+    case 'ArrowLeft':
+      return daysAfter(day, -1);
+    case 'ArrowRight':
+      return daysAfter(day, 1);
+    case 'ArrowUp':
+      return daysAfter(day, -7);
+    case 'ArrowDown':
+      return daysAfter(day, 7);
+    case 'PageUp':
+      return monthsAfter(day, -1);
+    case 'PageDown':
+      return monthsAfter(day, 1);
+    case 'Home':
+      return week?.[0];
+    case 'End':
+      return week?.at(-1);
+    default:
+      return undefined;
+  }
+}

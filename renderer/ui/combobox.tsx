@@ -1,0 +1,180 @@
+/**
+ * A field that chooses one of what is offered for what somebody types. The focus stays in it; the arrows go through the
+ * offers.
+ */
+import { ChevronRight, Search } from 'lucide-react';
+import { useEffect, useId, useRef, useState } from 'react';
+import type { KeyboardEvent } from 'react';
+import { keysOf } from '../../shared/ui-commands.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { Offer, Offers } from '../features/shell/palette-items.ts';
+import { groupColours } from '../store/selectors.ts';
+import { useChat } from '../store/store-context.tsx';
+import { Avatar } from './avatar.tsx';
+import { Dialog } from './dialog.tsx';
+import { Keys } from './keys.tsx';
+import { OfferedLine } from './combobox-option.tsx';
+import './combobox.css';
+
+export function Chooser(props: {
+  readonly title: string;
+  readonly placeholder: string;
+  readonly offersFor: (typed: string) => readonly Offers[];
+  readonly onChoose: (offer: Offer) => void;
+  readonly onClose: () => void;
+  /** Why the last choice led to nothing. */
+  readonly error?: string | null;
+}) {
+  const { error = null, onChoose, onClose, placeholder, title } = props;
+  const id = useId();
+  const field = useRef<HTMLInputElement>(null);
+  const [typed, setTyped] = useState('');
+  const [chosen, setChosen] = useState(0);
+  const sections = props.offersFor(typed);
+  const offers = sections.flatMap((section) => section.offers);
+  const at = Math.min(chosen, offers.length - 1);
+
+  useEffect(() => field.current?.focus(), []);
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (event.nativeEvent.isComposing || (by === undefined && event.key !== 'Enter')) return;
+    event.preventDefault();
+    const offer = offers[at];
+    if (by !== undefined) setChosen((at + by + offers.length) % Math.max(1, offers.length));
+    else if (offer !== undefined) onChoose(offer);
+  }
+
+  return (
+    <Dialog title={title} isPlain onClose={onClose}>
+      <input
+        ref={field}
+        className="chooser-field"
+        type="text"
+        role="combobox"
+        aria-label={title}
+        aria-autocomplete="list"
+        aria-expanded={offers.length > 0}
+        aria-controls={`${id}-offers`}
+        aria-activedescendant={at === -1 ? undefined : `${id}-${at}`}
+        placeholder={placeholder}
+        autoComplete="off"
+        spellCheck={false}
+        value={typed}
+        onChange={(event) => {
+          setTyped(event.target.value);
+          setChosen(0);
+        }}
+        onKeyDown={onKeyDown}
+      />
+      <OfferList id={id} sections={sections} at={at} onChoose={onChoose} />
+      {offers.length === 0 && (
+        <p className="chooser-nothing" role="status">
+          {t.palette.nothing}
+        </p>
+      )}
+      {error !== null && (
+        <p className="chooser-error" role="alert">
+          {error}
+        </p>
+      )}
+    </Dialog>
+  );
+}
+
+function OfferList(props: {
+  readonly id: string;
+  readonly sections: readonly Offers[];
+  /** The index of the offer that the arrows have reached, among all offers. */
+  readonly at: number;
+  readonly onChoose: (offer: Offer) => void;
+}) {
+  const { id, sections } = props;
+  const offers = sections.flatMap((section) => section.offers);
+  return (
+    <div
+      className="chooser-offers"
+      id={`${id}-offers`}
+      role="listbox"
+      aria-label={t.palette.offers}
+    >
+      {sections.map((section) => (
+        <Section
+          key={section.title}
+          {...props}
+          section={section}
+          from={offers.indexOf(section.offers[0] as Offer)}
+        />
+      ))}
+    </div>
+  );
+}
+
+function Section(props: {
+  readonly id: string;
+  readonly section: Offers;
+  /** The index of its first offer among all, and of the offer that the arrows have reached. */
+  readonly from: number;
+  readonly at: number;
+  readonly onChoose: (offer: Offer) => void;
+}) {
+  const { at, from, id, section } = props;
+  return (
+    <div role="group" aria-label={section.title}>
+      <div className="section-title chooser-title" aria-hidden>
+        {section.title}
+      </div>
+      {section.offers.map((offer, index) => (
+        <OfferLine
+          key={index}
+          id={`${id}-${from + index}`}
+          offer={offer}
+          isChosen={from + index === at}
+          onChoose={props.onChoose}
+        />
+      ))}
+    </div>
+  );
+}
+
+function OfferLine(props: {
+  readonly id: string;
+  readonly offer: Offer;
+  readonly isChosen: boolean;
+  readonly onChoose: (offer: Offer) => void;
+}) {
+  const { isChosen, offer } = props;
+  const [chord] = offer.kind === 'command' ? keysOf(offer.command) : [];
+  return (
+    <OfferedLine
+      id={props.id}
+      className="offer"
+      isChosen={isChosen}
+      onChoose={() => props.onChoose(offer)}
+    >
+      <OfferSign offer={offer} />
+      <bdi className="offer-words">{offer.words}</bdi>
+      {offer.kind === 'group' && offer.unread > 0 && (
+        <span className="offer-more">{t.groups.unread(offer.unread)}</span>
+      )}
+      {offer.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
+      {chord !== undefined && <Keys chord={chord} />}
+    </OfferedLine>
+  );
+}
+
+function OfferSign({ offer }: { readonly offer: Offer }) {
+  const groups = useChat((state) => state.app.groups);
+  switch (offer.kind) {
+    case 'group': {
+      const colour = groupColours(groups).get(offer.group) ?? 0;
+      return <Avatar name={offer.words} colour={colour} size="small" isGroup />;
+    }
+    case 'person':
+      return <Avatar name={offer.words} colour={offer.colour} size="small" />;
+    case 'command':
+      return <ChevronRight size={16} aria-hidden />;
+    case 'search':
+      return <Search size={16} aria-hidden />;
+  }
+}

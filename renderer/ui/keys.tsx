@@ -1,0 +1,13 @@
+/** A shortcut as keys. */
+import { keysHere } from '../hooks/use-shortcuts.ts';
+import './keys.css';
+
+export function Keys({ chord }: { readonly chord: string }) {
+  return (
+    <span className="keys">
+      {keysHere(chord).map((key) => (
+        <kbd key={key}>{key}</kbd>
+      ))}
+    </span>
+  );
+}

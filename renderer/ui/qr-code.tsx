@@ -1,0 +1,41 @@
+/** An invite link for the camera of a phone. */
+import encodeQR from 'qr';
+import { useMemo } from 'react';
+import { t } from '../../shared/i18n/texts.ts';
+
+/** Light modules of quiet zone that scanners need on each side. */
+const QUIET_ZONE = 4;
+
+/** The link as a QR code: one path, black on white in both themes, because scanners expect that. */
+export function QrCode({ text }: { readonly text: string }) {
+  const code = useMemo(() => drawCode(text), [text]);
+  if (code === null) {
+    return <p className="field-hint">{t.invite.noCode}</p>;
+  }
+  return (
+    <svg
+      className="qr"
+      role="img"
+      aria-label={t.invite.code}
+      viewBox={`0 0 ${code.size} ${code.size}`}
+      shapeRendering="crispEdges"
+    >
+      <path className="qr-light" d={`M0 0h${code.size}v${code.size}H0z`} />
+      <path className="qr-dark" d={code.path} />
+    </svg>
+  );
+}
+
+function drawCode(text: string): { readonly size: number; readonly path: string } | null {
+  let cells: boolean[][];
+  try {
+    cells = encodeQR(text, 'raw', { ecc: 'low', border: QUIET_ZONE });
+  } catch {
+    // The encoder throws only for a text beyond the largest code, 2,953 bytes.
+    return null;
+  }
+  const path = cells
+    .flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : '')))
+    .join('');
+  return { size: cells.length, path };
+}

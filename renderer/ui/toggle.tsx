@@ -1,0 +1,35 @@
+/** Something that is on or off, with a word about what that means. */
+import { useId } from 'react';
+import './toggle.css';
+
+export function Option(props: {
+  readonly words: string;
+  readonly hint?: string;
+  /** Of all options with this name, one is on. */
+  readonly oneOf?: string;
+  readonly checked: boolean;
+  readonly disabled?: boolean;
+  readonly onChange: (checked: boolean) => void;
+}) {
+  const { checked, disabled, hint, oneOf } = props;
+  const id = useId();
+  return (
+    <div className="option">
+      <input
+        id={id}
+        type={oneOf === undefined ? 'checkbox' : 'radio'}
+        name={oneOf}
+        checked={checked}
+        disabled={disabled}
+        aria-describedby={hint === undefined ? undefined : `${id}-hint`}
+        onChange={(event) => props.onChange(event.target.checked)}
+      />
+      <label htmlFor={id}>{props.words}</label>
+      {hint !== undefined && (
+        <p className="field-hint" id={`${id}-hint`}>
+          {hint}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** Findings as sentences, in the words of one language. */
+import { assertNever } from '../assert.ts';
+import type { Finding } from './findings.ts';
+import type { Texts } from '../i18n/en.ts';
+
+export function wordsOf(
+  finding: Finding,
+  { invite, ways }: Pick<Texts, 'invite' | 'ways'>,
+): string {
+  switch (finding.kind) {
+    case 'all-linked':
+      return ways.allLinked;
+    case 'alone':
+      return ways.alone;
+    case 'not-linked': {
+      const say: (who: string, place: string) => string = ways.answers[finding.answer];
+      return say(finding.who, finding.place);
+    }
+    case 'not-found':
+      return ways.notFound(finding.who);
+    case 'only-here':
+      return ways.onlyHere;
+    case 'called':
+      return ways.called;
+    case 'not-called':
+      return ways.notCalled;
+    case 'nobody-to-call':
+      return ways.nobodyToCall;
+    case 'elsewhere-off':
+      return ways.elsewhereOff;
+    case 'no-udp':
+      return invite.reachability.blocked;
+    default:
+      return assertNever(finding, 'finding');
+  }
+}
+
+/** What helps somebody who knows networks; empty if there is nothing. */
+export function detailsOf(finding: Finding, { ways }: Pick<Texts, 'ways'>): string {
+  if ('port' in finding) return ways.port(finding.port);
+  const places = finding.kind === 'not-linked' ? (finding.places ?? []) : [];
+  return places.length === 0 ? '' : ways.tried(places.join(', '));
+}

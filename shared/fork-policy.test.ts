@@ -1,0 +1,63 @@
+/** Whether a peer follows a group that is said to have gone on without it. */
+import { expect, test } from 'vitest';
+import { type Offer, reactionTo, type Standpoint } from './fork-policy.ts';
+import { keyOf } from './protocol/testing/entries.ts';
+
+const NOW = 1_000_000;
+
+/** Peer 2 of five voters, after a long time with peer 1 alone. Peer 1 has gone on a moment ago. */
+function lonely(change: Partial<Standpoint> & { connected?: readonly number[] } = {}): Standpoint {
+  const { connected = [], ...others } = change;
+  const ids = [1, 2, 3, 4, 5];
+  const status = {
+    id: 2,
+    commit: 9,
+    lists: [ids],
+    members: ids.map((id) => {
+      return { id, key: keyOf(id), name: '', address: '', voter: id !== 5 };
+    }),
+    peers: connected.map((id) => {
+      const seen = { connected: true, suspected: false, phi: 0, rttMs: 1, commit: 9 };
+      return { id, key: keyOf(id), ...seen };
+    }),
+  };
+  return {
+    now: NOW,
+    withoutQuorumSince: 0,
+    partedAt: NOW - 1_000,
+    status: () => status,
+    ...others,
+  };
+}
+
+const offer: Offer = { by: keyOf(1), from: 10, since: 0, heardAt: NOW };
+
+test.each<[string, Offer, Standpoint, string]>([
+  ['it was with them, and nobody else is here', offer, lonely(), 'come-along'],
+  ['there is a quorum', offer, lonely({ withoutQuorumSince: null }), 'ask'],
+  [
+    'there is a quorum, and it has just heard of it',
+    { ...offer, since: NOW },
+    lonely({ withoutQuorumSince: null }),
+    'wait',
+  ],
+  [
+    'the quorum was there a moment ago',
+    offer,
+    lonely({ withoutQuorumSince: NOW - 14_999 }),
+    'wait',
+  ],
+  [
+    'the quorum has been gone for 15 seconds',
+    offer,
+    lonely({ withoutQuorumSince: NOW - 15_000 }),
+    'come-along',
+  ],
+  ['with the one who went on there would be a quorum', offer, lonely({ connected: [3] }), 'ask'],
+  ['it was not with them', offer, lonely({ partedAt: null }), 'ask'],
+  ['something final would change', { ...offer, from: 9 }, lonely(), 'ask'],
+  ['the one who went on has no vote', { ...offer, by: keyOf(5) }, lonely(), 'ask'],
+  ['nobody has said so for long', { ...offer, heardAt: NOW - 61_000 }, lonely(), 'forget'],
+])('%s', (_when, heard, standpoint, reaction) => {
+  expect(reactionTo(heard, standpoint)).toBe(reaction);
+});

@@ -1,0 +1,43 @@
+/**
+ * Every text of the app in German. It says “du”, in short sentences, and has one word for each idea:
+ *
+ * | English | German | | English | German |
+ * | --- | --- | --- | --- | --- |
+ * | group | Gruppe | | message | Nachricht |
+ * | member | Mitglied | | conversation | Unterhaltung |
+ * | start a group | gründen | | history | Verlauf |
+ * | join, leave | beitreten, verlassen | | number | Nummer |
+ * | invitation | Einladung | | final | endgültig |
+ * | here, away | da, weg | | reply, edit, delete, hide | antworten, bearbeiten, löschen, ausblenden |
+ * | leads, leader | leitet, Leitung | | voter | Stimmberechtigte |
+ * | follows | folgt | | quorum, epoch, peer | Quorum, Epoche, Peer |
+ */
+import type { Texts } from './en.ts';
+import { app } from './de/app.ts';
+import { conversation } from './de/conversation.ts';
+import { delivery } from './de/delivery.ts';
+import { entry } from './de/onboarding.ts';
+import { group } from './de/group.ts';
+import { invite } from './de/invite.ts';
+import { sight } from './de/inspector.ts';
+import { status } from './de/status.ts';
+import { together } from './de/lists-and-topics.ts';
+import { grammarOf } from './grammar.ts';
+
+const { and, compare, count, or } = grammarOf('de');
+
+export const german = {
+  count,
+  and,
+  or,
+  compare,
+  ...app,
+  ...entry,
+  ...group,
+  ...invite,
+  ...sight,
+  ...status,
+  ...conversation,
+  ...delivery,
+  ...together,
+} satisfies Texts;

@@ -1,0 +1,315 @@
+/** Texts of the app itself: its keys, menus and settings. */
+import type { app as texts } from '../en/app.ts';
+import { grammarOf, sentence } from '../grammar.ts';
+
+const { and, count, fileSize, plural } = grammarOf('de');
+
+export const app = {
+  words: {
+    cancel: 'Abbrechen',
+    close: 'Schließen',
+    copied: 'Kopiert',
+    copy: 'Kopieren',
+    details: 'Einzelheiten',
+    more: 'Mehr',
+    newGroup: 'Neue Gruppe',
+    save: 'Speichern',
+    search: 'Suchen',
+    somebody: 'Jemand',
+    you: 'du',
+  },
+
+  keys: { Mod: 'Strg', Shift: 'Umschalt', Home: 'Pos1', End: 'Ende' },
+
+  commands: {
+    palette: 'Gehe zu …',
+    search: 'Unterhaltung durchsuchen',
+    gallery: 'Fotos und Dateien',
+    poll: 'Neue Umfrage …',
+    task: 'Neue Aufgabe …',
+    list: 'Neue Liste …',
+    queue: 'Neue Redeliste …',
+    topic: 'Neues Thema …',
+    'next-unread': 'Nächste ungelesene Gruppe',
+    'next-group': 'Nächste Gruppe',
+    'previous-group': 'Vorige Gruppe',
+    'new-group': 'Neue Gruppe …',
+    invite: 'Leute einladen …',
+    ways: 'Warum klappt die Verbindung nicht?',
+    'select-messages': 'Nachrichten auswählen',
+    forward: 'Neueste Nachricht weiterleiten …',
+    mute: 'Stummschaltung der Gruppe ein oder aus',
+    'name-group': 'Gruppe umbenennen …',
+    'name-self': 'Deinen Namen ändern …',
+    'leave-group': 'Gruppe verlassen …',
+    export: 'Unterhaltung exportieren …',
+    settings: 'Einstellungen …',
+    'larger-text': 'Größere Schrift',
+    'smaller-text': 'Kleinere Schrift',
+    'normal-text': 'Normale Schriftgröße',
+    shortcuts: 'Tastenkürzel',
+  },
+
+  shortcuts: {
+    firstNine: 'Die ersten neun Gruppen',
+    send: 'Nachricht senden',
+    newLine: 'Neue Zeile in einer Nachricht',
+    offers: 'Namen, Emojis und Befehle in einer Nachricht',
+    editLast: 'Deine letzte Nachricht bearbeiten, wenn noch nichts getippt ist',
+    messages: 'Von Nachricht zu Nachricht, wenn eine umrandet ist',
+    ends: 'Anfang und Ende der Unterhaltung, wenn sie umrandet ist',
+  },
+
+  dates: {
+    today: 'Heute',
+    yesterday: 'Gestern',
+    unknown: 'Zeit unbekannt',
+    sentence: { today: 'heute', yesterday: 'gestern' },
+    written: (day: string, time: string) => `geschrieben: ${day}, ${time}`,
+  },
+
+  palette: {
+    title: 'Gehe zu',
+    placeholder: 'Gruppen, Leute und Befehle',
+    offers: 'Vorschläge',
+    nothing: 'Nichts gefunden.',
+    commands: 'Befehle',
+    searchFor: (typed: string) => `Nach „${typed}“ suchen`,
+    whatTheySaid: 'was sie gesagt haben',
+  },
+
+  update: {
+    line: (version) => `Version ${version} ist da`,
+    title: (version) => `Neu in ${version}`,
+    ready:
+      'Lockstep startet damit neu, und nach ein paar Sekunden bist du wieder in deinen Gruppen.',
+    elsewhere:
+      'Auf diesem System installierst du sie selbst. Auf ihrer Seite findest du die Datei.',
+    later: 'Später',
+    restart: 'Jetzt starten',
+    open: 'Seite öffnen',
+  },
+
+  settings: {
+    title: 'Einstellungen',
+    appearance: 'Aussehen',
+    themes: { system: 'Wie das System', light: 'Hell', dark: 'Dunkel' },
+    textSize: 'Schriftgröße',
+    language: 'Sprache',
+    systemLanguage: 'Wie das System',
+    notifications: 'Benachrichtigungen',
+    notify: { all: 'Alle Nachrichten', calls: 'Wenn ich gemeint bin', off: 'Keine' },
+    previews: 'Text der Nachrichten zeigen',
+    others: 'Was ihr voneinander seht',
+    showWriting: 'Wer gerade schreibt',
+    showReading: 'Wie weit jemand gelesen hat',
+    showHint: 'Was du ausschaltest, sehen andere nicht von dir, und du nicht von ihnen.',
+    shareProtocol: 'Was dein Computer im Protokoll tut',
+    shareProtocolHint:
+      'Wer in der Gruppe „Dem Protokoll zusehen“ öffnet, sieht dann, was dein Computer sendet und speichert. Du siehst, wer zusieht.',
+    computer: 'Dieser Computer',
+    group: 'Diese Gruppe',
+    nearby: 'Leute im selben Netz finden',
+    nearbyHint:
+      'Andere in deinem Netz sehen, dass du Lockstep nutzt, aber nicht, in welchen Gruppen du bist.',
+    spelling: 'Rechtschreibung prüfen',
+    writing: 'Schreiben',
+    linkPreviews: 'Vorschau von Links anbieten, die du schreibst',
+    linkPreviewsHint:
+      'Fügst du eine hinzu, sieht die Seite die Adresse deines Computers und dass jemand sie ansieht. Wer deine Nachricht liest, fragt dort nichts ab.',
+    files: {
+      title: 'Fotos und Dateien',
+      room: 'Speicherplatz dafür',
+      taken: (bytes: number) =>
+        `Jetzt brauchen sie ${fileSize(bytes)}. Wird der Platz knapp, verschwinden die, die am längsten niemand gebraucht hat und die auch andere haben.`,
+      full: (bytes: number) =>
+        `Sie brauchen ${fileSize(bytes)}, und keine davon kann weg: Du hast sie selbst gesendet, oder zu wenige von den anderen, die da sind, haben sie. Neue Dateien warten, bis du sie lädst.`,
+    },
+  },
+
+  online: {
+    title: 'Online bleiben',
+    steps: {
+      window: { name: 'Solange das Fenster offen ist', hint: 'Schließt du es, endet Lockstep.' },
+      background: {
+        name: 'Bis du Lockstep beendest',
+        hint: 'Du bekommst auch Nachrichten, wenn das Fenster zu ist.',
+      },
+      computer: {
+        name: 'Mit diesem Computer starten',
+        hint: 'Lockstep startet von selbst und läuft weiter, wenn du das Fenster schließt.',
+      },
+      always: {
+        name: 'Tag und Nacht',
+        hint: 'Lockstep startet mit dem Computer, hält ihn wach, solange er am Strom hängt, und gibt die Nachrichten deiner Gruppen weiter. Ein Laptop muss aufgeklappt bleiben.',
+      },
+    },
+    endsClosed:
+      'Lockstep startet von selbst. Minimiere das Fenster: Schließt du es, endet Lockstep.',
+    noTray:
+      'Dieser Desktop hat keinen Platz für das Symbol von Lockstep. Minimiere das Fenster stattdessen.',
+  },
+
+  alwaysOn: {
+    switch: 'Lockstep auf diesem Computer immer laufen lassen',
+    offer:
+      'Sollen Nachrichten ankommen, auch wenn andere weg sind? Ein Computer, der immer an ist, hilft.',
+    explain: 'Wie?',
+    title: 'Ein Computer, der immer an ist',
+    words:
+      'Nachrichten gehen von Computer zu Computer. Also muss jemand anderes online sein, damit deine ankommen. Ist ein Computer der Gruppe immer an, nimmt er jede Nachricht an und gibt sie später weiter. Dann müsst ihr nicht zur selben Zeit online sein.',
+    others: [
+      {
+        what: 'Ein alter Laptop',
+        how: 'Starte Lockstep darauf, und lass ihn mit einer Einladung beitreten. Wähl dann dort in den Einstellungen „Tag und Nacht“. Lass ihn am Strom und aufgeklappt.',
+      },
+      {
+        what: 'Ein kleiner Server',
+        how: 'Hat jemand von euch einen? Lockstep läuft dort ohne Fenster. Wie das geht, steht in der Dokumentation.',
+      },
+    ],
+  },
+
+  export: {
+    title: (group: string) => `${group} exportieren`,
+    as: 'Als',
+    forms: {
+      page: { name: 'Webseite', hint: 'Zum Lesen in jedem Browser, auch ohne Netz.' },
+      text: { name: 'Text', hint: 'Für jedes Programm.' },
+      json: {
+        name: 'JSON',
+        hint: 'Mit allen Unterschriften: „lockstep verify DATEI“ sagt, ob etwas geändert wurde. Auch die Adressen der Computer aller Mitglieder stehen darin.',
+      },
+    },
+    writing:
+      'Wird geschrieben. Bei einer langen Unterhaltung dauert das ein paar Minuten; du kannst das hier schließen.',
+    savedAs: (path: string) => `Gespeichert als ${path}`,
+    showInFolder: 'Im Ordner zeigen',
+    save: 'Speichern …',
+    dialog: 'Unterhaltung exportieren',
+    fileName: 'Unterhaltung',
+    interrupted:
+      'Die Gruppe wurde geschlossen, bevor alles geschrieben war. Exportiere sie noch einmal.',
+    failed: (path: string, why: string) => `${path} konnte nicht geschrieben werden: ${why}`,
+  },
+
+  exported: {
+    timeUnknown: 'Zeit unbekannt',
+    to: <Part>(message: Part) => sentence`an ${message}`,
+    edited: 'bearbeitet',
+    unsigned: 'nicht unterschrieben',
+  },
+
+  notifications: {
+    some: (messages: number) =>
+      plural(messages, { one: 'Neue Nachricht', other: `${messages} neue Nachrichten` }),
+    inGroups: (messages: number, groups: number) =>
+      `${messages} neue Nachrichten in ${groups} Gruppen`,
+    isAway: {
+      title: 'Du bist jetzt weg',
+      body: 'In deinen Gruppen bist du trotzdem noch. Öffne Lockstep wieder, und du bekommst, was du verpasst hast.',
+    },
+    goesOn: {
+      title: 'Lockstep läuft weiter',
+      body: 'Deine Gruppen leben von den Computern, die an sind. Beenden kannst du Lockstep über das Symbol in der Leiste, oder du änderst das in den Einstellungen.',
+    },
+  },
+
+  closing: {
+    question: (messages: number, groups: readonly string[]) =>
+      plural(messages, {
+        one: `1 Nachricht in ${and(groups)} ist noch nicht gesendet.`,
+        other: `${count(messages)} Nachrichten in ${and(groups)} sind noch nicht gesendet.`,
+      }),
+    words: 'Dafür muss jemand anderes aus der Gruppe online sein, während Lockstep läuft.',
+    keepRunning: 'Weiterlaufen lassen',
+    close: (messages: number) =>
+      plural(messages, {
+        one: 'Trotzdem schließen: Sie wird beim nächsten Mal gesendet',
+        other: 'Trotzdem schließen: Sie werden beim nächsten Mal gesendet',
+      }),
+    files: {
+      question: (files: number, groups: readonly string[]) =>
+        plural(files, {
+          one: `1 Datei von dir in ${and(groups)} hat noch niemand sonst.`,
+          other: `${count(files)} Dateien von dir in ${and(groups)} hat noch niemand sonst.`,
+        }),
+      words: 'Die anderen bekommen deine Dateien nur, solange Lockstep auf diesem Computer läuft.',
+      close: 'Trotzdem schließen',
+    },
+    door: {
+      message: 'Solange Lockstep geschlossen ist, kann niemand beitreten.',
+      detail: (groups: readonly string[]) =>
+        `Du hast Leute zu ${and(groups)} eingeladen, und außer dir ist niemand da, der sie hereinlassen könnte.`,
+      keep: 'Weiterlaufen lassen',
+      close: 'Trotzdem schließen',
+    },
+  },
+
+  opening: {
+    question: 'Diese Adresse außerhalb von Lockstep öffnen?',
+    open: 'Öffnen',
+  },
+
+  menu: {
+    file: '&Datei',
+    edit: 'Bearbeiten',
+    view: '&Ansicht',
+    go: '&Gehe zu',
+    window: 'Fenster',
+    help: 'Hilfe',
+    command: (words: string) => words,
+    showData: 'Datenordner zeigen',
+    openRecording: 'Aufnahme öffnen …',
+    reportFault: 'Fehler melden …',
+    licences: 'Lizenzen',
+    about: 'Über Lockstep',
+    open: 'Lockstep öffnen',
+    atLogin: 'Hält dich in deinen Gruppen',
+    quitForNow: 'Beenden, die Gruppen laufen ohne dich weiter',
+    copyLink: 'Link kopieren',
+    noSuggestions: 'Keine Vorschläge',
+    learnWord: 'Zum Wörterbuch hinzufügen',
+    roles: {
+      undo: 'Rückgängig',
+      redo: 'Wiederholen',
+      cut: 'Ausschneiden',
+      copy: 'Kopieren',
+      paste: 'Einfügen',
+      pasteAndMatchStyle: 'Einfügen und Stil anpassen',
+      delete: 'Löschen',
+      selectAll: 'Alles auswählen',
+      minimize: 'Minimieren',
+      zoom: 'Zoomen',
+      front: 'Alle nach vorne bringen',
+      close: 'Schließen',
+      togglefullscreen: 'Vollbild',
+      services: 'Dienste',
+      hide: 'Lockstep ausblenden',
+      hideOthers: 'Andere ausblenden',
+      unhide: 'Alle einblenden',
+      quit: 'Lockstep beenden',
+    },
+  },
+
+  failures: {
+    report: {
+      question: 'Was bei der Suche nach einem Fehler hilft',
+      words:
+        'Schreib denen, von denen du Lockstep hast, was du gemacht und was du gesehen hast. In „lockstep.log“ steht, was die App getan hat, und nichts von dem, was ihr schreibt. Ist die App abgestürzt, liegt im Ordner „crashes“ ein Abbild dieses Moments. Darin können Worte aus einer Unterhaltung stehen: Gib es nur Leuten, denen du vertraust. Von selbst wird nichts gesendet.',
+      show: 'Dateien zeigen',
+    },
+    bug: {
+      title: 'Lockstep muss beendet werden',
+      words:
+        'In Lockstep ist etwas schiefgegangen, und Weitermachen könnte deiner Gruppe schaden. Was du gesendet hast, ist sicher. Starte es neu, dann geht es weiter.',
+      log: (file: string) => `Einzelheiten stehen hier:\n${file}`,
+    },
+    data: {
+      title: 'Lockstep kann seinen Datenordner nicht benutzen',
+      newer: 'Die Einstellungen darin hat ein neueres Lockstep geschrieben.',
+      update: 'Aktualisiere Lockstep, oder starte es mit --data ORDNER.',
+      makeWritable: 'Gib dir Schreibrechte, oder starte es mit --data ORDNER.',
+    },
+  },
+} satisfies typeof texts;

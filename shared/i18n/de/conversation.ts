@@ -1,0 +1,400 @@
+/** Texts of the conversation: what was said, and whatever says more. */
+import type { conversation as texts } from '../en/conversation.ts';
+import { grammarOf, sentence } from '../grammar.ts';
+
+const { and, count, fileSize, plural } = grammarOf('de');
+
+const missingNumbers =
+  'Wo Nummern springen, fehlt nichts: Auch Reaktionen, Beitritte und die Buchführung der App bekommen welche.';
+
+export const conversation = {
+  conversation: {
+    chat: 'Chat',
+    missingNumbers,
+    area: 'Bereich der Unterhaltung',
+    title: 'Unterhaltung',
+    opening: 'Die Unterhaltung wird geöffnet …',
+    nobodyHere: 'Die Unterhaltung kommt, sobald jemand aus der Gruppe da ist.',
+    toLatest: 'Zur neuesten Nachricht',
+    fresh: 'Neu',
+    freshAloud: 'Neu, seit du nachgesehen hast',
+    news: (messages: number) => `${messages} neue Nachrichten`,
+    notCopied:
+      'Das ist zu viel zum Kopieren. „Exportieren …“ im Menü der Gruppe speichert die ganze Unterhaltung.',
+    emptyAlone: {
+      title: 'Deine Gruppe ist bereit',
+      words:
+        'Noch bist du allein. Lade die anderen ein: Solange dein Lockstep offen ist, können sie beitreten.',
+    },
+    empty: {
+      title: 'Sag Hallo',
+      words: 'Noch hat niemand etwas gesagt. Alle in der Gruppe lesen, was du hier schreibst.',
+    },
+  },
+
+  rows: {
+    erased: 'Gelöscht.',
+    hidden: (by: string) => `Von ${by} ausgeblendet.`,
+    unknown: 'Etwas, das nur ein neueres Lockstep zeigen kann.',
+    founded: (who: string) => `${who} hat die Gruppe gegründet`,
+    joined: (people: readonly string[]) =>
+      `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten`,
+    invited: (people: readonly string[], by: string) =>
+      `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, eingeladen von ${by}`,
+    uninvited: (people: readonly string[]) =>
+      `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, und niemand hat sie eingeladen`,
+    departed: (who: string) => `${who} hat die Gruppe verlassen`,
+    removed: (by: string, who: string) => `${by} hat ${who} entfernt`,
+    wentOn: (who: string) => `${who} hat mit der Gruppe weitergemacht, ohne die Abwesenden`,
+    groupName: (who: string, name: string) => `${who} hat die Gruppe „${name}“ genannt`,
+    memberName: (was: string, name: string) => `${was} heißt jetzt ${name}`,
+    numbers: (from: number, to: number) => `#${from} bis #${to}`,
+    elections: (elections: number) => `${elections} Wahlen`,
+    leads: (name: string) => `${name} leitet`,
+    epoch: (epoch: number) => `Epoche ${epoch}`,
+    back: (people: readonly string[]) =>
+      `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} zurück`,
+    away: (people: readonly string[]) =>
+      `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} weg`,
+    sameVoters: 'Neue Liste der Stimmberechtigten, mit denselben Leuten',
+  },
+
+  message: {
+    actions: 'Aktionen',
+    react: 'Reagieren',
+    reactWith: 'Reagieren mit',
+    reply: 'Antworten',
+    moreActions: 'Weitere Aktionen',
+    edit: 'Bearbeiten',
+    forward: 'Weiterleiten …',
+    copyText: 'Text kopieren',
+    copyNumber: (number: number) => `Nummer #${number} kopieren`,
+    choose: 'Auswählen',
+    delete: 'Löschen …',
+    hide: 'Für alle ausblenden …',
+    edited: 'bearbeitet',
+    showEarlier: 'Zeigen, was vorher da stand',
+    unsigned: <Part>(name: Part) =>
+      sentence`Nicht von ${name} unterschrieben. Vielleicht hat das jemand anderes geschrieben: Frag nach, bevor du dich darauf verlässt.`,
+    showAll: (characters: number) => `Alles zeigen (${count(characters)} Zeichen)`,
+    showLess: 'Weniger zeigen',
+    reactions: 'Reaktionen',
+    reactedAloud: (names: string) => `– ${names}`,
+    moreNames: (people: number) => `${people} weitere`,
+    answersAloud: 'Antwort auf',
+    show: 'Diese Nachricht zeigen',
+    notHere: 'Eine Nachricht, die noch nicht da ist',
+    deleted: 'Gelöschte Nachricht',
+    unknown: 'Etwas, das nur ein neueres Lockstep zeigen kann',
+  },
+
+  states: {
+    final: {
+      short: (number: string) => `Nummer ${number}, endgültig`,
+      long: (number: number) =>
+        `${count(number)} ist die Nummer dieser Nachricht, für alle dieselbe. ${missingNumbers}`,
+    },
+    arrived: {
+      long: (readers: string) => (readers === '' ? 'Sie ist gesendet.' : `Gelesen von ${readers}.`),
+    },
+    read: { short: 'von allen gelesen', long: 'Alle haben es gelesen.' },
+    doubtful: {
+      short: (number: string) => `hier Nummer ${number}, in der Gruppe vielleicht nicht`,
+      long: (number: number) =>
+        `Nummer ${count(number)} auf diesem Computer. Der Verlauf hier weicht ab, und in der Gruppe steht dort vielleicht etwas anderes.`,
+    },
+    provisional: {
+      short: 'noch ohne Nummer',
+      long: (who: string) =>
+        `Alle, die da sind, können es lesen. Die Nummer kommt${who === '' ? ' später.' : `, sobald ${who} zurück ist.`}`,
+    },
+    pending: {
+      place: 'geht raus',
+      short: 'noch ohne Nummer',
+      long: (leader: string) =>
+        leader === '' ? 'Wartet auf ihre Nummer' : `Unterwegs zu ${leader}`,
+    },
+    stranded: {
+      place: 'ohne Nummer',
+      short: 'hat keine Nummer',
+      long: 'Hier kommt nichts mehr an, und nichts geht mehr raus. Darum bekommt sie keine Nummer.',
+    },
+    unsent: {
+      place: 'noch nicht raus',
+      short: 'noch nicht gesendet',
+      long: (who: string) =>
+        `Bisher nur auf diesem Computer. Sie geht raus, sobald ${who || 'jemand'} zurück ist.`,
+    },
+  },
+
+  signs: {
+    title: 'Was bedeuten die Zeichen?',
+    arrived: 'Gesendet',
+    read: 'Von allen gelesen',
+    number: `Eine Nachricht hat für alle dieselbe Nummer. ${missingNumbers}`,
+    leads:
+      'Dieser Computer vergibt die Nummern und darf sonst nicht mehr als andere. Geht er, übernimmt ein anderer.',
+  },
+
+  forwarding: {
+    wrote: (name: string) => `${name} schrieb:`,
+    title: 'Weiterleiten an',
+    placeholder: 'An welche Gruppe?',
+    several: (messages: number) => `${count(messages)} Nachrichten an welche Gruppe?`,
+    notHere: (files: number) =>
+      plural(files, {
+        one: 'Eine Datei ist noch nicht ganz hier. Lade sie zuerst.',
+        other: `${count(files)} Dateien sind noch nicht ganz hier. Lade sie zuerst.`,
+      }),
+  },
+
+  choice: {
+    title: 'Ausgewählte Nachrichten',
+    message: (written: string, text: string) => `${written}: ${text}`,
+    chosen: (messages: number) =>
+      messages === 0 ? 'Wähl Nachrichten aus' : `${count(messages)} ausgewählt`,
+    most: (most: number) => `Du kannst höchstens ${count(most)} Nachrichten auswählen.`,
+    onlyOwn: 'Löschen kannst du nur, was du selbst geschrieben hast.',
+  },
+
+  deletion: {
+    title: (messages: number, selected: number) =>
+      selected === 1
+        ? 'Diese Nachricht löschen?'
+        : plural(messages, {
+            one: '1 Nachricht löschen?',
+            other: `${count(messages)} Nachrichten löschen?`,
+          }),
+    words: (messages: number) =>
+      plural(messages, {
+        one: 'Sie verschwindet von den Computern aller Mitglieder, für immer.',
+        other: 'Sie verschwinden von den Computern aller Mitglieder, für immer.',
+      }),
+    others: (messages: number) =>
+      plural(messages, {
+        one: '1 weitere ausgewählte Nachricht kannst du nicht löschen. Sie bleibt.',
+        other: `${count(messages)} weitere ausgewählte Nachrichten kannst du nicht löschen. Sie bleiben.`,
+      }),
+    keep: 'Behalten',
+    delete: 'Für alle löschen',
+  },
+
+  hiding: {
+    title: 'Diese Nachricht ausblenden?',
+    words:
+      'Niemand in der Gruppe sieht sie mehr. Alle sehen, dass du sie ausgeblendet hast, und jeder Admin kann sie wieder anzeigen.',
+    stays: (author: string) =>
+      `Sie bleibt auf den Computern aller Mitglieder, bis ${author} sie löscht.`,
+    older: (names: readonly string[]) =>
+      names.length > 3
+        ? `${count(names.length)} Leute haben ein älteres Lockstep und sehen sie weiterhin.`
+        : `${and(names)} ${plural(names.length, { one: 'hat', other: 'haben' })} ein älteres Lockstep und ${plural(names.length, { one: 'sieht', other: 'sehen' })} sie weiterhin.`,
+    hide: 'Für alle ausblenden',
+    showAgain: 'Wieder anzeigen',
+  },
+
+  about: {
+    title: 'Über diese Nachricht',
+    written: 'Geschrieben',
+    writtenAt: <Part>(time: string, author: Part) =>
+      sentence`${time}, laut dem Computer von ${author}`,
+    number: 'Nummer',
+    noNumber: 'Bisher keine',
+    numberIs: (number: number) => `#${number}, für alle und für immer. ${missingNumbers}`,
+    final: 'Hier endgültig',
+    finalSince: (time: string) => `Seit ${time}`,
+    finalEarlier: 'Schon bevor dieser Computer die Zeit notiert hat',
+    storedBy: 'Wer sie hat',
+    notYetBy: 'Wer noch nicht',
+    readBy: 'Wer sie gelesen hat',
+    asFarAsHeard: <Part>(names: Part) => sentence`${names}, soweit dieser Computer weiß`,
+    earlierTexts: 'Frühere Texte',
+    saidBefore: 'Was vorher da stand',
+    watch: 'Zusehen, wie sie ihre Nummer bekam',
+  },
+
+  composer: {
+    title: 'Nachricht schreiben',
+    field: 'Nachricht',
+    writeTo: (group: string) => `Schreib an ${group}`,
+    write: 'Schreib eine Nachricht',
+    send: 'Senden',
+    sendHint: 'Senden (Enter)',
+    editing: 'Deine Nachricht bearbeiten',
+    keepText: 'So lassen, wie sie war',
+    answerNobody: 'Niemandem antworten',
+    cancelHint: 'Abbrechen (Esc)',
+    names: 'Namen',
+    everybody: 'alle in der Gruppe',
+    writing: (names: readonly string[]) =>
+      names.length > 3
+        ? 'Mehrere schreiben gerade …'
+        : `${and(names)} ${plural(names.length, { one: 'schreibt', other: 'schreiben' })} gerade …`,
+    notSentYet: 'Noch nicht gesendet',
+    notSentYetKept: 'Noch nicht gesendet, auf diesem Computer aufgehoben:',
+    bytes: (bytes: number, most: number) => `${count(bytes)} von ${count(most)} Bytes`,
+  },
+
+  links: {
+    add: 'Vorschau hinzufügen',
+    addHint: (site: string) => `${site} sieht dann die Internetadresse dieses Computers.`,
+    toSend: 'Vorschau zum Senden',
+    loading: (site: string) => `${site} wird gefragt …`,
+    none: (site: string) => `Von dieser Seite bei ${site} gibt es keine Vorschau.`,
+    remove: 'Keine Vorschau senden',
+    preview: (title: string) => `Vorschau: ${title}`,
+    asking: { question: 'Diese Seite nach einer Vorschau fragen?', agree: 'Fragen' },
+  },
+
+  files: {
+    media: { file: 'Datei', picture: 'Foto', sound: 'Audio', video: 'Video' },
+    named: (media: string, name: string) => `${media}: ${name}`,
+    size: (bytes: number) => (bytes === 0 ? 'Leer' : fileSize(bytes)),
+    choose: 'Fotos oder Dateien hinzufügen',
+    toSend: 'Dateien zum Senden',
+    takeOff: (name: string) => `${name} nicht senden`,
+    sending: (name: string) => `${name} wird gesendet`,
+    dropFor: (group: string) => `Dateien hier ablegen, um sie an ${group} zu senden`,
+    noFolders:
+      'Ordner lassen sich nicht senden. Wähl die Dateien darin, oder pack sie in eine Datei.',
+    noFile: 'Darin war keine Datei.',
+    onlyAddress:
+      'Von diesem Bild kam nur die Adresse mit. Willst du das Bild selbst senden, dann speichere es vorher.',
+    notOpenYet: 'Hier kannst du Dateien senden, sobald die Gruppe offen ist.',
+    closed: 'An diese Gruppe kann gerade nichts gesendet werden.',
+    noGroup: 'Gründe zuerst eine Gruppe, oder tritt einer bei. Dann kannst du Dateien senden.',
+    pasted: (day: string) => `Bild ${day}.png`,
+    tooLarge: 'Eine Datei kann höchstens 4 GB haben.',
+    noRoom: 'Die Festplatte ist fast voll. Mach Platz, und sende die Datei noch einmal.',
+    noRoomToOpen: 'Die Festplatte ist fast voll. Mach Platz, und öffne die Datei noch einmal.',
+    notTaken: 'Die Datei wurde nicht gesendet. Sende sie noch einmal.',
+    notCopied: (why: string) => `Die Datei ließ sich nicht kopieren: ${why}`,
+    unreadable: (name: string) =>
+      `${name} lässt sich nicht lesen. Vielleicht wurde die Datei geändert, verschoben oder gelöscht. Füg sie noch einmal hinzu.`,
+    isLost: 'Füg sie noch einmal hinzu',
+    lost: (name: string) => `Füg ${name} noch einmal hinzu`,
+    many: {
+      title: (files: number) => `${count(files)} Dateien hinzufügen?`,
+      words: (bytes: number) =>
+        `Zusammen haben sie ${fileSize(bytes)}. Jede wird eine eigene Nachricht, die alle hier bekommen.`,
+      add: 'Hinzufügen',
+      count: (files: number) => `${count(files)} Dateien`,
+      takeOff: 'Keine davon senden',
+    },
+    save: 'Speichern',
+    saveIt: 'Datei speichern …',
+    openNamed: (name: string) => `${name} öffnen`,
+    openIt: 'In einem anderen Programm öffnen',
+    copyPicture: 'Bild kopieren',
+    notPictured: 'Das Bild ließ sich nicht kopieren.',
+    onlySavedHere: 'Es lässt sich hier nicht anzeigen. Du kannst es speichern.',
+    gif: 'GIF',
+    onlySaved: 'Dateien dieser Art lassen sich nur speichern.',
+    notOpened: (why: string) => `Kein Programm hat sie geöffnet: ${why}`,
+    open: 'Groß anzeigen',
+    before: 'Voriges Bild',
+    after: 'Nächstes Bild',
+    unchanged: 'Fotos unverändert als Dateien senden',
+    tellsPlace: 'Sie können verraten, wo und wann sie aufgenommen wurden.',
+    allUnchanged: 'Unverändert senden',
+    keepsPlace: (name: string, more: number) =>
+      more === 0
+        ? `„${name}“ kann Ort und Zeit der Aufnahme verraten. Lockstep kann das nicht entfernen.`
+        : `„${name}“ und ${more} weitere können Ort und Zeit der Aufnahme verraten. Lockstep kann das nicht entfernen.`,
+    heldBack: (name: string) =>
+      `„${name}“ wurde noch nicht gesendet: Die Datei kann den Ort der Aufnahme verraten. Sende sie erneut, wenn dir das recht ist.`,
+    notPlayed: 'Dieses Video lässt sich hier nicht abspielen. Öffne es in einem anderen Programm.',
+    saveAs: 'Datei speichern',
+    notHere: 'Diese Datei ist noch nicht ganz hier.',
+    fetch: (size: number) => `Laden (${fileSize(size)})`,
+    stop: 'Anhalten',
+    coming: (here: number, size: number) => `${fileSize(here)} von ${fileSize(size)}`,
+    nobody: 'Von denen, die da sind, hat sie niemand.',
+    nobodyHint: 'Sie kommt, sobald jemand da ist, der sie hat.',
+    free: 'Von diesem Computer entfernen',
+    last: {
+      title: 'Die letzte Kopie entfernen?',
+      words:
+        'Von den anderen, die da sind, hat niemand diese Datei, oder nur jemand, der gerade erst dazugekommen ist. Wenn du sie entfernst, kann sie vielleicht niemand mehr laden.',
+      keep: 'Behalten',
+      remove: 'Entfernen',
+    },
+  },
+
+  zoom: {
+    in: 'Vergrößern',
+    out: 'Verkleinern',
+    size: 'Größe des Bildes',
+    percent: (percent: number) => `${percent} %`,
+  },
+
+  gallery: {
+    title: 'Fotos und Dateien',
+    pictures: 'Fotos und Videos',
+    files: 'Dateien',
+    sound: 'Audio',
+    nothing: 'Noch hat niemand etwas davon gesendet.',
+  },
+
+  sound: {
+    play: 'Abspielen',
+    pause: 'Anhalten',
+    end: 'Wiedergabe beenden',
+    place: 'Stelle in der Aufnahme',
+    speed: (speed: number) => `Tempo: ${count(speed)}×`,
+    times: (speed: number) => `${count(speed)}×`,
+  },
+
+  voice: {
+    title: 'Sprachnachricht',
+    isNew: 'Noch nicht gehört',
+    name: (day: string) => `Sprachnachricht ${day}.m4a`,
+    record: 'Sprachnachricht aufnehmen',
+    recording: 'Aufnahme',
+    cancel: 'Aufnahme verwerfen',
+    cancelHint: 'Verwerfen (Esc)',
+    discarded: 'Die Aufnahme wurde verworfen.',
+    undo: 'Rückgängig',
+    stop: 'Anhalten und anhören',
+    question: 'Mit dem Mikrofon aufnehmen?',
+    agree: 'Aufnehmen',
+    refused:
+      'Lockstep darf das Mikrofon nicht benutzen. Erlaube es in den Einstellungen deines Systems.',
+    missing: 'Es wurde kein Mikrofon gefunden. Schließ eines an und versuch es noch einmal.',
+    silent: 'Das Mikrofon geht gerade nicht. Vielleicht benutzt es ein anderes Programm.',
+  },
+
+  emoji: {
+    title: 'Emojis',
+    all: 'Alle Emojis',
+    loading: 'Wird geladen …',
+    search: 'Emojis suchen',
+    nothing: 'Kein Emoji gefunden.',
+  },
+
+  search: {
+    found: 'Gefunden',
+    end: 'Suche beenden',
+    endHint: 'Suche hier beenden (Esc führt zurück)',
+    toDay: 'Zu einem Tag gehen',
+    monthBefore: 'Vorheriger Monat',
+    monthAfter: 'Nächster Monat',
+    nothing: 'Nichts gefunden.',
+    hits: (hits: number) => `${count(hits)} gefunden.`,
+    newestHits: (hits: number) => `Die neuesten ${count(hits)}.`,
+    stillReading: 'Ältere Nachrichten werden noch gelesen.',
+    hints: {
+      before: { typed: 'vor:2026-12-01', finds: 'älter als dieser Tag' },
+      after: { typed: 'ab:2026-12-01', finds: 'von diesem Tag an' },
+      exact: { typed: '"am See"', finds: 'genau diese Wörter' },
+      number: { typed: '#1042', finds: 'die Nachricht mit dieser Nummer' },
+      picture: { typed: 'hat:foto', finds: 'Fotos' },
+      video: { typed: 'hat:video', finds: 'Videos' },
+      sound: { typed: 'hat:ton', finds: 'Sprachnachrichten und Musik' },
+      file: { typed: 'hat:datei', finds: 'andere Dateien' },
+      list: { typed: 'hat:liste', finds: 'Umfragen, Aufgaben und Listen' },
+    },
+    from: (name: string) => `von:${name}`,
+    wroteBy: (name: string) => `was ${name} geschrieben hat`,
+  },
+} satisfies typeof texts;

@@ -1,0 +1,231 @@
+/** Texts of a group and its people. */
+import type { group as texts } from '../en/group.ts';
+import { UNREAD_MAX } from '../../view/row.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, countUpTo, plural } = grammarOf('de');
+
+export const group = {
+  groups: {
+    title: 'Gruppen',
+    muted: 'stumm',
+    draft: 'Entwurf',
+    called: 'Du wirst erwähnt, oder jemand hat dir geantwortet',
+    calledAloud: 'du wirst erwähnt, oder jemand hat dir geantwortet',
+    unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} neu`,
+    newAloud: 'neu',
+    windowTitle: (unread: number, name?: string) =>
+      `${unread === 0 ? '' : `(${countUpTo(UNREAD_MAX, unread)}) `}${name ?? 'Lockstep'}`,
+    you: 'Du',
+    says: (name: string) => `${name}: `,
+    noMessages: 'Noch keine Nachrichten',
+    differs: 'Der Verlauf weicht ab',
+    noAnswer: 'Noch antwortet niemand',
+    removed: 'Du wurdest entfernt',
+    ofPeople: (names: readonly string[], others: number) =>
+      and(others === 0 ? names : [...names, `${others} andere`]),
+  },
+
+  group: {
+    rename: 'Gruppe umbenennen …',
+    changeName: 'Deinen Namen ändern …',
+    likeSettings: (choice: string) => `Wie in den Einstellungen (${choice})`,
+    export: 'Exportieren …',
+    leave: 'Gruppe verlassen …',
+  },
+
+  renaming: {
+    group: {
+      title: 'Gruppe umbenennen',
+      label: 'Name der Gruppe',
+      hint: 'Alle in der Gruppe sehen den neuen Namen.',
+    },
+    self: {
+      title: 'Deinen Namen ändern',
+      label: 'Dein Name in dieser Gruppe',
+      hint: 'Alle in der Gruppe sehen den neuen Namen, auch neben dem, was du schon gesagt hast.',
+    },
+  },
+
+  leaving: {
+    title: (group: string) => `${group} verlassen?`,
+    words:
+      'Die Unterhaltung wird von diesem Computer gelöscht. Die anderen behalten ihre. Um zurückzukommen, brauchst du eine neue Einladung.',
+    unheard:
+      'Gerade ist niemand da, der es mitbekommt. Für die anderen bist du dann einfach weg. Wenn sie es wissen sollen, bleib, bis jemand da ist.',
+    last: 'Außer dir ist niemand in der Gruppe. Die Unterhaltung ist dann für immer weg.',
+    onlyAdmin:
+      'Nur du bist Admin. Mach vorher jemand anderen dazu, sonst kann niemand mehr Leute aus der Gruppe entfernen.',
+    stay: 'Bleiben',
+    leave: 'Verlassen',
+    removed: {
+      title: (group: string) => `${group} vergessen?`,
+      words:
+        'Die Unterhaltung wird von diesem Computer gelöscht. Du kannst sie dann nicht mehr lesen.',
+      stay: 'Behalten',
+      leave: 'Vergessen',
+    },
+  },
+
+  header: {
+    invite: 'Einladen',
+    showDetails: 'Einzelheiten zeigen',
+    hideDetails: 'Einzelheiten ausblenden',
+    seenBy: (names: string, count: number) =>
+      `${names} ${count === 1 ? 'sieht' : 'sehen'}, was dein Computer im Protokoll tut`,
+    dismiss: 'Ausblenden',
+  },
+
+  comparing: {
+    title: 'Sind sie es wirklich?',
+    words:
+      'Alle in der Gruppe sehen hier denselben Code. Lest ihn euch vor, am Telefon oder nebeneinander. Ist er gleich, dann sind alle die, für die ihr sie haltet.',
+    digits: 'Der Code in Ziffern',
+    inWords: 'Dasselbe in englischen Wörtern',
+    different:
+      'Ist er verschieden, dann wartet, bis alle da sind, und vergleicht noch einmal. Bleibt er verschieden, dann traut dieser Gruppe nicht: Vielleicht liest jemand mit.',
+    isSame: 'Er ist gleich',
+    changed: 'Jemand ist gekommen oder gegangen. Deshalb gibt es einen neuen Code. Vergleicht den.',
+    done: 'Notiert. Alle, die jetzt in der Gruppe sind, haben ein Zeichen neben dem Namen.',
+  },
+
+  goingOn: {
+    offer: 'Und wenn sie nie zurückkommen?',
+    title: (names: string) => `Ohne ${names} weitermachen?`,
+    words:
+      'Mach das nur, wenn sie nie mehr zurückkommen. Nachrichten bekommen dann wieder Nummern, und nichts von der Unterhaltung geht verloren. Wer später doch noch auftaucht, kann dann mitkommen.',
+    goOn: 'Weitermachen',
+    without: (by: string | null) =>
+      `${by === null ? 'Die Gruppe hat' : `${by} hat mit der Gruppe`} weitergemacht, während du weg warst. Komm mit: Nichts geht verloren, und was du geschrieben hast, wird gesendet.`,
+    beside: (by: string | null) =>
+      `${by === null ? 'Ein Teil der Gruppe hat' : `${by} hat mit einem Teil der Gruppe`} neben euch weitergemacht. Sprecht darüber: Wer mitkommt, lässt die anderen hier zurück.`,
+    comeAlong: 'Mitkommen',
+    oldCopy:
+      'Das ist eine ältere Kopie der Gruppe, die neuesten Nachrichten fehlen vielleicht. Sobald die anderen online sind, bekommst du sie, und deine bekommen ihre Nummern.',
+    alone: 'Sonst niemand mehr da?',
+    oldCopyTitle: 'Mit dieser Kopie weitermachen?',
+    oldCopyWords:
+      'Mach das nur, wenn sonst niemand mehr die Gruppe hat. Nachrichten bekommen dann wieder Nummern, ab dem Ende dieser Kopie. Wer später doch noch auftaucht, kann dann mitkommen.',
+  },
+
+  person: {
+    admin: 'Admin: kann Leute entfernen und andere zu Admins machen.',
+    invitedBy: (name: string) => `Eingeladen von ${name}.`,
+    invitedByYou: 'Von dir eingeladen.',
+    joined: (day: string) => `In der Gruppe seit ${day}.`,
+    wroteLast: (day: string, text: string) => `Letzte Nachricht, ${day}: „${text}“`,
+    namesake: 'Noch jemand hier heißt so. Diese Person entfernst du:',
+    isCompared: (name: string) => `Du hast geprüft, dass es wirklich ${name} ist.`,
+    notCompared: (name: string) => `Du hast noch nicht geprüft, ob es wirklich ${name} ist.`,
+    compare: 'Prüfen …',
+    uninvited: (name: string) =>
+      `Niemand aus der Gruppe hat ${name} eingeladen. Diese Person kann alles lesen, was hier gesagt wird. Frag die anderen, und lass sie von einem Admin entfernen.`,
+    appoint: 'Zum Admin machen',
+    dismiss: 'Admin-Rechte entziehen',
+    remove: 'Entfernen …',
+    removing: {
+      title: (name: string) => `${name} entfernen?`,
+      words: (name: string) =>
+        `${name} behält, was schon da ist, und bekommt nichts Neues. Der Einladungslink von ${name} gilt nicht mehr: Wer ihn noch braucht, bekommt einen neuen.`,
+      endInvites: 'Auch alle anderen offenen Einladungen beenden',
+      endInvitesHint: (name: string) =>
+        `Vielleicht hat ${name} eine davon bekommen und könnte damit wiederkommen.`,
+      keep: 'Abbrechen',
+      remove: 'Entfernen',
+    },
+  },
+
+  people: {
+    title: 'Leute',
+    looking: 'Wer ist da? Einen Moment …',
+    here: 'Da',
+    away: 'Weg',
+    leads: 'leitet',
+    leadsHint:
+      'Dieser Computer ordnet die Nachrichten. Ist er weg, übernimmt das von selbst ein anderer.',
+    admin: 'Admin',
+    uninvited: 'von niemandem eingeladen',
+    invitedBy: (name: string) => `eingeladen von ${name}`,
+    search: 'Leute suchen',
+    nobody: 'So heißt hier niemand.',
+    newcomer: 'Jemand Neues',
+    compared: 'geprüft',
+    compare: 'Sicherheitscheck (freiwillig) …',
+    way: {
+      direct: 'Eure Computer sind direkt verbunden.',
+      internet: 'Eure Computer sind übers Internet verbunden.',
+      through: (name: string) => `Eure Computer sind über den von ${name} verbunden.`,
+    },
+    since: (day: string) => `weg seit ${day}`,
+    hasReadAll: 'hat alles gelesen',
+    hasReadSome: 'hat die neuesten Nachrichten noch nicht gelesen',
+  },
+
+  situation: {
+    onlyYou: 'Bisher nur du',
+    nobodyElse: 'Sonst ist niemand da',
+    here: (here: number, away: number) =>
+      away === 0 ? `${here} online` : `${here} online, ${away} weg`,
+    goOn: 'Schreib einfach weiter.',
+    waits: 'Deine Nachrichten warten auf ihre Nummern.',
+    diverged: {
+      label: 'Hier angehalten',
+      headline: 'Die Unterhaltung auf diesem Computer weicht von der eurer Gruppe ab.',
+      detail:
+        'Es kommt nichts Neues an, und was du schreibst, bleibt hier. Tritt neu bei, dann geht es weiter.',
+      composer: 'Was du schreibst, bleibt auf diesem Computer, bis du neu beitrittst.',
+    },
+    removed: {
+      label: 'Du wurdest entfernt',
+      headline: (by: string) => `${by} hat dich aus dieser Gruppe entfernt.`,
+      detail: 'Du kannst weiter lesen, was hier ist. Es kommt nichts Neues an.',
+      forget: 'Gruppe vergessen …',
+    },
+    alone: {
+      headline: 'Sonst ist niemand da.',
+      detail: (who: string) =>
+        `Deine Nachrichten gehen raus, sobald ${who || 'jemand'} zurück ist.`,
+    },
+    opening: {
+      headline: 'Die Unterhaltung kommt gerade von den anderen.',
+      detail: 'Du kannst schon schreiben.',
+    },
+    others: (people: number) => `${people} andere`,
+    few: {
+      headline: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
+      detail: 'Die anderen holen auf, wenn auch jemand von euch online ist.',
+      composer: 'Wer online ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
+    },
+    catchingUp: {
+      label: (percent: number) => `Holt auf: ${percent} %`,
+      headline: 'Verpasstes wird nachgeholt.',
+      detail: (at: number, target: number) =>
+        `${count(at)} von ${count(target)} sind da. Du kannst schon schreiben.`,
+      progress: 'Verpasstes wird nachgeholt',
+    },
+    synchronising: {
+      somebody: 'Gleich leitet jemand.',
+      you: 'Gleich leitest du.',
+      other: (name: string) => `Gleich leitet ${name}.`,
+      detail: 'Vorher wird geholt, was noch fehlt. Schreib einfach weiter.',
+    },
+    established: {
+      nobody: 'Niemand leitet.',
+      you: 'Dein Computer leitet: Er nummeriert die Nachrichten.',
+      other: (name: string) => `Der Computer von ${name} leitet: Er nummeriert die Nachrichten.`,
+      allSent: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
+      first: 'Außer dir ist noch niemand da.',
+      onlyYou: 'Wer später beitritt, kann lesen, was du jetzt schreibst.',
+      sending: (messages: number) =>
+        plural(messages, {
+          one: '1 Nachricht ist unterwegs.',
+          other: `${count(messages)} Nachrichten sind unterwegs.`,
+        }),
+    },
+    takingOver: {
+      you: 'Du übernimmst die Leitung.',
+      other: (name: string) => `${name} übernimmt die Leitung.`,
+    },
+    electing: 'Die Gruppe bestimmt, wer leitet.',
+  },
+} satisfies typeof texts;

@@ -1,0 +1,160 @@
+/** Texts of how a group lets people in: invitations, groups nearby, and ways to reach each other. */
+import type { invite as texts } from '../en/invite.ts';
+import { grammarOf, sentence } from '../grammar.ts';
+
+const { and, count, or, plural } = grammarOf('de');
+
+export const invite = {
+  invite: {
+    title: 'Leute einladen',
+    making: 'Die Einladung wird erstellt …',
+    where: 'Wo sind die anderen?',
+    places: {
+      here: {
+        name: 'Hier bei mir',
+        hint: 'Nur für Leute, die jetzt gerade im selben WLAN oder Netz sind.',
+      },
+      elsewhere: {
+        name: 'Woanders',
+        hint: 'Geht übers Internet. Ein öffentliches Netz hilft euch, einander zu finden. Es sieht deine Internetadresse, aber nie deine Nachrichten.',
+      },
+    },
+    offline: 'Die Einladung gilt nur auf diesem Computer, denn er ist mit keinem Netz verbunden.',
+    local: 'Solange du nichts auswählst, gilt diese Einladung nur auf diesem Computer.',
+    letIn: 'Andere Computer hereinlassen',
+    anywhere: 'Beitritt auch von außerhalb erlauben',
+    anywhereHint:
+      'Andere Computer im Internet helfen ihnen, deinen zu finden. Sie sehen seine Internetadresse, aber nichts von dem, was du schreibst. Auch die Gruppe sieht die Adresse.',
+    reachability: {
+      off: '',
+      seeking: 'Dein Computer wird im Internet auffindbar gemacht …',
+      on: '',
+      blocked:
+        'Wer woanders ist, findet deinen Computer nicht: Er ist offline, oder dieses Netz lässt es nicht zu. Versuch es mit einem anderen, etwa dem Hotspot deines Handys. Lockstep merkt von selbst, wenn es klappt.',
+    },
+    link: 'Einladungslink',
+    copy: 'Einladung kopieren',
+    toSend: (group: string, link: string, isNear: boolean) =>
+      `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem privaten Gruppenchat. ${isNear ? 'Die Einladung gilt nur, solange du in meinem WLAN oder Netz bist. ' : ''}${
+        /^https?:/.test(link)
+          ? 'Öffne diesen Link auf deinem Computer'
+          : 'Starte Lockstep auf deinem Computer, und füge dort diese ganze Nachricht ein'
+      }:\n\n${link}`,
+    copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
+    copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',
+    notCopied:
+      'Das Kopieren hat nicht geklappt. Der Link steht unter „Weitere Möglichkeiten“: Kopiere ihn von Hand.',
+    terms: <Part>(people: Part, time: Part) => sentence`Er gilt für ${people} ${time}`,
+    people: 'Für wie viele',
+    time: 'Wie lange',
+    uses: (people: number) =>
+      people === 0 ? 'alle' : people === 1 ? 'eine Person' : `${count(people)} Leute`,
+    until: (day: string) => `bis ${day}`,
+    forEver: 'für immer',
+    renew: 'Neuen Link erstellen',
+    code: 'QR-Code des Einladungslinks',
+    noCode: 'Dieser Link ist zu lang für einen QR-Code.',
+    onlyYou: (isNear: boolean) =>
+      `Sie können beitreten, solange du ${isNear ? 'in diesem Netz ' : ''}online bist.`,
+    stayOnline: 'Lockstep mit diesem Computer starten',
+    hosts: (others: readonly string[], isNear: boolean) =>
+      `Sie können beitreten, solange jemand von euch ${isNear ? 'in diesem Netz ' : ''}online ist: ${or(['du', ...others])}.`,
+    trust: 'Wer beitritt, kann alles lesen, was hier gesagt wurde.',
+    more: 'Weitere Möglichkeiten',
+    all: (invites: number) => `Alle offenen Einladungen (${count(invites)})`,
+    by: (name: string) => `Von ${name}`,
+    byYou: 'Von dir',
+    joined: (people: number) =>
+      plural(people, {
+        one: '1 Person ist beigetreten',
+        other: people === 0 ? 'noch niemand beigetreten' : `${count(people)} sind beigetreten`,
+      }),
+    newcomers: (people: readonly string[]) =>
+      plural(people.length, {
+        one: `${and(people)} ist beigetreten`,
+        other: `${and(people)} sind beigetreten`,
+      }),
+    yours: 'Deine Einladung',
+    isOpen: (time: string) => `Deine Einladung gilt ${time}. Noch niemand hat sie benutzt.`,
+    copyAgain: 'Noch einmal kopieren',
+    notCopiedHere:
+      'Das Kopieren hat nicht geklappt. Klick auf „Einladen“, dann siehst du den Link.',
+    takeBack: 'Zurücknehmen',
+  },
+
+  code: {
+    title: 'Für „Über eine Adresse beitreten“',
+    address: 'Adresse',
+    code: 'Code',
+    making: 'Der Code wird erstellt …',
+    terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
+      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${time} Minuten, solange du online bist.`,
+    used: (name: string) => `${name} ist mit diesem Code beigetreten.`,
+    over: 'Dieser Code ist abgelaufen.',
+    another: 'Neuen Code erstellen',
+  },
+
+  nearby: {
+    title: 'Gruppen in deiner Nähe',
+    search: 'In diesem Netz nach Gruppen suchen',
+    nobody:
+      'Hier ist noch keine Gruppe sichtbar. Jemand daraus muss auf „Einladen“ und „Hier bei mir“ klicken.',
+    ask: 'Beitritt anfragen',
+    elsewhere:
+      'Nachrichten sind unterwegs verschlüsselt. Hat die Gruppe Leute anderswo, findet Lockstep sie über HyperDHT, ein öffentliches Netz von Computern. Diese Leute und Computer sehen deine Internetadresse.',
+    nameFirst: 'Gib zuerst deinen Namen ein. Die Gruppe sieht ihn und weiß dann, wer fragt.',
+    waiting: 'hat deine Anfrage. Jetzt muss dich jemand von dort hereinlassen.',
+    refused: 'hat dich nicht hereingelassen.',
+    'no-answer': 'antwortet nicht mehr.',
+    sameNumber: 'Nenn ihnen diese Zahl:',
+    wantsIn: (name: string, group: string) => `${name} möchte ${group} beitreten.`,
+    compare: 'Steht dort diese Zahl auf dem Bildschirm? Dann ist es die richtige Person.',
+    letIn: 'Hereinlassen',
+    no: 'Nein',
+    visible: 'Diese Gruppe 15 Minuten lang den Leuten in diesem Netz zeigen',
+    visibleHint: (group: string) =>
+      `Sie öffnen Lockstep, sehen dort „${group}“ und fragen an. Ein Klick von dir, und sie sind dabei.`,
+    visibleOff: 'Du hast in den Einstellungen „Leute im selben Netz finden“ ausgeschaltet.',
+  },
+
+  ways: {
+    title: 'Warum klappt die Verbindung nicht?',
+    testing:
+      'Lockstep versucht, die anderen zu erreichen, und bittet jemanden, sich mit diesem Computer zu verbinden …',
+    again: 'Noch einmal testen',
+    allLinked: 'Du bist mit allen in dieser Gruppe verbunden.',
+    notFound: (who: string) =>
+      `${who} ist offline, oder zwei Router halten euch getrennt. Dann hilft eine dritte Person, die ihr beide erreicht.`,
+    onlyHere: 'Andere Computer erreichen diesen noch nicht.',
+    called: 'Andere erreichen diesen Computer.',
+    alone: 'In dieser Gruppe ist noch niemand außer dir.',
+    notCalled:
+      'Andere erreichen diesen Computer nicht. Ein Schutzprogramm auf diesem Computer blockiert Lockstep.',
+    nobodyToCall:
+      'Gerade ist niemand da, der sich mit diesem Computer verbinden könnte. Wenn andere dich nicht erreichen, blockiert vielleicht ein Schutzprogramm auf diesem Computer Lockstep.',
+    port: (port: number) => `Lockstep benutzt Port ${port} (TCP).`,
+    tried: (addresses: string) => `Versuchte Adressen: ${addresses}`,
+    letIn: 'Dieser Befehl in einem Terminal lässt sie herein:',
+    letElsewhere: 'Leute von außerhalb hereinlassen',
+    elsewhereOff:
+      'Einige von euch sind in verschiedenen Netzen. Schaltet beide in den Einstellungen „Beitritt auch von außerhalb erlauben“ ein, oder nehmt dasselbe WLAN oder VPN.',
+    answers: {
+      answers: (who: string) => `${who} antwortet. Gleich seid ihr verbunden.`,
+      'not-running': (who: string) =>
+        `${who}: Der Computer ist da, aber Lockstep ist dort nicht geöffnet.`,
+      'other-program': (who: string, place: string) =>
+        `${who}: Unter ${place} antwortet ein anderes Programm. Lass dir einen neuen Einladungslink geben.`,
+      silent: (who: string) =>
+        `${who} ist in deinem Netz und antwortet nicht. Der Computer ist aus, oder seine Firewall sperrt dich aus. Derselbe Test auf dem anderen Computer zeigt, wie man dich hereinlässt.`,
+      'kept-away': (who: string) =>
+        `${who} ist in deinem Netz und nicht zu erreichen. Der Computer ist aus, oder macOS lässt Lockstep nicht in dein Netz. Öffne in den Systemeinstellungen „Datenschutz & Sicherheit“ und dort „Lokales Netzwerk“, und erlaube es Lockstep. Ist es schon erlaubt, schalte es dort aus und wieder ein.`,
+      'other-network': (who: string, place: string) =>
+        `${who} war zuletzt in einem anderen Netz, unter ${place}.`,
+      'behind-router': (who: string, place: string) =>
+        `${who} antwortet unter ${place} nicht. Der Computer ist aus, oder ein Router lässt dort niemanden herein.`,
+      'no-name': (who: string, place: string) => `${who}: Kein Computer heißt ${place}.`,
+      'for-itself': (who: string) =>
+        `${who} lässt noch keine anderen Computer herein. Das ändert dort „Leute einladen“.`,
+    },
+  },
+} satisfies typeof texts;

@@ -1,0 +1,120 @@
+/** Texts of lists and topics. */
+import type { together as english } from '../en/lists-and-topics.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, countUpTo, plural } = grammarOf('de');
+
+export const together = {
+  lists: {
+    title: 'Listen',
+    add: 'Umfrage, Liste oder Thema',
+    looks: { poll: 'Umfrage', task: 'Aufgabe', list: 'Liste', queue: 'Redeliste' },
+    take: { poll: 'Ja', task: 'Mache ich', list: 'Ich bin dabei', queue: 'Ich melde mich' },
+    seats: (taken: number, seats: number) =>
+      seats === 1
+        ? taken === 0
+          ? 'frei'
+          : 'vergeben'
+        : `${count(taken)} von ${count(seats)} Plätzen`,
+    votes: (votes: number) =>
+      `${count(votes)} ${plural(votes, { one: 'Stimme', other: 'Stimmen' })}`,
+    people: (people: number) =>
+      `${count(people)} ${plural(people, { one: 'Person', other: 'Personen' })}`,
+    inLine: 'auf der Warteliste',
+    place: (place: number) => `${count(place)}.`,
+    more: (people: number) => `+${count(people)}`,
+    seated: 'Du hast einen Platz',
+    yours: 'Du übernimmst das',
+    picked: 'Du bist eingetragen',
+    waits: (place: number) => `Du wartest an ${count(place)}. Stelle`,
+    soFar: (standing: string) => `${standing}, vorläufig`,
+    soFarHint:
+      'Das kann sich noch ändern. Es steht fest, sobald genug aus der Gruppe die neuesten Klicks haben.',
+    resultSoFar: 'Steht noch nicht fest',
+    off: 'Du bist nicht eingetragen',
+    one: 'Wähle eins',
+    any: 'Wähle so viel du willst',
+    closed: 'Geschlossen',
+    close: 'Abschließen …',
+    closeTitle: 'Für alle abschließen?',
+    closeWords: 'Das Ergebnis bleibt, wie es ist. Niemand kann sich mehr ein- oder austragen.',
+    closeIt: 'Abschließen',
+    showAll: 'Wer ist eingetragen?',
+    nobody: 'Noch niemand',
+    addOption: 'Option hinzufügen',
+    none: 'Keine offenen Listen. Umfragen, Aufgaben und Listen stehen hier, bis jemand sie schließt.',
+    show: 'Zeigen',
+    turns: {
+      full: (list: string) => `Alles ist vergeben: ${list}`,
+      seated: (list: string) => `Du bist nachgerückt und hast einen Platz: ${list}`,
+      next: (list: string) => `Du bist dran: ${list}`,
+    },
+    form: {
+      titles: {
+        poll: 'Neue Umfrage',
+        task: 'Neue Aufgabe',
+        list: 'Neue Liste',
+        queue: 'Neue Redeliste',
+      },
+      examples: {
+        poll: 'Wann treffen wir uns?',
+        task: 'Wer bucht die Hütte?',
+        list: 'Wer bringt was mit?',
+        queue: 'Wer möchte etwas sagen?',
+      },
+      question: 'Frage',
+      options: 'Optionen',
+      option: (number: number) => `Option ${number}`,
+      label: 'Option',
+      seats: 'Plätze',
+      seatsOf: (number: number) => `Plätze der Option ${number}`,
+      noLimit: 'beliebig',
+      seatsHint: 'Die Ersten bekommen die Plätze. Die Nächsten warten und rücken nach.',
+      isSingle: 'Jede Person wählt nur eins',
+      older: (people: readonly string[]) =>
+        `${and(people)} ${plural(people.length, { one: 'braucht', other: 'brauchen' })} dafür ein neueres Lockstep.`,
+      send: 'Senden',
+      add: 'Hinzufügen',
+      noQuestion: 'Schreib die Frage.',
+      noOptions: 'Schreib mindestens eine Option.',
+      twice: 'Zwei Optionen sind gleich.',
+      tooLong: 'Eine Option ist zu lang. Nimm weniger Wörter.',
+      wrongSeats: (most: number) =>
+        `Plätze sind eine Zahl von 1 bis ${count(most)}. Leer heißt: beliebig viele.`,
+    },
+  },
+
+  topics: {
+    title: 'Themen',
+    everything: 'Alles',
+    unread: (messages: number, most: number) => countUpTo(most, messages),
+    unreadAloud: 'ungelesen',
+    open: {
+      title: 'Neues Thema',
+      label: 'Name des Themas',
+      hint: 'Alle in der Gruppe sehen es und können darin schreiben.',
+    },
+    rename: {
+      title: 'Thema umbenennen',
+      label: 'Name des Themas',
+      hint: 'Alle sehen den neuen Namen.',
+    },
+    taken: 'Ein anderes Thema heißt schon so.',
+    actions: (topic: string) => `Mehr zu ${topic}`,
+    renameIt: 'Umbenennen …',
+    close: 'Thema schließen',
+    reopen: 'Thema wieder öffnen',
+    mute: 'Stummschalten',
+    unmute: 'Stummschaltung aufheben',
+    muted: 'stumm',
+    closedOnes: 'Geschlossen',
+    isClosed: 'Dieses Thema ist geschlossen. Seine Nachrichten bleiben.',
+    empty: 'In diesem Thema wurde noch nichts gesagt.',
+    show: (topic: string) => `Nur ${topic} zeigen`,
+    move: 'In ein Thema verschieben',
+    none: 'Kein Thema',
+    search: (topic: string) => `in:${topic}`,
+    finds: 'was in diesem Thema gesagt wurde',
+    exported: (topic: string) => `in ${topic}`,
+  },
+} satisfies typeof english;

@@ -1,0 +1,317 @@
+/** Texts of how people come into a group: the cards of a window without one. */
+import type { entry as texts } from '../en/onboarding.ts';
+import { grammarOf, sentence } from '../grammar.ts';
+
+const { count, moment } = grammarOf('de');
+
+const notInvited = {
+  title: 'Die Gruppe hat dich nicht aufgenommen',
+  words: 'Deine Einladung gilt nicht mehr. Bitte um eine neue, und tritt neu bei.',
+  short: 'Die Einladung gilt nicht mehr',
+};
+
+export const entry = {
+  start: {
+    first: {
+      title: 'Ein Chat, der eurer Gruppe gehört',
+      words: 'Du brauchst kein Konto. Was du schreibst, ist nur auf den Computern deiner Gruppe.',
+    },
+    invite: {
+      title: 'Einer Gruppe beitreten',
+      words: 'Füge den Link ein, den du bekommen hast, oder die ganze Nachricht, in der er steht.',
+      button: 'Beitreten',
+      door: 'Ich habe eine Einladung',
+    },
+    invited: {
+      title: 'Du bist eingeladen',
+      words: 'Wähl den Namen, den die anderen sehen.',
+    },
+    start: {
+      title: 'Gruppe gründen',
+      words: 'Die anderen kannst du gleich danach einladen.',
+      button: 'Gründen',
+      door: 'Gruppe gründen',
+    },
+    address: {
+      title: 'Über eine Adresse beitreten',
+      words:
+        'Dafür liest dir jemand aus der Gruppe eine Adresse und einen Code vor. Beides steht dort in Lockstep unter „Einladen“.',
+      button: 'Beitreten',
+      door: 'Über eine Adresse beitreten',
+    },
+    otherWays: 'Andere Wege',
+    groupName: 'Name der Gruppe',
+    groupNameExample: 'Wochenende am See',
+    name: 'Dein Name',
+    memberAddress: 'Adresse',
+    addressHint: 'Gib sie ganz ein, mit den Punkten und dem Doppelpunkt.',
+    code: 'Code',
+    codeHint:
+      'Er gilt zehn Minuten und für eine Person. War dieser Computer schon einmal in der Gruppe, dann lass ihn weg.',
+    advanced: 'Erweitert',
+    id: 'ID',
+    idPicked: 'wird für dich gewählt',
+    idHint: 'Eine ganze Zahl. Von allen, die da sind, leitet die höchste ID.',
+    host: 'Eigene Adresse',
+    hostHint: 'Mit 0.0.0.0 erreichen dich andere in jedem Netz.',
+    port: 'Eigener Port',
+    portHint: '0 wählt einen freien.',
+    takePort: (port: number) => `Port ${port} nehmen`,
+  },
+
+  invitation: {
+    label: 'Deine Einladung',
+    placeholder: 'Füge den Link ein, den du bekommen hast',
+    complete: 'Die Einladung ist vollständig.',
+    join: <Part>(group: Part) => sentence`${group} beitreten`,
+    invites: (who: string) => `${who} lädt dich ein.`,
+    pressJoin: 'Klick auf „Beitreten“.',
+    nameAndJoin: 'Gib deinen Namen ein, und klick auf „Beitreten“.',
+    copied: 'Lockstep hat deine Einladung gefunden.',
+    another: 'Eine andere Einladung nehmen',
+    known: 'Du bist schon in dieser Gruppe. „Beitreten“ zeigt sie dir.',
+    private: 'Deine Nachrichten kann nur die Gruppe lesen.',
+    whoSees: 'Wer sieht was?',
+    elsewhere:
+      'Nachrichten sind unterwegs verschlüsselt. Um die Gruppe zu finden, fragt Lockstep HyperDHT, ein öffentliches Netz von Computern. Diese Computer sehen deine Internetadresse, aber weder Namen noch Nachrichten. Auch die Mitglieder sehen deine Adresse.',
+    onlyNear:
+      'Diese Einladung gilt nur im selben WLAN oder Netz wie die Person, von der sie kommt.',
+    damaged:
+      'An diesem Link fehlt etwas, oder etwas darin stimmt nicht. Kopiere ihn ganz, oder bitte um einen neuen.',
+    none: 'Das ist keine Einladung. Füge die ganze Nachricht ein, die du bekommen hast.',
+  },
+
+  form: {
+    nameMissing: 'Wähl einen Namen. Die anderen sehen ihn neben deinen Nachrichten.',
+    nameTooLong: 'Dieser Name ist zu lang. Nimm einen kürzeren.',
+    idWrong: 'Eine ID ist eine ganze Zahl von 1 bis 2147483647.',
+    idTaken: (id: number) => `Die ID ${id} hat schon jemand in dieser Gruppe. Wähl eine andere.`,
+    hostMissing: 'Gib die Adresse dieses Computers ein. 0.0.0.0 steht für alle, die er hat.',
+    hostElsewhere: (host: string) =>
+      `Dieser Computer hat keine Adresse ${host}. 0.0.0.0 steht für alle, die er hat.`,
+    portWrong: 'Ein Port ist eine ganze Zahl von 0 bis 65535. 0 wählt einen freien.',
+    portInUse: (port: number) =>
+      `Port ${port} ist vergeben, an ein anderes Programm oder an das System selbst.`,
+    portReserved: 'Diesen Port behält das System für sich. Wähl einen über 1023.',
+    inviteMissing: 'Füge die Einladung ein, die du bekommen hast.',
+    inviteOutdated: 'Dieser Link führt nicht mehr in die Gruppe. Bitte um einen neuen.',
+    addressMissing: 'Gib die Adresse von jemandem aus der Gruppe ein.',
+    addressWrong:
+      'Eine Adresse sieht so aus: 192.168.1.20:6001. Lass sie dir noch einmal vorlesen.',
+    addressPort:
+      'Die Zahl nach dem letzten Doppelpunkt kann nicht stimmen. Lass sie dir noch einmal vorlesen.',
+    inviteUsed:
+      'Mit diesem Link sind schon so viele beigetreten, wie er erlaubt. Bitte um einen neuen.',
+    inviteExpired: 'Dieser Link ist abgelaufen. Bitte um einen neuen.',
+    inviteEndedAt: (time) => `Dieser Link ist am ${moment(time)} abgelaufen. Bitte um einen neuen.`,
+    inviteByWrongClock:
+      'Falls er ganz neu ist, geht eine Uhr falsch: Prüft Datum und Uhrzeit auf dem Computer, von dem er kommt, und auf diesem.',
+    inviteRevoked: 'Dieser Link wurde zurückgenommen. Bitte um einen neuen.',
+    codeBroken: 'Ein Code hat 13 Buchstaben und Ziffern, zum Beispiel K7QF-M2XA-9RTBC.',
+    codeWrong: 'Dieser Code ist falsch oder älter als zehn Minuten. Bitte um einen neuen.',
+    codeUsed: 'Mit diesem Code ist schon jemand beigetreten. Bitte um einen neuen.',
+    codeUnknown:
+      'Dieser Computer war noch nicht in der Gruppe. Gib einen Code ein, oder nimm einen Link.',
+  },
+
+  errors: {
+    noAnswer: (why: string) => `Die App hat nicht geantwortet${why === '' ? '' : `: ${why}`}.`,
+    internal: 'Das hat Lockstep nicht geschafft. In der Logdatei steht, warum.',
+    closing: 'Lockstep wird gerade beendet.',
+    notInGroup: 'Diese App ist nicht mehr in der Gruppe.',
+    notOpen: 'Diese Gruppe ist nicht geöffnet.',
+    notRead: 'Die älteren Nachrichten werden noch gelesen. Versuch es in einer Minute noch einmal.',
+    tooLong: (bytes: number, most: number) =>
+      `Diese Nachricht hat ${count(bytes)} Bytes, ${count(most)} sind erlaubt. Mach zwei daraus.`,
+    textTooLong: 'Diese Nachricht ist zu lang. Mach zwei daraus.',
+    badName: 'In diesem Namen sind Zeichen, die niemand lesen kann. Wähl einen anderen.',
+    notPossible: 'Das geht nicht mehr.',
+    isNeeded:
+      'Ohne diese Person könnte die Gruppe nichts entscheiden. Versuch es noch einmal, wenn mehr von euch da sind.',
+    nameMissing: 'Gib einen Namen ein.',
+    perhapsNotSent:
+      'Die Gruppe wurde geschlossen, bevor das gespeichert war. Sieh nach, ob es da ist, bevor du es noch einmal sendest.',
+    tooOldHere: (who) => `Dein Lockstep ist zu alt, um mit ${who} zu reden. Aktualisiere es.`,
+    tooOldThere: (who) =>
+      `Das Lockstep von ${who} ist zu alt, um mit deinem zu reden. Bitte dort um ein Update.`,
+    leftOut:
+      'Bei jemandem weicht der Verlauf von dem der Gruppe ab. Bis zum neuen Beitritt bleibt diese Person außen vor.',
+    deadEnds: {
+      silent: (address: string) => `${address} antwortet nicht. Lockstep versucht es weiter.`,
+      'no-peer': (address: string) =>
+        `Unter ${address} antwortet ein anderes Programm. Lockstep versucht es weiter.`,
+      joining: (address: string) =>
+        `Auch unter ${address} sucht jemand die Gruppe. Lockstep versucht es weiter.`,
+      itself: (address: string) => `${address} ist dieser Computer. Lockstep versucht es weiter.`,
+      others: (address: string) =>
+        `Unter ${address} antwortet jemand anderes. Lockstep versucht es weiter.`,
+    },
+    nobodyElsewhere: 'Über das Internet antwortet niemand. Lockstep versucht es weiter.',
+    blocked:
+      'Dieser Computer ist offline, oder sein Netz lässt Lockstep nicht ins Internet. Vielleicht hilft ein anderes, etwa der Hotspot eines Handys. Lockstep versucht es weiter.',
+    noAddress: (address: string) =>
+      `Andere erreichen diesen Computer noch nicht, weil er die Adresse ${address} nicht hat. Lockstep wartet darauf.`,
+    fileDamaged:
+      'Die Datei ist auf diesem Computer beschädigt. Sie wird neu von jemandem geholt, der sie hat.',
+    notBackYet:
+      'Seit der Computer geschlafen hat, besteht keine Verbindung. Lockstep versucht es weiter.',
+    clock:
+      'Die Uhr dieses Computers geht ganz anders als die der anderen. Stell Datum und Uhrzeit richtig: Sonst siehst du falsche Zeiten, und Einladungen enden zu früh.',
+    clockEndsInvite: (name) =>
+      `Nach der Uhr auf dem Computer von ${name} ist deine Einladung schon abgelaufen. Prüft Datum und Uhrzeit auf beiden Computern, und mach dann eine neue.`,
+  },
+
+  joining: {
+    title: 'Du trittst bei …',
+    words: 'Lockstep sucht jemanden aus der Gruppe.',
+    noAnswer: 'Noch antwortet niemand aus der Gruppe',
+    inList: 'Wartet auf den Beitritt',
+    almostIn: 'Fast geschafft',
+    byItself: (by: string) =>
+      `Du trittst automatisch bei, sobald auch ${by === '' ? 'jemand aus der Gruppe' : `${by} oder ein anderes Mitglied`} online ist.`,
+    waitsFor: (by: string) => `Warten auf ${by || 'die Gruppe'}`,
+    whyWait:
+      'Die Unterhaltung liegt nur auf den Computern der Gruppe. Einer davon muss also laufen.',
+    needed: {
+      computer: (by: string) =>
+        `Du trittst automatisch bei, sobald ${by || 'jemand aus der Gruppe'} auf diesem Computer online ist. Für eine Gruppe auf einem anderen brauchst du eine neue Einladung.`,
+      network: (by: string) =>
+        `Du trittst automatisch bei, sobald ${by || 'jemand aus der Gruppe'} online ist, im selben WLAN oder Netz wie du.`,
+    },
+    until: (day: string) => `Deine Einladung gilt bis ${day}.`,
+    copyNote: (by: string) => `Erinnerung${by === '' ? '' : ` für ${by}`} kopieren`,
+    sendNote: (by: string) => `Schick ${by || 'ihnen'} das per Mail oder Chat:`,
+    toSend: (group: string, isNear: boolean) =>
+      `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?${isNear ? ' Falls ich nicht in deinem WLAN bin, brauche ich eine neue Einladung: Klick auf „Einladen“, und wähl „Woanders“.' : ''}`,
+    tooFar: {
+      title: 'Du brauchst eine andere Einladung',
+      inList: 'Braucht eine neue Einladung',
+      paste: 'Füge hier die neue Einladung ein',
+      words: (by: string) =>
+        `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Bitte um eine neue, und füge sie unten ein.`,
+      copy: 'Nachricht dafür kopieren',
+      toSend:
+        'Deine Einladung gilt nur in deinem WLAN. Schickst du mir eine neue? Klick in Lockstep auf „Einladen“, und wähl „Woanders“.',
+    },
+    mayClose: {
+      title: 'Du kannst dieses Fenster schließen',
+      words:
+        'Lockstep wartet, solange dein Computer wach ist, und benachrichtigt dich, wenn du dabei bist.',
+    },
+    mayMinimise: {
+      title: 'Lass Lockstep offen',
+      words: 'Du kannst das Fenster minimieren. Lockstep benachrichtigt dich, wenn du dabei bist.',
+    },
+    afterRestart: 'Lockstep mit diesem Computer starten',
+    elseByHand: 'Sonst musst du Lockstep nach einem Neustart wieder öffnen.',
+    cancel: 'Beitritt abbrechen',
+    cancelAndDelete: 'Abbrechen und löschen',
+    welcome: 'Du bist dabei. Willkommen!',
+    early: {
+      title: 'Nachrichten, die rausgehen, sobald du dabei bist',
+      invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
+      waits: 'geht raus, sobald du dabei bist',
+      delete: 'Diese Nachricht löschen',
+    },
+    isIn: 'Du bist dabei! Die Unterhaltung ist da.',
+    goesOn: {
+      title: 'Lockstep wartet weiter auf deine Gruppe',
+      body: 'Es sagt dir, wenn du dabei bist.',
+    },
+    closing: {
+      message: 'Du bist noch nicht in der Gruppe.',
+      detail:
+        'Solange Lockstep geschlossen ist, kann dich niemand hereinlassen. Öffnest du es wieder, dann wartet es von selbst weiter. Was du geschrieben hast, bleibt erhalten.',
+      keepWaiting: 'Weiter warten',
+      close: 'Schließen',
+    },
+    leads: {
+      astray:
+        'Hier führt diese Adresse zu einem anderen Computer als dem der Gruppe. Prüf die Adresse, oder bitte um eine Einladung.',
+      'no-peer':
+        'Die Adresse, die du bekommen hast, führt zu einem anderen Programm. Bitte um eine neue Einladung.',
+      joining:
+        'Auch dort wartet jemand auf die Gruppe. Ihr seid beide dabei, sobald jemand aus der Gruppe Lockstep öffnet.',
+    },
+    yourGroup: 'deine Gruppe',
+    anInvitation: 'eine Einladung',
+  },
+
+  cards: {
+    opening: 'Wird geöffnet …',
+    unreachable: 'Das Fenster konnte nicht gefüllt werden',
+    tryAgain: 'Noch einmal versuchen',
+    broken: {
+      title: 'Das kann nicht angezeigt werden',
+      words: 'Das ist unser Fehler. Nichts ist verloren, und deine Gruppe läuft weiter.',
+      again: 'Noch einmal anzeigen',
+    },
+    brokenRow: 'Das kann nicht angezeigt werden.',
+    away: {
+      title: 'Du bist jetzt weg',
+      words:
+        'Alles bleibt auf diesem Computer. Öffne die Gruppe wieder, und du machst da weiter, wo du aufgehört hast.',
+    },
+    openAgain: 'Wieder öffnen',
+    joinAgain: 'Neu beitreten …',
+    copyDetails: 'Einzelheiten kopieren',
+  },
+
+  endings: {
+    INVITE_USED: {
+      title: 'Die Gruppe hat dich nicht aufgenommen',
+      words:
+        'Andere waren mit derselben Einladung schneller. Bitte um eine neue, und tritt neu bei.',
+      short: 'Die Einladung ist aufgebraucht',
+    },
+    INVITE_EXPIRED: notInvited,
+    INVITE_REVOKED: notInvited,
+    NOT_INVITED: notInvited,
+    CORRUPT: {
+      title: 'Die Unterhaltung auf diesem Computer ist beschädigt',
+      words:
+        'Die anderen haben sie noch ganz. Bitte sie um eine neue Einladung, und sie ist wieder da.',
+      short: 'Die Daten sind beschädigt',
+    },
+    DISK: {
+      title: 'Dieser Computer kann nichts mehr speichern',
+      words:
+        'Schaff Platz auf der Festplatte, und öffne dann die Gruppe wieder. Nichts von dem, was du gesendet hast, ist verloren.',
+      short: 'Die Festplatte nimmt nichts mehr an',
+    },
+    INCOMPLETE: {
+      title: 'Ein Teil von Lockstep lässt sich nicht laden',
+      words:
+        'Er fehlt, oder ein Virenscanner lässt ihn nicht zu. Erlaube ihn dort, oder installiere Lockstep neu, und öffne dann die Gruppe. Linux muss so neu sein wie Debian 12 oder Ubuntu 22.04. Verloren ist nichts.',
+      short: 'Ein Teil von Lockstep fehlt',
+    },
+    gone: {
+      title: 'Die Daten dieser Gruppe sind nicht mehr auf diesem Computer',
+      words:
+        'Jemand hat sie gelöscht oder verschoben, oder ihr Laufwerk ist nicht mehr da. Hol sie zurück, und öffne dann die Gruppe wieder. Sind sie verloren, dann bitte die anderen um eine neue Einladung.',
+      short: 'Ihre Daten sind weg',
+    },
+    DATA_IN_USE: {
+      title: 'Diese Gruppe ist in einem anderen Programm geöffnet',
+      words: 'Schließ sie dort, und öffne sie dann hier.',
+      short: 'In einem anderen Programm geöffnet',
+    },
+    ID_IN_USE: {
+      title: 'Du bist zweimal da',
+      words:
+        'Eine Kopie dieser Gruppe ist auf einem anderen Computer geöffnet. Schließ sie dort, und öffne sie dann hier.',
+      short: 'Auf einem anderen Computer geöffnet',
+    },
+    VERSION: {
+      title: 'Diese Gruppe braucht ein neueres Lockstep',
+      words:
+        'Eine neuere Version hat sie auf diesem Computer schon geöffnet. Aktualisiere Lockstep, und öffne dann die Gruppe wieder.',
+      short: 'Braucht ein neueres Lockstep',
+    },
+    other: {
+      title: 'Diese Gruppe wurde angehalten',
+      words: 'Was gesagt wurde, bleibt auf diesem Computer.',
+      short: 'Nicht geöffnet',
+    },
+  },
+} satisfies typeof texts;

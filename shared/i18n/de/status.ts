@@ -1,0 +1,43 @@
+/** The German twin of en/status.ts. */
+import type { GapCause } from '../../view/gap.ts';
+import type { status as texts } from '../en/status.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { and, count, plural } = grammarOf('de');
+
+const CAUSES: Readonly<Record<GapCause, readonly [one: string, other: string]>> = {
+  message: ['Nachricht in einem anderen Thema', 'Nachrichten in anderen Themen'],
+  reaction: ['Reaktion', 'Reaktionen'],
+  edit: ['Bearbeitung', 'Bearbeitungen'],
+  deletion: ['Löschung', 'Löschungen'],
+  list: ['Schritt in einer Liste', 'Schritte in Listen'],
+  topic: ['Änderung an einem Thema', 'Änderungen an Themen'],
+  invite: ['Änderung an einer Einladung', 'Änderungen an Einladungen'],
+  member: ['Änderung bei einem Mitglied', 'Änderungen bei Mitgliedern'],
+  election: ['Wahl der Leitung', 'Wahlen der Leitung'],
+  voters: ['Änderung der Stimmberechtigten', 'Änderungen der Stimmberechtigten'],
+  features: ['Angabe, was eine App lesen kann', 'Angaben, was eine App lesen kann'],
+  other: ['anderen Eintrag', 'andere Einträge'],
+};
+
+export const status = {
+  status: {
+    title: 'Dieser Computer',
+    you: 'Du',
+    address: 'Adresse',
+    id: (id: number) => `ID ${id}`,
+    online: 'online',
+    away: 'weg',
+    windowTitle: (name: string, role: string) => `${name} · ${role}`,
+    leads: (name: string) => `${name} leitet`,
+    takeover: (who: string | null, time: string | null) =>
+      `${who === null ? 'Du hast eine höhere ID und übernimmst' : `${who} hat eine höhere ID und übernimmt`} die Leitung ${time === null ? 'nach einer Stunde in der Gruppe' : `um ${time}`}.`,
+  },
+
+  gap: {
+    cause: (cause: GapCause, times: number) =>
+      `${count(times)} ${plural(times, { one: CAUSES[cause][0], other: CAUSES[cause][1] })}`,
+    explained: (from: number, to: number, causes: readonly string[]) =>
+      `${from === to ? `#${from} ging` : `#${from} bis #${to} gingen`} an ${and(causes)}.`,
+  },
+} satisfies typeof texts;

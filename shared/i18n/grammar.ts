@@ -1,0 +1,70 @@
+/** What the catalogues build their sentences with: plurals, lists and numbers in the manner of a language. Pure. */
+import { inRegion } from './region.ts';
+import { whenNeeded } from '../lazy.ts';
+
+/** Units of a file's size, the largest first. */
+const UNITS = [
+  ['gigabyte', 1e9],
+  ['megabyte', 1e6],
+  ['kilobyte', 1e3],
+  ['byte', 1],
+] as const;
+
+/** The forms of a plural that a language has; `other` is for all numbers without a form of their own. */
+type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: string };
+
+/** The first number costs 20 ms, which a start should not wait for. So each tool is made when it is first needed. */
+export function grammarOf(locale: string) {
+  const rules = whenNeeded(() => new Intl.PluralRules(locale));
+  const ands = whenNeeded(() => new Intl.ListFormat(locale, { type: 'conjunction' }));
+  const ors = whenNeeded(() => new Intl.ListFormat(locale, { type: 'disjunction' }));
+  const orders = whenNeeded(() => new Intl.Collator(locale, { numeric: true }));
+  /** 12,400 */
+  const count = (value: number): string => numbersIn(inRegion(locale)).format(value);
+  return {
+    count,
+    /** The number, or “1,000+” where nobody has counted on. */
+    countUpTo: (most: number, value: number): string =>
+      value < most ? count(value) : `${count(most)}+`,
+    /** 2.4 MB */
+    fileSize: (bytes: number): string => {
+      const [unit, factor] = UNITS.find(([, least]) => bytes >= least) ?? ['byte', 1];
+      const format = new Intl.NumberFormat(inRegion(locale), {
+        ...{ style: 'unit', unit, unitDisplay: unit === 'byte' ? 'long' : 'short' },
+        maximumFractionDigits: bytes < 1e6 ? 0 : 1,
+      });
+      return format.format(bytes / factor);
+    },
+    /** 4 December 2026 at 18:30 */
+    moment: (time: number): string =>
+      new Intl.DateTimeFormat(inRegion(locale), { dateStyle: 'long', timeStyle: 'short' }).format(
+        time,
+      ),
+    plural: (value: number, forms: Forms): string => forms[rules().select(value)] ?? forms.other,
+    /** Ann, Ben and Chiara */
+    and: (items: readonly string[]): string => ands().format(items),
+    or: (items: readonly string[]): string => ors().format(items),
+    /** For sorting: the order of a telephone book. */
+    compare: (a: string, b: string): number => orders().compare(a, b),
+  };
+}
+
+const numbers = new Map<string, Intl.NumberFormat>();
+
+/** The region may become known later. */
+function numbersIn(locale: string): Intl.NumberFormat {
+  const format = numbers.get(locale) ?? new Intl.NumberFormat(locale);
+  numbers.set(locale, format);
+  return format;
+}
+
+/** A sentence with parts that are more than text, such as a name in bold: it is translated as a whole. */
+export type Sentence<Part> = readonly (string | Part)[];
+
+/** Makes one: sentence`Not signed by ${name}.` */
+export function sentence<Part>(
+  words: TemplateStringsArray,
+  ...parts: readonly (string | Part)[]
+): Sentence<Part> {
+  return words.flatMap((text, index) => [text, ...parts.slice(index, index + 1)]);
+}

@@ -1,0 +1,114 @@
+/**
+ * What the arguments of requests are made of, with their bounds. Some of it is also checked when the app reads what it
+ * has kept. An unknown field is an error: nothing rides along.
+ */
+import * as v from 'valibot';
+import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
+import { MEDIA, PIXELS_MAX, PREVIEW_BYTES_MAX } from '../record/attachment.ts';
+import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
+import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
+import { FILE_ROOMS, TEXT_SIZES } from './contract.ts';
+
+/**
+ * Longest text of a message or draft, in UTF-16 units. Four times what the node accepts, so that a text
+ * that is merely too long gets the node's own TOO_LONG answer; beyond it the request is refused.
+ */
+export const TEXT_LENGTH_MAX = 256 * 1024;
+
+/** Longest one-line value: names, hosts, keys, folders. */
+export const LINE_LENGTH_MAX = 4096;
+
+/** Longest invite, link or copied text; an invite lists a group's addresses. */
+const LINK_LENGTH_MAX = 16 * 1024;
+
+export const line = v.pipe(v.string(), v.maxLength(LINE_LENGTH_MAX));
+export const link = v.pipe(v.string(), v.maxLength(LINK_LENGTH_MAX));
+export const text = v.pipe(v.string(), v.maxLength(TEXT_LENGTH_MAX));
+
+export function integer(min: number, max: number) {
+  return v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
+}
+
+/** Places, numbers of entries, and whatever else counts from one. */
+export const place = integer(1, Number.MAX_SAFE_INTEGER);
+
+/** Bytes that cross the bridge in one piece. */
+export function bytes(max: number) {
+  return v.pipe(v.instance<typeof Uint8Array<ArrayBufferLike>>(Uint8Array), v.maxLength(max));
+}
+
+export function listOf<Item extends v.GenericSchema>(item: Item, max: number) {
+  return v.pipe(v.array(item), v.maxLength(max), v.readonly());
+}
+
+export const identity = {
+  id: v.nullable(integer(1, PEER_ID_MAX)),
+  name: line,
+  host: line,
+  port: integer(0, 65_535),
+};
+
+/** The name of a group's data folder becomes a part of paths: nothing in it may lead elsewhere. */
+export const group = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
+
+/** The id of a message. */
+export const message = v.pipe(v.string(), v.regex(MESSAGE_ID));
+
+export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
+
+/** The number of an option in a list. */
+export const option = integer(1, OPTIONS_MAX);
+
+export const newOption = { label: line, seats: integer(0, SEATS_MAX) };
+
+/** A member's, or an invite's. */
+export const key = v.pipe(v.string(), v.regex(PEER_KEY));
+
+/** What this user says of a file, beside its bytes. */
+export const fileFacts = {
+  name: line,
+  media: v.picklist(MEDIA),
+  /** Pixels as the picture is shown; 0 where that is not known. */
+  width: integer(0, PIXELS_MAX),
+  height: integer(0, PIXELS_MAX),
+  preview: bytes(PREVIEW_BYTES_MAX),
+};
+
+export const linkPreview = v.strictObject({
+  address: line,
+  title: line,
+  site: line,
+  picture: bytes(PREVIEW_BYTES_MAX),
+});
+
+export const aim = v.variant('kind', [
+  v.strictObject({ kind: v.literal('reply'), message }),
+  v.strictObject({ kind: v.literal('edit'), message, text, typed: text }),
+]);
+
+export const announced = v.picklist(['off', 'calls', 'all']);
+
+export const friends = v.picklist(['here', 'elsewhere']);
+
+export const settings = v.strictObject({
+  language: v.picklist(LANGUAGE_CHOICES),
+  theme: v.picklist(['system', 'light', 'dark']),
+  statusPanel: v.boolean(),
+  protocol: v.boolean(),
+  notifications: announced,
+  previews: v.boolean(),
+  showWriting: v.boolean(),
+  showReading: v.boolean(),
+  shareProtocol: v.boolean(),
+  nearby: v.boolean(),
+  spelling: v.boolean(),
+  /** Settings that an earlier version has written don't have it. */
+  linkPreviews: v.optional(v.boolean(), false),
+  keepRunning: v.boolean(),
+  startAtLogin: v.boolean(),
+  // Older versions did not write it.
+  alwaysOn: v.optional(v.nullable(v.boolean()), null),
+  textSize: v.picklist(TEXT_SIZES),
+  // Older versions did not write it.
+  fileRoom: v.optional(v.picklist(FILE_ROOMS), 10),
+});

@@ -1,0 +1,34 @@
+/** Letters as everybody can type them. */
+import { expect, test } from 'vitest';
+import { plainLetters } from './fold-case.ts';
+
+test.each([
+  ['Turkish', 'İrem ISPARTA ışık', 'irem isparta isik'],
+  ['German', 'Größe GROSSE große', 'grosse grosse grosse'],
+  ['Polish', 'Łódź żółw', 'lodz zolw'],
+  ['Danish', 'Søren Ærø', 'soren aero'],
+  ['Greek', 'ΟΔΥΣΣΕΎΣ Οδυσσεύς', 'οδυσσευσ οδυσσευσ'],
+  ['Ukrainian', 'Ґанок їжак', 'ганок іжак'],
+  ['Hebrew', 'שָׁלוֹם', 'שלום'],
+  ['Arabic', 'سَارَة الســلام', 'سارة السلام'],
+  ['Vietnamese', 'Đặng Nguyễn', 'dang nguyen'],
+  ['letters of full width', 'Ａｄａ', 'ada'],
+  ['letters made for formulas', '𝐀𝐝𝐚 ℌ', 'ada h'],
+  ['a soft hyphen', 'Donau\u00addampf', 'donaudampf'],
+])('%s', (_language, written, plain) => {
+  expect(plainLetters(written)).toBe(plain);
+});
+
+test.each([
+  ['Japanese', 'パパ', 'ハハ'],
+  ['Japanese', 'がき', 'かき'],
+  ['Hindi', 'दिन', 'दीन'],
+  ['Thai', 'ป่า', 'ป้า'],
+  ['Korean', '강', '가'],
+])('%s: %s is not %s', (_language, one, other) => {
+  expect(plainLetters(one)).not.toBe(plainLetters(other));
+});
+
+test('whatever the accents are made of', () => {
+  expect(plainLetters('e\u0301')).toBe(plainLetters('é'));
+});

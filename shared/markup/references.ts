@@ -1,0 +1,51 @@
+/** Names behind an `@` and numbers of messages in a text that has been read: parts of their own, but not in code. Pure. */
+import type { Mention } from '../model.ts';
+import type { TextNode } from './text-node.ts';
+import { BEGINNING, endBehind } from './word-boundaries.ts';
+
+const NUMBER = String.raw`#([1-9]\d{0,14})${endBehind('0')}`;
+
+const NUMBERS = new RegExp(`${BEGINNING}${NUMBER}`, 'gu');
+
+/** The nodes with what they refer to. Who quotes a name calls nobody. */
+export function withReferences(
+  nodes: readonly TextNode[],
+  mentions: readonly Mention[],
+): readonly TextNode[] {
+  const all = mentions.length === 0 ? NUMBERS : patternFor(mentions);
+  const splitAll = (some: readonly TextNode[], pattern: RegExp): readonly TextNode[] =>
+    some.flatMap((node) => {
+      if (typeof node === 'string') return splitText(node, pattern, mentions);
+      if (node.tag === 'a' || node.tag === 'code' || node.tag === 'pre') return [node];
+      const inside = node.tag === 'blockquote' ? NUMBERS : pattern;
+      return [{ ...node, children: splitAll(node.children, inside) }];
+    });
+  return splitAll(nodes, all);
+}
+
+/** The longest name first: Ben Okafor is not Ben. */
+function patternFor(mentions: readonly Mention[]): RegExp {
+  const names = mentions
+    .map(({ name }) => name)
+    .toSorted((a, b) => b.length - a.length)
+    .map((name) => name.replaceAll(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`) + endBehind(name));
+  return new RegExp(`${BEGINNING}(?:${NUMBER}|@(${names.join('|')}))`, 'gu');
+}
+
+function splitText(
+  text: string,
+  pattern: RegExp,
+  mentions: readonly Mention[],
+): readonly TextNode[] {
+  const nodes: TextNode[] = [];
+  let at = 0;
+  for (const { 0: found, 1: number, 2: name, index } of text.matchAll(pattern)) {
+    if (index > at) nodes.push(text.slice(at, index));
+    at = index + found.length;
+    const mention = mentions.find((one) => one.name === name);
+    if (mention === undefined)
+      nodes.push({ tag: 'number', children: [found], seq: Number(number) });
+    else nodes.push({ tag: 'mention', children: [found], who: mention.who });
+  }
+  return at === 0 ? [text] : [...nodes, ...(at < text.length ? [text.slice(at)] : [])];
+}

@@ -1,0 +1,37 @@
+/** Long texts end between two letters as readers see them, in every script. */
+import { expect, test } from 'vitest';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { fitBytes, fitLength } from './truncate.ts';
+
+const LETTERS = [
+  ['Latin', 'a'],
+  ['an accent of its own', 'e\u0301'],
+  ['Arabic with a vowel sign', 'بِ'],
+  ['Hebrew with points', 'שָׁ'],
+  ['Hindi', 'नि'],
+  ['Thai', 'ที่'],
+  ['Chinese beyond the first plane', '𠮷'],
+  ['Japanese with its mark apart', 'は\u309a'],
+  ['Korean in parts', '한'.normalize('NFD')],
+  ['an emoji', '🎉'],
+  ['a flag', '🇩🇰'],
+  ['a family', '👨‍👩‍👧‍👦'],
+  ['a skin colour', '👍🏽'],
+] as const;
+
+test.each(LETTERS)('%s is never cut in half', (_, letter) => {
+  const text = letter.repeat(9);
+  for (let room = 0; room <= text.length; room += 1) {
+    const whole = Math.floor(room / letter.length);
+    expect(fitLength(text, room)).toBe(letter.repeat(whole));
+  }
+  const bytes = encodeUtf8(letter).length;
+  for (let room = 0; room <= 9 * bytes; room += 1) {
+    expect(fitBytes(text, room)).toBe(letter.repeat(Math.floor(room / bytes)));
+  }
+});
+
+test('a text that has room stays as it is', () => {
+  expect(fitLength('two\nlines ', 10)).toBe('two\nlines ');
+  expect(fitBytes('für', 4)).toBe('für');
+});

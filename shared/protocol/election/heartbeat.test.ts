@@ -1,0 +1,104 @@
+/** How often heartbeats leave: quieter between followers of a large group, as fast as whoever is asked. */
+import { expect, test } from 'vitest';
+import { defaultConfig, type ProtocolConfig } from '../config.ts';
+import { Stage } from '../../sim/scripted.ts';
+import type { Heartbeat } from '../messages.ts';
+import type { Entry } from '../types.ts';
+
+const { heartbeatMs, largeGroup, quietFactor } = defaultConfig;
+
+/** No group is quiet yet. */
+const busy: Partial<ProtocolConfig> = { quietAfterMs: 60_000 };
+
+/** A group of `size` in which the highest leads; peer 1 has its own rhythm. */
+function group(size: number, ownMs = heartbeatMs, change = busy): Stage {
+  const stage = new Stage();
+  stage.transcript.level = 'none';
+  const config = { ...stage.config, ...change };
+  stage.config = config;
+  stage.found(size);
+  for (let id = 1; id < size; id++) {
+    stage.config = { ...config, heartbeatMs: id === 1 ? ownMs : heartbeatMs };
+    stage.startPeer(id);
+  }
+  stage.run(10_000);
+  expect(stage.replica(size).inspect().lists.at(-1)?.voters).toHaveLength(size);
+  expect(stage.replica(size).inspect().leading).not.toBeNull();
+  return stage;
+}
+
+/** The mean time between heartbeats from one peer to another, milliseconds. */
+function interval(stage: Stage, from: number, to: number): number {
+  stage.transcript.level = 'all';
+  stage.transcript.takeLines();
+  stage.run(10_000);
+  const heartbeats = stage.transcript
+    .takeLines()
+    .filter((l) => l.startsWith(`${from}>${to} heartbeat`));
+  return Math.round(10_000 / heartbeats.length);
+}
+
+const quietMs = heartbeatMs * quietFactor;
+
+test.each<[string, number, readonly [from: number, to: number], number]>([
+  ['of a small group, to one below', largeGroup - 1, [3, 2], heartbeatMs],
+  ['of a large group, to one below', largeGroup, [3, 2], quietMs],
+  ['of a large group, to one above', largeGroup, [2, 3], quietMs],
+  ['of a large group, to the leader', largeGroup, [2, largeGroup], heartbeatMs],
+])('a follower %s', (_what, size, [from, to], expected) => {
+  expect(interval(group(size), from, to)).toBe(expected);
+});
+
+test('the leader of a large group is never quiet', () => {
+  expect(interval(group(largeGroup), largeGroup, 2)).toBe(heartbeatMs);
+});
+
+test.each([
+  ['a faster rhythm is answered in it', 3, 100, 100],
+  ['a faster rhythm is answered in it by the leader of a large group', largeGroup, 100, 100],
+  ['a slower rhythm is not followed', 3, 1_000, heartbeatMs],
+])('%s', (_what, size, ownMs, expected) => {
+  expect(interval(group(size, ownMs), size, 1)).toBe(expected);
+});
+
+test('nobody is in a hurry in a quiet group, whatever the rhythm of this peer', () => {
+  const stage = group(3, 100, {});
+  stage.run(5_000);
+  expect(interval(stage, 3, 2)).toBe(quietMs);
+  expect(interval(stage, 2, 3)).toBe(quietMs);
+  expect(interval(stage, 3, 1)).toBe(quietMs);
+  expect(interval(stage, 1, 3)).toBe(100 * quietFactor);
+});
+
+test('when a quiet group wakes, a wrong round trip keeps nobody alive', () => {
+  const stage = group(3, heartbeatMs, {});
+  stage.run(20_000);
+  const { entryAt, last } = stage.replica(1).inspect();
+  const message: Heartbeat = {
+    kind: 'heartbeat',
+    leader: 3,
+    established: true,
+    epoch: last.epoch,
+    run: null,
+    last,
+    mark: last.seq,
+    markHash: (entryAt(last.seq) as Entry).hash,
+    hears: [2, 3],
+    knowsYou: true,
+    synchronising: null,
+    leaving: false,
+    stamp: 0,
+    intervalMs: quietMs,
+    // As if it were the answer to a heartbeat of long ago.
+    echo: { stamp: -1e9, heldMs: 0 },
+  };
+  stage.input(stage.host(2), { kind: 'message', from: 1, message });
+  stage.crash(stage.host(1), { power: true, survivors: 0 });
+  stage.send(2, 'm1', 0);
+  stage.run(5_000);
+  const first = stage
+    .replica(2)
+    .status()
+    .peers.find(({ id }) => id === 1);
+  expect(first?.suspected).toBe(true);
+});

@@ -1,0 +1,188 @@
+/**
+ * Heartbeats: what they say, how often they leave, and what is learnt from one that arrives. Links
+ * between followers of a large group are quieter, because n² links at full rate would be a good part of
+ * a core. A change of role leaves at once (transitions.ts).
+ */
+import { assertNever, must } from '../../assert.ts';
+import { HEARTBEAT_MS_MIN } from '../config.ts';
+import { counts, knows, withoutClaims } from '../trust.ts';
+import { followEstablished, followMark } from '../replication/follower.ts';
+import type { Heartbeat } from '../messages.ts';
+import { noteStatusChange, send } from '../output.ts';
+import type { PeerState } from '../peers.ts';
+import { hearOfNumber } from './promise.ts';
+import { considerProvisional } from './provisional.ts';
+import type { Following } from '../roles.ts';
+import { isQuiet, noteBusy } from './idle.ts';
+import { probe } from '../replication/sequencer.ts';
+import { waitNoLonger, waitOnForWinner } from './candidacy.ts';
+import { type State, isListed, leaderThrough, newestList } from '../state.ts';
+import { offerRun } from '../replication/submission.ts';
+import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
+import { type PeerId, type Position, compareEpochs } from '../types.ts';
+
+/** The part of a heartbeat that is the same for everybody. */
+type Common = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
+
+/** Sends the heartbeats that are due. */
+export function sendHeartbeats(s: State): void {
+  let common: Common | null = null;
+  for (const peer of s.peers.values()) {
+    if (!peer.linked || s.now < peer.nextHeartbeatAt) continue;
+    common ??= describeSelf(s);
+    const intervalMs = intervalTo(s, peer);
+    peer.nextHeartbeatAt = nextBeat(s, intervalMs);
+    const echo =
+      peer.heartbeat === null
+        ? null
+        : { stamp: peer.heartbeat.stamp, heldMs: s.now - peer.heartbeatAt };
+    send(s, peer.id, { ...common, knowsYou: knows(s, peer), intervalMs, echo });
+    if (s.role.kind === 'leading') probeIfSilent(s, peer);
+  }
+}
+
+/**
+ * Heartbeats of quiet groups leave when the clock shows a whole interval. So an app in many groups wakes up once for all of
+ * them.
+ */
+function nextBeat(s: State, intervalMs: number): number {
+  const next = s.now + intervalMs;
+  return isQuiet(s) ? next - (next % intervalMs) : next;
+}
+
+/** A follower that acknowledged nothing new for an interval is asked where it stands. */
+function probeIfSilent(s: State, peer: PeerState): void {
+  if (s.role.kind !== 'leading') return;
+  const progress = s.role.progress.get(peer.id);
+  if (progress === undefined) return;
+  if (progress.matched === peer.matchedBefore) probe(s, s.role, peer.id);
+  peer.matchedBefore = progress.matched;
+}
+
+function intervalTo(s: State, peer: PeerState): number {
+  // If a peer sends heartbeats faster than we do, we answer at its pace, so that it does not suspect us.
+  const theirs = Math.max(peer.heartbeat?.intervalMs ?? Infinity, HEARTBEAT_MS_MIN);
+  const heartbeatMs = Math.min(s.config.heartbeatMs, theirs);
+  return isQuiet(s) || isFarFrom(s, peer) ? heartbeatMs * s.config.quietFactor : heartbeatMs;
+}
+
+/** Both follow, and the group is large. */
+function isFarFrom(s: State, { id }: PeerState): boolean {
+  const size = newestList(s)?.voters.length ?? 0;
+  return size >= s.config.largeGroup && s.role.kind === 'following' && id < s.role.leader;
+}
+
+function describeSelf(s: State): Common {
+  const { role, log } = s;
+  const hears: PeerId[] = [];
+  // A peer that has stopped takes no part: it is connected to nobody, and nobody counts on it.
+  if (!s.stopped) for (const peer of s.peers.values()) if (!peer.suspected) hears.push(peer.id);
+  hears.sort((a, b) => a - b);
+  const { epoch, seq } = log.last;
+  return {
+    kind: 'heartbeat',
+    leader: leaderOf(s),
+    // At second hand it is not said: two peers could keep a dead leader alive for each other.
+    established: role.kind === 'leading' || (role.kind === 'following' && role.via === null),
+    epoch: s.epoch,
+    run: 'run' in role ? role.run : null,
+    last: { epoch, seq },
+    mark: s.mark,
+    markHash: must(log.hashAt(s.mark), 'the hash at the mark stays in memory'),
+    hears,
+    synchronising: s.attempt?.kind === 'synchronising' ? seq : null,
+    leaving: s.membership.leaving,
+    stamp: s.now,
+  };
+}
+
+/** The leader that this peer follows, or this peer itself if it leads; null while it knows no leader. */
+export function leaderOf(s: State): PeerId | null {
+  const { role } = s;
+  switch (role.kind) {
+    case 'leaderless':
+      return null;
+    case 'following':
+    case 'following-provisionally':
+      return role.leader;
+    case 'leading':
+    case 'leading-provisionally':
+      return s.self.id;
+    default:
+      return assertNever(role, 'role');
+  }
+}
+
+/** A heartbeat arrived. */
+export function onHeartbeat(s: State, peer: PeerState, told: Heartbeat): void {
+  const wasHearing = peer.hearsUs;
+  const isBelieved = counts(s, peer);
+  const heartbeat = isBelieved ? told : withoutClaims(told);
+  // It was quiet and is not any more (E15).
+  if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteBusy(s);
+  // It waits for the answer to its goodbye (E18).
+  if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
+  peer.heartbeat = heartbeat;
+  peer.heartbeatAt = s.now;
+  peer.mark = Math.max(peer.mark, heartbeat.mark);
+  hearOfNumber(s, heartbeat.epoch.number);
+  peer.hearsUs = heartbeat.hears.includes(s.self.id);
+  if (wasHearing !== peer.hearsUs) noteStatusChange(s);
+  peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
+  if (heartbeat.echo !== null) {
+    peer.rttMs = Math.max(0, s.now - heartbeat.echo.stamp - heartbeat.echo.heldMs);
+  }
+  if (s.stopped || peer.diverged) return;
+  learnLeader(s, peer, heartbeat);
+  offerRun(s, peer);
+  waitOnForWinner(s, peer.id, heartbeat);
+  if (isBelieved) followMark(s, peer, heartbeat);
+}
+
+function learnLeader(s: State, peer: PeerState, heartbeat: Heartbeat): void {
+  const { role } = s;
+  const { leader, established, run } = heartbeat;
+  if (leader === peer.id && established) {
+    // A repeated BEHIND is allowed once per heartbeat of the leader: the first may have been lost.
+    const following = followEstablished(s, peer.id, heartbeat.epoch);
+    if (following === null) return;
+    following.behind = false;
+    matchEnd(s, following, heartbeat.last);
+    return;
+  }
+  if (leader === peer.id && run !== null) considerProvisional(s, peer.id, run);
+  const followed = role.kind === 'following' || role.kind === 'following-provisionally';
+  if (followed && role === s.role && role.leader === peer.id && leader !== peer.id) {
+    becomeLeaderless(s);
+    return;
+  }
+  maybeFollowThrough(s, peer);
+  if (role.kind !== 'following' || role !== s.role || role.via !== peer.id) return;
+  if (leader !== role.leader || !established) {
+    // The relay lost that leader: look again at once.
+    waitNoLonger(s);
+    becomeLeaderless(s);
+  }
+}
+
+/**
+ * A peer that is not listed never stands, so nobody refuses it and names the leader; it follows at second
+ * hand whomever its peers follow, or its messages would wait for a direct link.
+ */
+function maybeFollowThrough(s: State, peer: PeerState): void {
+  const relayed = leaderThrough(s, peer);
+  if (relayed === null || !peer.connected || isListed(s)) return;
+  if (s.role.kind === 'following' || s.role.kind === 'leading') return;
+  becomeFollowing(s, relayed);
+}
+
+/**
+ * A follower that holds the leader's last entry holds its whole log (log matching, Raft §3.5). An idle leader sends
+ * no entries, so only this tells a follower that came back that it lacks nothing.
+ */
+function matchEnd(s: State, role: Following, last: Position): void {
+  const own = s.log.epochAt(last.seq);
+  if (own !== undefined && compareEpochs(own, last.epoch) === 0) {
+    role.matched = Math.max(role.matched, last.seq);
+  }
+}

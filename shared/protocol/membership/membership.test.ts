@@ -1,0 +1,97 @@
+/** Entry 1 of a new group, and the most members that one has. What else membership does is told by scripts. */
+import { expect, test } from 'vitest';
+import { VOTERS_MAX } from '../../model.ts';
+import { decodeVoters } from '../wire/codec.ts';
+import { defaultConfig } from '../config.ts';
+import { onLinkUp } from './connections.ts';
+import {
+  canDecideWithout,
+  foundGroup,
+  maybeChangeMembers,
+  onFormer,
+  onJoin,
+  onLeave,
+} from './membership.ts';
+import type { PeerState } from '../peers.ts';
+import type { Leading } from '../roles.ts';
+import { onAck } from '../replication/sequencer.ts';
+import { State, newestList } from '../state.ts';
+import {
+  chain,
+  durable,
+  epoch,
+  hashZero,
+  idOf,
+  keyOf,
+  memberOf,
+  readableHash,
+} from '../testing/entries.ts';
+import { becomeLeading } from '../transitions.ts';
+
+test('a founder writes a list of itself behind hash 0, below every epoch that can be led', () => {
+  const options = { id: idOf(1), sentAt: 5, chainHash: readableHash, groupHash: hashZero };
+  const entry = foundGroup(memberOf(3), options);
+  expect(entry).toMatchObject({
+    seq: 1,
+    kind: 'voters',
+    epoch: { number: 0, leader: 3 },
+    id: idOf(1),
+    author: keyOf(3),
+    after: null,
+    sentAt: 5,
+  });
+  expect(decodeVoters(entry.body)).toEqual({ ok: true, value: [memberOf(3)] });
+  expect(entry.hash).toEqual(readableHash(hashZero, entry));
+});
+
+test('two groups never share a prefix', () => {
+  const found = (groupHash: Uint8Array): Uint8Array =>
+    foundGroup(memberOf(1), { id: idOf(1), sentAt: 5, chainHash: readableHash, groupHash }).hash;
+  expect(found(new Uint8Array([1]))).not.toEqual(found(new Uint8Array([2])));
+});
+
+test('enough voters are left by the lists that count, and those who have left for good are no voters', () => {
+  const groupOf = (mark: number): State =>
+    new State({
+      self: memberOf(2),
+      nonce: 1,
+      seed: 1,
+      config: defaultConfig,
+      chainHash: readableHash,
+      durable: durable(chain(epoch(1, 2), [[1], [1, 2, 3]]), mark),
+    });
+  expect(canDecideWithout(groupOf(1), keyOf(1))).toBe(false);
+  const s = groupOf(2);
+  expect(canDecideWithout(s, keyOf(1))).toBe(true);
+  onFormer(s, new Set([keyOf(3)]));
+  expect(canDecideWithout(s, keyOf(1))).toBe(false);
+});
+
+test('who comes to a full group waits until somebody leaves it', () => {
+  const ids = Array.from({ length: VOTERS_MAX }, (_, i) => i + 1);
+  const newcomer = VOTERS_MAX + 1;
+  const self = VOTERS_MAX;
+  const s = new State({
+    self: memberOf(self),
+    nonce: 1,
+    seed: 1,
+    config: defaultConfig,
+    chainHash: readableHash,
+    durable: durable(chain(epoch(1, self), [ids, 'leader']), 2),
+  });
+  becomeLeading(s, s.promised);
+  const role = s.role as Leading;
+  // Everybody is connected and holds the whole log: the list is full, and nothing else is in the way.
+  for (const id of [...ids, newcomer].filter((one) => one !== self)) {
+    onLinkUp(s, { ...memberOf(id), promised: s.promised, nonce: id });
+    onAck(s, role, id, { kind: 'ack', epoch: role.epoch, seq: s.log.last.seq });
+  }
+  const peerOf = (id: number): PeerState => s.peers.get(id) as PeerState;
+  const listed = (): readonly number[] => (newestList(s)?.voters ?? []).map(({ id }) => id);
+  onJoin(s, peerOf(newcomer), { kind: 'join', member: memberOf(newcomer) });
+  maybeChangeMembers(s, role);
+  expect(listed()).toEqual(ids);
+  onLeave(s, peerOf(1));
+  maybeChangeMembers(s, role);
+  expect(listed()).toEqual([...ids.slice(1), newcomer]);
+});

@@ -1,0 +1,36 @@
+/**
+ * Catch-up over a slow path: a batch takes longer than the peer first waits for it.
+ */
+import { expect, test } from 'vitest';
+import { defaultConfig } from '../config.ts';
+import { Stage } from '../../sim/scripted.ts';
+
+/** Delivers each frame from a source to peer 2 after `ms`, one after the other, until peer 2 has `seq`. */
+function trickle(stage: Stage, ms: number, seq: number): number {
+  const entries = { kind: 'entries', from: 1, to: 2 } as const;
+  let arrives = Infinity;
+  const begun = stage.now;
+  while (stage.replica(2).inspect().mark < seq && stage.now < begun + 300_000) {
+    stage.run(10);
+    if (stage.held.length > 0 && arrives === Infinity) arrives = stage.now + ms;
+    if (stage.now < arrives) continue;
+    for (const frame of stage.takeHeld(entries, 1)) stage.arriveHeld(frame);
+    arrives = Infinity;
+  }
+  return stage.now - begun;
+}
+
+test('a joiner gets through though each batch takes twice as long as it is first waited for', () => {
+  const stage = new Stage();
+  stage.transcript.level = 'none';
+  stage.config = { ...defaultConfig, tailEntries: 16, batchEntries: 16 };
+  stage.found(1);
+  stage.run(1_000);
+  for (let i = 0; i < 160; i++) stage.send(1, `m${i}`, 10);
+  stage.run(1_000);
+  const batches = stage.replica(1).inspect().mark / 16;
+  stage.addRule('hold', { kind: 'entries', from: 1, to: 2 });
+  stage.startPeer(2);
+  const ms = 2 * defaultConfig.syncMs;
+  expect(trickle(stage, ms, 160)).toBeLessThan((batches + 5) * ms);
+});

@@ -1,0 +1,333 @@
+/**
+ * Catch-up: a peer fetches final entries that it missed, from any peer that has them, and asks followers before the
+ * leader. It also serves such requests, from memory or from the stored log. Batches are bounded. The peer asks for
+ * the next one only while few writes wait for the disk (back-pressure), and checks every batch against the hash chain
+ * before it keeps it. A synchronising winner (election.ts) uses the same frames.
+ */
+import { must } from '../../assert.ts';
+import { adopt, stands } from './append.ts';
+import { counts } from '../trust.ts';
+import { moveMark } from './commit.ts';
+import { onDiverged } from './divergence.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
+import type { Entries, Fetch } from '../messages.ts';
+import { emit, nextRequest, read, send } from '../output.ts';
+import type { Following } from '../roles.ts';
+import { type State, doubled } from '../state.ts';
+import { admitHeldFor } from './submission.ts';
+import { becomeLeaderless } from '../transitions.ts';
+import {
+  EPOCH_ZERO,
+  type Entry,
+  type Epoch,
+  type PeerId,
+  type Position,
+  type Seq,
+  compareEpochs,
+  comparePositions,
+} from '../types.ts';
+
+/** Writes that may wait for the disk before the next batch is asked for. */
+const WRITES_IN_FLIGHT_MAX = 4;
+
+/** Final entries that are being fetched from a peer. */
+interface Fetching {
+  readonly from: PeerId;
+  /** Number of the FETCH that waits for its answer; 0 while the disk has to keep up first. */
+  readonly request: number;
+  readonly target: Seq;
+  readonly deadline: number;
+}
+
+/** A FETCH of another peer that waits for the disk. */
+interface Serving {
+  readonly to: PeerId;
+  readonly request: number;
+  readonly after: Position;
+  /** As in the FETCH. */
+  readonly epoch: Epoch | null;
+  /** Last seq that may be given. */
+  readonly limit: Seq;
+  /** The mark when it was asked for. What is read then may be cut before the answer leaves. */
+  readonly mark: Seq;
+}
+
+/** What is fetched, and what others fetch here. Only this file changes it. */
+export interface CatchUp {
+  /** Null while this peer does not catch up. */
+  fetching: Fetching | null;
+  /** Batches of the present catch-up that came too late, or not at all. */
+  timeouts: number;
+  /** The source that was of no use last: it has not answered, or with nothing that this peer could keep. */
+  useless: PeerId | null;
+  /** The last FETCH of each peer that has no answer yet: nobody is served two at a time. */
+  readonly asked: Map<PeerId, Fetch>;
+  /** What others wait for, by the number of the question to the disk. */
+  readonly serving: Map<number, Serving>;
+}
+
+/** Starts to catch up to `target`, unless that is under way already. */
+export function startCatchUp(s: State, target: Seq): void {
+  if (s.catchUp.fetching !== null || target <= s.mark || s.stopped) return;
+  if (s.attempt?.kind === 'synchronising') return;
+  const from = pickSource(s, target);
+  if (from !== null) fetchFrom(s, from, target);
+}
+
+/**
+ * A peer whose mark is above ours: a follower if there is one, else the leader; not always the same. One that was of no
+ * use is asked again only if there is nobody else.
+ */
+function pickSource(s: State, target: Seq): PeerId | null {
+  const above = [...s.peers.values()].filter(
+    (peer) => peer.reachable && peer.mark > s.mark && counts(s, peer),
+  );
+  const others = above.filter(({ id }) => id !== s.catchUp.useless);
+  const able = others.length > 0 ? others : above;
+  const leader = s.role.kind === 'following' ? s.role.leader : null;
+  const followers = able.filter(
+    (peer) => peer.id !== leader && peer.mark >= target - s.config.caughtUpEntries,
+  );
+  if (followers.length > 0) return s.random.pick(followers).id;
+  const any = able.find((peer) => peer.id === leader) ?? able[0];
+  if (any !== undefined) return any.id;
+  return leader !== null && s.peers.get(leader)?.reachable === true ? leader : null;
+}
+
+function fetchFrom(s: State, from: PeerId, target: Seq): void {
+  const request = nextRequest(s);
+  (s.catchUp as CatchUp).fetching = { from, request, target, deadline: deadline(s) };
+  const after = must(s.log.positionAt(s.mark), 'the place of the mark stays in memory');
+  send(s, from, { kind: 'fetch', request, after, epoch: null });
+}
+
+/** After a batch that came too late this peer waits longer for the next one: the path may just be that slow. */
+function deadline(s: State): number {
+  return s.now + doubled(s.config.syncMs, s.catchUp.timeouts);
+}
+
+/** Gives up on a source that does not answer, and tries another. */
+export function checkCatchUp(s: State): void {
+  const catchUp = s.catchUp as CatchUp;
+  const { fetching } = catchUp;
+  if (fetching === null) return;
+  const source = s.peers.get(fetching.from);
+  if (s.now < fetching.deadline && source?.reachable === true) return;
+  if (source?.reachable === true) catchUp.timeouts++;
+  catchUp.useless = fetching.from;
+  stopCatchUp(s);
+  startCatchUp(s, fetching.target);
+}
+
+/** Fetches no more final entries: they have come, or come by another way. */
+export function stopCatchUp(s: State): void {
+  (s.catchUp as CatchUp).fetching = null;
+}
+
+/**
+ * FETCH: it is answered once this batch of inputs is dealt with. If the same peer asks again before that, only the
+ * newer one counts.
+ */
+export function onFetch(s: State, from: PeerId, fetch: Fetch): void {
+  (s.catchUp as CatchUp).asked.set(from, fetch);
+}
+
+/** Answers every waiting FETCH, except where the disk is being read for that peer already. */
+export function serveFetches(s: State): void {
+  const { asked, serving } = s.catchUp as CatchUp;
+  if (asked.size === 0) return;
+  for (const [from, fetch] of asked) {
+    const reading = [...serving].find(([, { to }]) => to === from);
+    if (reading === undefined) {
+      asked.delete(from);
+      serve(s, from, fetch);
+    } else if (isRepeated(reading[1], fetch)) {
+      // It has asked again, because the first answer takes long. What is being read answers both.
+      asked.delete(from);
+      serving.set(reading[0], { ...reading[1], request: fetch.request });
+    }
+  }
+}
+
+function isRepeated({ after, epoch }: Serving, fetch: Fetch): boolean {
+  const isSameEpoch = compareEpochs(epoch ?? EPOCH_ZERO, fetch.epoch ?? EPOCH_ZERO) === 0;
+  return isSameEpoch && comparePositions(after, fetch.after) === 0;
+}
+
+/** Serves final entries to anybody, the whole log to a winner that this peer promised. */
+function serve(s: State, from: PeerId, fetch: Fetch): void {
+  // This peer's history differs from the group's: it hands on none of it.
+  if (s.stopped) return;
+  const { after, epoch } = fetch;
+  const whole = epoch !== null;
+  if (whole && compareEpochs(epoch, s.promised) !== 0) return refuseFetch(s, from, fetch);
+  const limit = whole ? s.log.last.seq : s.mark;
+  const own = s.log.epochAt(after.seq);
+  const older = after.seq < s.log.first - 1;
+  if (
+    after.seq > limit ||
+    (!older && (own === undefined || compareEpochs(own, after.epoch) !== 0))
+  ) {
+    return refuseFetch(s, from, fetch);
+  }
+  const serving: Serving = { to: from, request: fetch.request, after, epoch, limit, mark: s.mark };
+  if (!older) {
+    sendEntries(s, serving, batchAfter(s, after.seq, limit));
+    return;
+  }
+  const request = nextRequest(s);
+  (s.catchUp as CatchUp).serving.set(request, serving);
+  read(s, {
+    kind: 'read-entries',
+    request,
+    // The entry at `after` is read too: whether it matches is not known from memory.
+    from: Math.max(1, after.seq),
+    to: Math.min(limit, after.seq + s.config.batchEntries),
+    bytesMax: s.config.batchBytes,
+  });
+}
+
+function refuseFetch(
+  s: State,
+  to: PeerId,
+  { request, after }: Pick<Fetch, 'request' | 'after'>,
+): void {
+  send(s, to, {
+    kind: 'entries',
+    request,
+    matched: false,
+    prev: after,
+    entries: [],
+    mark: s.mark,
+  });
+}
+
+function batchAfter(s: State, after: Seq, limit: Seq): readonly Entry[] {
+  const { log, config } = s;
+  let end = after;
+  let bytes = 0;
+  while (end < limit && end - after < config.batchEntries) {
+    bytes += framedBytes(must(log.at(end + 1), 'the batch lies in memory').body);
+    if (bytes > config.batchBytes && end > after) break;
+    end++;
+  }
+  return end === after ? [] : log.slice(after + 1, end);
+}
+
+/** The stored log has answered a read for somebody's FETCH. */
+export function onEntriesRead(s: State, request: number, entries: readonly Entry[]): void {
+  const waiting = (s.catchUp as CatchUp).serving;
+  const serving = waiting.get(request);
+  if (serving === undefined) return;
+  waiting.delete(request);
+  const { after } = serving;
+  const [first] = entries;
+  // A store that has given up gives no entries. That says nothing about the history.
+  if (first === undefined) return;
+  if (after.seq === 0) {
+    sendEntries(s, serving, entries);
+  } else if (first.seq === after.seq && compareEpochs(first.epoch, after.epoch) === 0) {
+    sendEntries(s, serving, entries.slice(1));
+  } else {
+    refuseFetch(s, serving.to, serving);
+  }
+}
+
+function sendEntries(s: State, serving: Serving, entries: readonly Entry[]): void {
+  const { to, request, after, mark } = serving;
+  send(s, to, { kind: 'entries', request, matched: true, prev: after, entries, mark });
+}
+
+/** A new link to a peer: perhaps another process, whose requests have the same numbers as those before. */
+export function onRelinkedForCatchUp(s: State, peer: PeerId): void {
+  const { fetching, asked, serving } = s.catchUp as CatchUp;
+  asked.delete(peer);
+  for (const [request, { to }] of serving) if (to === peer) serving.delete(request);
+  // The FETCH or its answer may have been lost with the old link.
+  if (fetching?.from === peer && fetching.request !== 0) fetchFrom(s, peer, fetching.target);
+}
+
+/** ENTRIES of a catch-up. */
+export function onCatchUpEntries(s: State, from: PeerId, batch: Entries): void {
+  const catchUp = s.catchUp as CatchUp;
+  const { fetching } = catchUp;
+  if (fetching === null || fetching.request !== batch.request || fetching.from !== from) return;
+  stopCatchUp(s);
+  const before = s.mark;
+  keepFinal(s, from, batch, fetching.target);
+  if (s.mark === before) catchUp.useless = from;
+}
+
+/** Keeps what is final of a batch, then asks for more or tells the leader. */
+function keepFinal(s: State, from: PeerId, batch: Entries, wanted: Seq): void {
+  if (!batch.matched) {
+    // This peer asked for what follows its mark. If the entry at the mark does not match, two final entries differ.
+    if (batch.prev.seq <= Math.min(s.mark, batch.mark)) onDiverged(s, from, batch.prev.seq);
+    return;
+  }
+  const final = batch.entries.filter((entry) => entry.seq <= batch.mark);
+  giveUpOutdatedLead(s, final);
+  const adoption = adopt(s, { ...batch, entries: final });
+  if (adoption !== 'adopted') {
+    // Final entries that do not chain to the one at this peer's mark belong to another history.
+    if (adoption !== 'mismatch') onDiverged(s, from, Math.min(batch.prev.seq + 1, s.mark));
+    return;
+  }
+  moveMark(s, Math.min(batch.mark, batch.prev.seq + final.length));
+  leaveOutdatedLeader(s);
+  admitHeldFor(s, final);
+  const target = Math.max(wanted, batch.mark);
+  if (target > s.mark && final.length > 0) {
+    emit(s, { kind: 'progress', at: s.mark, target });
+    (s.catchUp as CatchUp).fetching = { from, request: 0, target, deadline: deadline(s) };
+    continueCatchUp(s);
+    return;
+  }
+  finishCatchUp(s, target);
+}
+
+/** Final entries of a higher epoch show that the followed leader has been replaced. */
+function leaveOutdatedLeader(s: State): void {
+  const { role } = s;
+  if (role.kind === 'following' && role.via === null && compareEpochs(role.epoch, s.promised) < 0) {
+    becomeLeaderless(s);
+  }
+}
+
+/**
+ * A leader holds every entry that was final when it was promised, so a final entry that it lacks was
+ * made final by a higher epoch. It must not lead on, or lead again, in its own: what is about to be cut
+ * from its log would get second entries at the same (epoch, seq).
+ */
+function giveUpOutdatedLead(s: State, final: readonly Entry[]): void {
+  const { role } = s;
+  const leads = role.kind === 'leading';
+  if (!leads && (role.kind !== 'leading-provisionally' || role.resumable === null)) return;
+  if (!final.every((entry) => stands(s, entry))) becomeLeaderless(s);
+}
+
+/** Asks for the next batch once the disk keeps up. */
+export function continueCatchUp(s: State): void {
+  const { fetching } = s.catchUp;
+  if (fetching === null || fetching.request !== 0) return;
+  if (s.writes.last - s.writes.stored > WRITES_IN_FLIGHT_MAX) {
+    (s.catchUp as CatchUp).fetching = { ...fetching, deadline: deadline(s) };
+    return;
+  }
+  fetchFrom(s, fetching.from, fetching.target);
+}
+
+/** Tells the leader where this log stands, so that it goes on from there. */
+export function sendBehind(s: State, role: Following): void {
+  role.behind = true;
+  const { epoch, seq } = s.log.last;
+  const last = { epoch, seq };
+  send(s, role.leader, { kind: 'behind', epoch: role.epoch, last, mark: s.mark });
+}
+
+function finishCatchUp(s: State, target: Seq): void {
+  (s.catchUp as CatchUp).timeouts = 0;
+  emit(s, { kind: 'progress', at: s.mark, target: Math.max(target, s.mark) });
+  const { role } = s;
+  if (role.kind === 'following' && role.via === null) sendBehind(s, role);
+}

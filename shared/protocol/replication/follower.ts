@@ -1,0 +1,117 @@
+/**
+ * The follower's side of ordering: takes the leader's ACCEPTs with log matching, acknowledges what is
+ * on disk and known to equal the leader's log (never merely "the last seq stored", S1), and moves its
+ * mark only over what matched in this epoch or has the same chain hash as the sender's (S2).
+ */
+import { adopt } from './append.ts';
+import { sendBehind, startCatchUp } from './catch-up.ts';
+import { moveMark } from './commit.ts';
+import { onDiverged } from './divergence.ts';
+import { forgetAsking } from '../membership/membership.ts';
+import type { Accept, Coordinator, Heartbeat } from '../messages.ts';
+import { send, sendAfterWrites } from '../output.ts';
+import type { PeerState } from '../peers.ts';
+import { raisePromise } from '../election/promise.ts';
+import { considerProvisional } from '../election/provisional.ts';
+import type { Following } from '../roles.ts';
+import { endStalenessAt } from './stale.ts';
+import { type State, hasHistory, isConnected } from '../state.ts';
+import { becomeFollowing } from '../transitions.ts';
+import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts';
+
+/**
+ * A peer leads `epoch` as established leader. This peer follows it, unless it has promised a higher epoch: then it
+ * says so. Returns the role if this peer follows now.
+ */
+export function followEstablished(s: State, from: PeerId, epoch: Epoch): Following | null {
+  if (epoch.leader !== from || s.stopped) return null;
+  const { role } = s;
+  if (compareEpochs(epoch, s.promised) < 0) {
+    send(s, from, { kind: 'reject', epoch, promised: s.promised, leader: null });
+    return null;
+  }
+  const followed = role.kind === 'following' && role.via === null && role.leader === from;
+  if (followed && compareEpochs(role.epoch, epoch) === 0) {
+    if (hasHistory(s)) raisePromise(s, epoch);
+    return role;
+  }
+  // A leader that does not hear this peer would be followed and left again at each of its heartbeats.
+  if (!isConnected(s, from)) return null;
+  if (hasHistory(s)) raisePromise(s, epoch);
+  becomeFollowing(s, { id: from, epoch, via: null });
+  return s.role.kind === 'following' ? s.role : null;
+}
+
+/** COORDINATOR of an established or a provisional leader. */
+export function onCoordinator(s: State, from: PeerId, coordinator: Coordinator): void {
+  const { lead } = coordinator;
+  if (lead.kind === 'established') followEstablished(s, from, lead.epoch);
+  else considerProvisional(s, from, lead.run);
+}
+
+/** ACCEPT: match, cut a conflicting suffix with its replacement, append, acknowledge. */
+export function onAccept(s: State, from: PeerId, accept: Accept): void {
+  const role = followEstablished(s, from, accept.epoch);
+  if (role === null) return;
+  const adoption = adopt(s, accept);
+  if (adoption === 'diverged' || adoption === 'damaged') {
+    onDiverged(s, from, Math.min(accept.prev.seq + 1, s.mark));
+    return;
+  }
+  if (adoption === 'mismatch') {
+    onMismatch(s, role, accept);
+    return;
+  }
+  if (hasHistory(s)) raisePromise(s, role.epoch);
+  role.behind = false;
+  const matched = accept.prev.seq + accept.entries.length;
+  // An ACCEPT that says nothing new is a question: the ACK may have been lost with its link.
+  const repeats = accept.entries.length > 0 ? matched <= role.matched : accept.mark <= s.mark;
+  if (repeats) role.acked = 0;
+  if (matched > role.matched) role.matched = matched;
+  moveMark(s, Math.min(accept.mark, role.matched));
+  endStalenessAt(s, accept);
+}
+
+function onMismatch(s: State, role: Following, accept: Accept): void {
+  if (!role.behind) sendBehind(s, role);
+  if (accept.mark > s.mark) startCatchUp(s, accept.mark);
+}
+
+/** Queues the ACK of what this batch of inputs matched; one per write, not one per ACCEPT. */
+export function flushAck(s: State, role: Following): void {
+  if (role.via !== null || role.matched <= role.acked) return;
+  role.acked = role.matched;
+  sendAfterWrites(s, role.leader, { kind: 'ack', epoch: role.epoch, seq: role.matched });
+}
+
+/**
+ * The mark in a heartbeat. If the hash at it is the same here, everything up to it is final, whoever says so.
+ * Otherwise this peer catches up. If both marks cover the place and the hashes differ, the histories have diverged.
+ */
+export function followMark(s: State, peer: PeerState, heartbeat: Heartbeat): void {
+  const { mark, markHash } = heartbeat;
+  const own = s.log.hashAt(mark);
+  const equal = own !== undefined && bytesEqual(own, markHash);
+  if (mark <= s.mark) {
+    if (own !== undefined && !equal) onDiverged(s, peer.id, mark);
+    return;
+  }
+  // A leader finds out by itself what a quorum has.
+  if (s.role.kind === 'leading') return;
+  if (equal) {
+    moveMark(s, mark);
+    return;
+  }
+  const served = s.role.kind === 'following' && s.role.via === null && !s.role.behind;
+  if (!served) startCatchUp(s, mark);
+}
+
+/** A new link to the leader: what the old one swallowed is said once more. */
+export function onRelinkedToLeader(s: State, peer: PeerId): void {
+  const { role } = s;
+  if (role.kind !== 'following' || role.via !== null || role.leader !== peer) return;
+  role.acked = 0;
+  role.behind = false;
+  forgetAsking(s);
+}

@@ -1,0 +1,165 @@
+/**
+ * The contents of records about who belongs to a group. A member lets people in by an invite: a key pair whose private
+ * half is in the link. A newcomer signs their own key with it. So everybody can check who invited whom, and
+ * nobody can use an invite without its link.
+ *
+ *     invite        public half 32 · until 8 · uses 2 · mark 8 · signature of its maker 64
+ *     admission     maker 32 · public half 32 · until 8 · uses 2 · signature of its maker 64
+ *                   · who comes 32 · signature with the private half 64
+ *     revocation    public half 32
+ *     removal       who 32
+ *     appointment   who 32 · is an admin 1
+ *
+ * An admission repeats its invite, because those who check it may not have heard of the invite yet.
+ */
+import { TIME_MAX, type InviteKey, type PeerKey, type PersonKey } from '../model.ts';
+import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { SIGNATURE_BYTES } from './record.ts';
+
+/** A permission to join, signed by the member who made it. */
+export interface Invite {
+  readonly maker: PeerKey;
+  readonly key: InviteKey;
+  /** When it ends, milliseconds since 1970; 0 for never. */
+  readonly until: number;
+  /** How many people can join with it, at most {@link USES_MAX}; 0 for any number. */
+  readonly uses: number;
+  /** By its maker, over {@link inviteBytes}. */
+  readonly signature: Uint8Array;
+}
+
+/** Somebody has come with an invite. */
+export interface Admission {
+  readonly invite: Invite;
+  readonly who: PeerKey;
+  /** With the private half of the invite, over {@link entryBytes}. */
+  readonly signature: Uint8Array;
+}
+
+/** An invite as its maker records it. */
+export type MadeInvite = Omit<Invite, 'maker'> & {
+  /** Only its maker makes use of it: see `keys/invite.ts`. */
+  readonly mark: Uint8Array;
+};
+
+/** People whom one invite can let in, if their number is limited. */
+export const USES_MAX = 0xffff;
+/** Bytes of the mark of an invite. */
+export const MARK_BYTES = 8;
+
+const writer = new ByteWriter();
+
+type Terms = Pick<Invite, 'key' | 'until' | 'uses'>;
+
+function writeTerms(w: ByteWriter, { key, until, uses }: Terms): void {
+  w.key(key);
+  w.u53(until);
+  w.u16(uses);
+}
+
+function readTerms(r: ByteReader): Terms {
+  const terms = { key: r.key(), until: r.u53(), uses: r.u16() };
+  if (terms.until > TIME_MAX) r.fail('no such time');
+  return terms;
+}
+
+/** The bytes that the maker of an invite signs. Peers have a new key in each group, so no group is named. */
+export function inviteBytes(terms: Terms): Uint8Array {
+  writer.reset();
+  writer.bytes(encodeUtf8('lockstep invite\0'));
+  writeTerms(writer, terms);
+  return writer.take();
+}
+
+/** The bytes that a newcomer signs with the private half of the invite. */
+export function entryBytes(who: PeerKey): Uint8Array {
+  writer.reset();
+  writer.bytes(encodeUtf8('lockstep entry\0'));
+  writer.key(who);
+  return writer.take();
+}
+
+export function encodeInvite(invite: MadeInvite): Uint8Array {
+  writer.reset();
+  writeTerms(writer, invite);
+  writer.bytes(invite.mark);
+  writer.bytes(invite.signature);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeInvite(content: Uint8Array): MadeInvite | null {
+  const r = new ByteReader(content);
+  const terms = readTerms(r);
+  const invite = { ...terms, mark: r.bytes(MARK_BYTES), signature: r.bytes(SIGNATURE_BYTES) };
+  r.end();
+  return r.error === null ? invite : null;
+}
+
+/** Appends an admission. */
+export function writeAdmission(w: ByteWriter, { invite, signature, who }: Admission): void {
+  w.key(invite.maker);
+  writeTerms(w, invite);
+  w.bytes(invite.signature);
+  w.key(who);
+  w.bytes(signature);
+}
+
+/** Reads what {@link writeAdmission} has written. */
+export function readAdmission(r: ByteReader): Admission {
+  const maker = r.key();
+  const invite = { maker, ...readTerms(r), signature: r.bytes(SIGNATURE_BYTES) };
+  return { invite, who: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
+}
+
+export function encodeAdmission(admission: Admission): Uint8Array {
+  writer.reset();
+  writeAdmission(writer, admission);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeAdmission(content: Uint8Array): Admission | null {
+  const r = new ByteReader(content);
+  const admission = readAdmission(r);
+  r.end();
+  return r.error === null ? admission : null;
+}
+
+/** The content of a revocation or a removal. */
+export function encodeKey(key: PeerKey): Uint8Array {
+  writer.reset();
+  writer.key(key);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeKey(content: Uint8Array): PeerKey | null {
+  const r = new ByteReader(content);
+  const key = r.key();
+  r.end();
+  return r.error === null ? key : null;
+}
+
+/** A member that becomes an admin, or is one no longer. */
+export interface Appointment {
+  readonly who: PersonKey;
+  readonly isAdmin: boolean;
+}
+
+export function encodeAppointment({ isAdmin, who }: Appointment): Uint8Array {
+  writer.reset();
+  writer.key(who);
+  writer.u8(isAdmin ? 1 : 0);
+  return writer.take();
+}
+
+/** Null if the bytes are no such content. */
+export function decodeAppointment(content: Uint8Array): Appointment | null {
+  const r = new ByteReader(content);
+  const appointment = { who: r.key(), isAdmin: r.flag() };
+  r.end();
+  return r.error === null ? appointment : null;
+}

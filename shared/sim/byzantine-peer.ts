@@ -1,0 +1,428 @@
+/**
+ * A hostile program. Its machine takes part like any other, so that others link and hear it; besides, it sends
+ * frames of every kind: true ones with fields changed, old ones again, and ones that are made up. All of them are
+ * frames that the receiver's decoder accepts. It hears no votes, so that it never wins an election.
+ */
+import { decodeMessage, encodeMessage, encodeVoters } from '../protocol/wire/codec.ts';
+import { PEER_ID_MAX } from '../model.ts';
+import type { LogView, ProtocolMessage, Run } from '../protocol/messages.ts';
+import type { Inspection } from '../protocol/ready.ts';
+import {
+  type Entry,
+  type Epoch,
+  type Member,
+  type Message,
+  type MessageId,
+  type PeerId,
+  type Position,
+  type Seq,
+  bytesEqual,
+  compareEpochs,
+  messageOf,
+} from '../protocol/types.ts';
+import type { Random } from '../random.ts';
+import { cheapChainHash } from './cheap-hash.ts';
+import type { RefusalReason } from './host.ts';
+
+type Kind = ProtocolMessage['kind'];
+
+/** Frames of one kind that it remembers. */
+const REMEMBERED = 16;
+
+/** Reasons that end nobody who has a vote. */
+const HARMLESS_REASONS = ['REMOVED', 'DIVERGED', 'CROWDED', 'ID_TAKEN', 'ID_CLASH'] as const;
+
+/**
+ * Reasons that end whoever believes them. A voter is believed: it may be the only one who knows that a folder is an old
+ * copy. So a member whose program lies can end the others, and no group withstands that.
+ */
+const FATAL_REASONS = ['ROLLED_BACK', 'ID_IN_USE'] as const;
+
+const chainHash = cheapChainHash(32);
+
+/** What it knows when it makes something up. */
+interface Knowledge {
+  readonly self: Member;
+  readonly look: Inspection;
+  readonly isVoter: boolean;
+  /** The ids of all others. */
+  readonly ids: readonly PeerId[];
+  /** Up to here the history of another peer is final. */
+  readonly finalAt: (id: PeerId) => Seq;
+}
+
+/** A frame that came from somebody. */
+interface Question {
+  readonly from: PeerId;
+  readonly message: ProtocolMessage;
+}
+
+/** What answers a frame. */
+const ANSWERS: { readonly [K in Kind]?: readonly Kind[] } = {
+  election: ['answer', 'support', 'refuse'],
+  prepare: ['promise', 'reject'],
+  coordinator: ['reject', 'submit'],
+  accept: ['ack', 'behind', 'reject'],
+  fetch: ['entries'],
+  offer: ['want'],
+  want: ['submit', 'tentative'],
+  join: ['join-refused'],
+};
+
+/** The frames that one hostile program has seen. */
+export class Liar {
+  readonly #seen = new Map<Kind, ProtocolMessage[]>();
+  /** What it was asked last. */
+  #question: Question | null = null;
+  /** Who has asked it for entries, and waits. */
+  #fetch: Question | null = null;
+  /** The number from which on the group has gone on with it, as it said last. */
+  goneOnFrom: Seq = 1;
+
+  /** A frame has come. */
+  hear(question: Question): void {
+    this.note(question.message);
+    if (question.message.kind in ANSWERS) this.#question = question;
+    if (question.message.kind === 'fetch') this.#fetch = question;
+  }
+
+  /** A frame that it got, or that it sent as everybody would. */
+  note(message: ProtocolMessage): void {
+    const seen = this.#seen.get(message.kind) ?? [];
+    this.#seen.set(message.kind, seen);
+    seen.push(message);
+    if (seen.length > REMEMBERED) seen.shift();
+  }
+
+  /** The next frame that it sends: its payload, and to whom. Often it answers what it was asked. */
+  nextFrame(random: Random, knowledge: Knowledge): { to: PeerId; frame: Uint8Array } {
+    const fetch = this.#fetch;
+    this.#fetch = null;
+    for (;;) {
+      const question = fetch ?? (random.chance(0.5) ? this.#question : null);
+      const answers = question === null ? undefined : ANSWERS[question.message.kind];
+      const kind = random.pick(answers ?? KINDS);
+      const fancy = new Fancy(random, knowledge, question?.message ?? null);
+      const message = this.#tell(kind, random, fancy);
+      const to = question?.from ?? random.pick(knowledge.ids);
+      const frame = isBeyondLimits(message, to, knowledge) ? null : inBytes(message);
+      if (frame !== null) return { to, frame };
+    }
+  }
+
+  /** Why it refuses somebody, without any reason. */
+  nextRefusal(random: Random, { isVoter }: Knowledge): RefusalReason {
+    return random.pick(isVoter || random.chance(0.5) ? HARMLESS_REASONS : FATAL_REASONS);
+  }
+
+  /** A frame in which some fields are those of a true one: all, most, or none. */
+  #tell(kind: Kind, random: Random, fancy: Fancy): ProtocolMessage {
+    const invented = INVENT[kind](fancy);
+    const seen = this.#seen.get(kind);
+    // Somebody waits for these entries: an old answer would be no answer.
+    if (seen === undefined || kind === 'entries') return invented;
+    const truth = new Map(Object.entries(random.pick(seen)));
+    const share = random.pick([0, 0.5, 0.8, 1]);
+    // Entries make sense only behind the place that they follow.
+    const keepsEntries = random.chance(share);
+    const fields = Object.entries(invented).map(([name, value]) => {
+      const keeps = name === 'prev' || name === 'entries' ? keepsEntries : random.chance(share);
+      return [name, keeps ? truth.get(name) : value] as const;
+    });
+    return Object.fromEntries(fields) as unknown as ProtocolMessage;
+  }
+}
+
+/**
+ * What no group withstands yet. Votes that count must be true, because two quorums may have only this voter in
+ * common. So must the history that a voter serves, and its mark, because others take them over. It may serve another one
+ * only where the receiver's is final. And a member can lead like anyone else: then it decides what is final. Everything
+ * else may be a lie.
+ */
+function isBeyondLimits(
+  message: ProtocolMessage,
+  to: PeerId,
+  { finalAt, isVoter, look, self }: Knowledge,
+): boolean {
+  // A peer with an old invite is believed nothing.
+  if (!isVoter) return false;
+  switch (message.kind) {
+    case 'promise':
+      return true;
+    case 'ack':
+      // What is final is no secret, but a leader who was replaced may have other entries there.
+      return message.seq > look.mark || compareEpochs(message.epoch, look.last.epoch) < 0;
+    case 'entries':
+      return (
+        message.mark > look.mark ||
+        !message.entries.every((entry) => entry.seq <= finalAt(to) || isIn(look, entry))
+      );
+    case 'accept':
+      return message.epoch.leader === self.id;
+    case 'heartbeat': {
+      const leads = message.established && message.leader === self.id;
+      return leads || (message.mark > look.mark && look.entryAt(message.mark) !== undefined);
+    }
+    default:
+      return false;
+  }
+}
+
+function isIn(look: Inspection, { seq, hash }: Entry): boolean {
+  const own = look.entryAt(seq);
+  return own !== undefined && bytesEqual(own.hash, hash);
+}
+
+/** Null for a frame that nobody would decode. */
+function inBytes(message: ProtocolMessage): Uint8Array | null {
+  try {
+    const frame = encodeMessage(message);
+    return decodeMessage(frame).ok ? frame : null;
+  } catch {
+    return null;
+  }
+}
+
+const INVENT: { readonly [K in Kind]: (fancy: Fancy) => Extract<ProtocolMessage, { kind: K }> } = {
+  heartbeat: (f) => ({
+    kind: 'heartbeat',
+    leader: f.random.chance(0.2) ? null : f.id(),
+    established: f.random.chance(0.5),
+    epoch: f.epoch(),
+    run: f.random.chance(0.5) ? null : f.run(),
+    last: f.position(),
+    ...f.markAndHash(),
+    hears: f.random.chance(0.3) ? [] : f.some(f.knowledge.ids),
+    knowsYou: f.random.chance(0.5),
+    synchronising: f.random.chance(0.6) ? null : f.seq(),
+    leaving: f.random.chance(0.2),
+    stamp: f.time(),
+    intervalMs: f.time(),
+    echo: f.random.chance(0.3) ? null : { stamp: f.time(), heldMs: f.time() },
+  }),
+  election: (f) => ({ kind: 'election', round: f.seq(), last: f.position(), list: f.voters() }),
+  answer: (f) => ({ kind: 'answer', round: f.round() }),
+  support: (f) => ({ kind: 'support', round: f.round(), ...f.view() }),
+  refuse: (f) => ({ kind: 'refuse', round: f.round(), leader: f.id() }),
+  prepare: (f) => ({ kind: 'prepare', epoch: f.epoch() }),
+  promise: (f) => ({ kind: 'promise', epoch: f.epoch(), ...f.view() }),
+  reject: (f) => ({
+    kind: 'reject',
+    epoch: f.epoch(),
+    promised: f.epoch(),
+    leader: f.random.chance(0.5) ? null : f.id(),
+  }),
+  coordinator: (f) => ({
+    kind: 'coordinator',
+    lead: f.random.chance(0.5)
+      ? { kind: 'established', epoch: f.epoch() }
+      : { kind: 'provisional', run: f.run() },
+  }),
+  submit: (f) => ({ kind: 'submit', messages: f.messages() }),
+  offer: (f) => ({ kind: 'offer', ids: f.messageIds() }),
+  want: (f) => ({ kind: 'want', ids: f.messageIds() }),
+  accept: (f) => ({ kind: 'accept', epoch: f.epoch(), ...f.batch(), mark: f.seq() }),
+  ack: (f) => ({ kind: 'ack', epoch: f.epoch(), seq: f.seq() }),
+  behind: (f) => ({ kind: 'behind', epoch: f.epoch(), last: f.position(), mark: f.seq() }),
+  tentative: (f) => ({ kind: 'tentative', run: f.run(), from: f.seq(), messages: f.messages() }),
+  fetch: (f) => ({
+    kind: 'fetch',
+    request: f.round(),
+    after: f.position(),
+    epoch: f.random.chance(0.5) ? null : f.epoch(),
+  }),
+  entries: (f) => ({
+    kind: 'entries',
+    request: f.round(),
+    matched: f.random.chance(0.8),
+    ...f.batch(),
+    mark: f.seq(),
+  }),
+  join: (f) => ({ kind: 'join', member: f.member() }),
+  'join-refused': () => ({ kind: 'join-refused', code: 'ID_TAKEN' }),
+  leave: () => ({ kind: 'leave' }),
+  addresses: (f) => ({ kind: 'addresses', members: f.some([f.member(), f.member(), f.member()]) }),
+};
+
+const KINDS = Object.keys(INVENT) as Kind[];
+
+/** Values of every type that a frame has: mostly close to what is true, at times far from it. */
+class Fancy {
+  readonly random: Random;
+  readonly knowledge: Knowledge;
+  /** What the frame answers, if anything. */
+  readonly #question: ProtocolMessage | null;
+
+  constructor(random: Random, knowledge: Knowledge, question: ProtocolMessage | null) {
+    this.random = random;
+    this.knowledge = knowledge;
+    this.#question = question;
+  }
+
+  some<T>(list: readonly T[]): T[] {
+    return list.filter(() => this.random.chance(0.6));
+  }
+
+  id(): PeerId {
+    const { self, ids } = this.knowledge;
+    return this.random.pick([self.id, self.id, ...ids, 1, PEER_ID_MAX]);
+  }
+
+  epoch(): Epoch {
+    const { promised, last } = this.knowledge.look;
+    const { random } = this;
+    const question = this.#question;
+    const isAsked = question?.kind === 'prepare' || question?.kind === 'accept';
+    if (isAsked && random.chance(0.7)) return question.epoch;
+    const { number } = random.pick([promised, last.epoch]);
+    const leader = random.pick([promised.leader, this.id()]);
+    const far = random.chance(0.1);
+    return { number: Math.max(0, number + random.pick(far ? FAR : NEAR)), leader };
+  }
+
+  seq(): Seq {
+    const { look } = this.knowledge;
+    const { random } = this;
+    // Now and then a history ends, or differs, anywhere in what is final.
+    const from = random.pick([look.mark, look.last.seq]);
+    if (random.chance(0.05)) return random.below(from + 1);
+    return Math.max(0, from + random.pick(random.chance(0.1) ? FAR : NEAR));
+  }
+
+  /** The number of what it was asked. */
+  round(): number {
+    const question = this.#question;
+    if (question?.kind === 'election') return question.round;
+    return question?.kind === 'fetch' ? question.request : this.random.between(0, 30);
+  }
+
+  time(): number {
+    return this.random.pick([0, 1, 60, 200, 1e6, 8.64e15, 1e300, Infinity, -1, Number.NaN]);
+  }
+
+  run(): Run {
+    return { leader: this.id(), nonce: this.random.uint32(), counter: this.random.below(5) };
+  }
+
+  hash(seq: Seq): Uint8Array {
+    const own = this.knowledge.look.entryAt(seq)?.hash;
+    return own !== undefined && this.random.chance(0.6)
+      ? own
+      : Uint8Array.from({ length: 32 }, () => this.random.below(256));
+  }
+
+  markAndHash(): { readonly mark: Seq; readonly markHash: Uint8Array } {
+    const mark = this.seq();
+    return { mark, markHash: this.hash(mark) };
+  }
+
+  position(): Position {
+    const seq = this.seq();
+    const own = this.knowledge.look.entryAt(seq)?.epoch;
+    return { seq, epoch: own !== undefined && this.random.chance(0.7) ? own : this.epoch() };
+  }
+
+  member(): Member {
+    const { random } = this;
+    const { self, look } = this.knowledge;
+    const known = look.lists.at(-1)?.voters ?? [];
+    const { key } = random.pick([self, ...known]);
+    const other = random.pick([self, ...known]);
+    return random.chance(0.5) ? { ...other, id: this.id() } : { ...other, key };
+  }
+
+  voters(): readonly Member[] {
+    const { self, look } = this.knowledge;
+    const list = this.some([...(look.lists.at(-1)?.voters ?? []), this.member()]);
+    const byId = new Map((list.length === 0 ? [self] : list).map((each) => [each.id, each]));
+    return [...byId.values()].sort((a, b) => a.id - b.id);
+  }
+
+  view(): LogView {
+    const lists = this.random.chance(0.7) ? [this.voters()] : [this.voters(), this.voters()];
+    return { last: this.position(), mark: this.seq(), lists };
+  }
+
+  #newId(): MessageId {
+    return `018bcfe5-6800-7000-9000-${this.random.uint32().toString(16).padStart(12, '0')}`;
+  }
+
+  messageId(): MessageId {
+    const { look } = this.knowledge;
+    const { random } = this;
+    const own = look.entryAt(look.last.seq - random.below(5))?.id;
+    const invented = this.#newId();
+    const [first = invented, second = invented] = look.pending;
+    return random.pick([own ?? invented, first, second, invented]);
+  }
+
+  messageIds(): readonly MessageId[] {
+    return Array.from({ length: this.random.between(1, 4) }, () => this.messageId());
+  }
+
+  /** Somebody else's as it is, or one of its own with any content. */
+  message(): Message {
+    const { random } = this;
+    const { self, look } = this.knowledge;
+    const id = this.messageId();
+    const seen = look.pendingMessage(id) ?? this.#messageInLog(id);
+    if (seen !== undefined && random.chance(0.7)) return seen;
+    return {
+      id: this.#newId(),
+      author: self.key,
+      after: random.chance(0.3) ? null : this.messageId(),
+      sentAt: random.pick([0, 1_700_000_000_000, Number.MAX_SAFE_INTEGER]),
+      body: new Uint8Array(random.below(8)),
+    };
+  }
+
+  #messageInLog(id: MessageId): Message | undefined {
+    const { look } = this.knowledge;
+    for (let seq = look.last.seq; seq > look.last.seq - 5; seq--) {
+      const entry = look.entryAt(seq);
+      if (entry?.kind === 'message' && entry.id === id) return messageOf(entry);
+    }
+    return undefined;
+  }
+
+  messages(): readonly Message[] {
+    return Array.from({ length: this.random.between(1, 3) }, () => this.message());
+  }
+
+  /** Entries of its own log and forged ones behind them, rightly chained. */
+  batch(): { readonly prev: Position; readonly entries: readonly Entry[] } {
+    const { look } = this.knowledge;
+    const { random } = this;
+    const question = this.#question;
+    const from = question?.kind === 'fetch' ? question.after.seq : look.last.seq;
+    // Perhaps from an earlier place than it was asked for, so that the rest would replace what is there.
+    const earlier = question?.kind === 'fetch' && random.chance(0.5) ? 0 : random.below(6);
+    const before = look.entryAt(Math.max(1, from - earlier));
+    if (before === undefined) return { prev: this.position(), entries: [] };
+    const entries: Entry[] = [];
+    let previous = before;
+    const most = earlier > 0 ? earlier : 3;
+    for (let count = random.below(most + 1); count > 0; count--) {
+      const own = look.entryAt(previous.seq + 1);
+      const isTrue = own !== undefined && previous === look.entryAt(previous.seq);
+      previous = isTrue && random.chance(0.7) ? own : this.#entryAfter(previous);
+      entries.push(previous);
+    }
+    return { prev: { seq: before.seq, epoch: before.epoch }, entries };
+  }
+
+  #entryAfter({ seq, epoch, hash }: Entry): Entry {
+    const { random } = this;
+    const kind = random.pick(['message', 'message', 'voters', 'leader'] as const);
+    const message = this.message();
+    const bodies = { message: message.body, leader: new Uint8Array(0) };
+    const body = kind === 'voters' ? encodeVoters(this.voters()) : bodies[kind];
+    const next = random.chance(0.5) ? epoch : this.epoch();
+    const unhashed = { ...message, seq: seq + 1, epoch: next, kind, body };
+    return { ...unhashed, hash: chainHash(hash, unhashed) };
+  }
+}
+
+/** How far a number is from a true one. */
+const NEAR = [-3, -1, 0, 0, 0, 1, 1, 2, 5];
+const FAR = [-1_000_000, 1_000, 1_000_000, 2 ** 32 - 2, 2 ** 48 - 100];

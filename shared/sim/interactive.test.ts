@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import type { Fact } from '../trace/events.ts';
+import { Picture, judgementAt, lookAt } from '../trace/timeline.ts';
+import { Play } from './interactive.ts';
+
+const cast = { seed: 7, names: ['Ada', 'Ben', 'Cleo'] };
+
+function playStory(see: (fact: Fact) => void): Play {
+  const play = new Play(cast, see);
+  play.runTo(1_500);
+  play.act({ kind: 'say', host: 0, text: 'hello' });
+  play.runTo(1_540);
+  play.act({ kind: 'crash', host: 2, power: false, survivors: 0 });
+  play.runTo(3_000);
+  play.act({ kind: 'start', host: 2 });
+  play.runTo(5_000);
+  return play;
+}
+
+test('the same acts give the same run to the last fact', () => {
+  const [once, again]: [Fact[], Fact[]] = [[], []];
+  playStory((fact) => once.push(fact));
+  playStory((fact) => again.push(fact));
+  expect(again).toEqual(once);
+});
+
+test('a message survives the leader that was just numbering it', () => {
+  const picture = new Picture();
+  const play = playStory(picture.see);
+  expect(play.broken).toBeNull();
+  const looks = picture.lanes.map((lane) => lookAt(lane, 5_000));
+  expect(judgementAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
+  expect(judgementAt(picture, 5_000)).toMatchObject({ final: 1, open: 0, broken: null });
+  expect(looks.map((look) => look?.log.final)).toEqual([5, 5, 5]);
+});
+
+test('a frame that was taken away is the only one that does not arrive', () => {
+  const picture = new Picture();
+  const play = new Play(cast, picture.see);
+  play.runTo(1_500);
+  play.act({ kind: 'say', host: 0, text: 'hello' });
+  const toBen = () =>
+    picture.frames.find(
+      ({ sentAt, to, content }) => sentAt > 1_500 && to === 2 && content.kind === 'accept',
+    );
+  while (toBen() === undefined) play.runTo(play.nextAt);
+  play.act({ kind: 'lose', frame: toBen()?.number ?? -1 });
+  play.runTo(2_000);
+  const lost = picture.frames.filter(({ end }) => end?.fate === 'lost');
+  expect(lost).toEqual([toBen()]);
+  const finals = picture.lanes.map((lane) => lookAt(lane, 2_000)?.log.final);
+  expect(finals[2]).toBe(3);
+});

@@ -1,0 +1,65 @@
+/** Variants in which a lie has an effect that it must not have. Each schedule has a hostile program. */
+import type { Variant } from './mutant.ts';
+
+export const lieVariants: readonly Variant[] = [
+  {
+    name: 'comes-along-though-there-is-a-quorum',
+    breaks: 'Nobody follows a member who has gone on while a quorum is up.',
+    script: null,
+    edits: [
+      {
+        file: '../fork-policy.ts',
+        find: 'withoutQuorumSince !== null && comesAlong(',
+        replace: 'comesAlong(',
+      },
+      {
+        file: '../fork-policy.ts',
+        find: 'return !viewQuorum({ id, lists, peers: [...peers, present] }).isQuorum;',
+        replace: 'return id !== present.id || lists.length > peers.length;',
+      },
+    ],
+    within: 100,
+    seed: 12,
+    liars: true,
+  },
+  {
+    name: 'gives-up-what-is-final',
+    breaks: 'Nobody comes along by itself if that costs something final.',
+    script: null,
+    edits: [{ file: '../fork-policy.ts', find: ' || from <= commit', replace: '' }],
+    within: 1_000,
+    seed: 133,
+    liars: true,
+    weights: { partition: 20 },
+  },
+  {
+    name: 'vote-for-an-old-invite',
+    breaks: 'Nobody has a vote whom the log has not let in.',
+    script: null,
+    edits: [
+      {
+        file: '../sim/simulation.ts',
+        find: 'if (this.hosts.some((other) => other.id === input.from && this.#isStranger(other))) return;',
+        replace: '',
+      },
+    ],
+    within: 100,
+    liars: true,
+  },
+  {
+    name: 'cuts-what-is-final',
+    breaks: 'A history that others claim replaces nothing final.',
+    script: null,
+    edits: [
+      {
+        file: 'replication/append.ts',
+        find: "if (first.seq <= s.mark) return first.seq <= finalOnBoth ? 'diverged' : 'mismatch';",
+        replace: "if (finalOnBoth < 0) return 'mismatch';",
+      },
+    ],
+    within: 2_000,
+    seed: 1_091,
+    liars: true,
+    weights: { kill: 10, partition: 10 },
+  },
+];

@@ -1,0 +1,347 @@
+/** Variants in which elections do harm, keep out a peer that could lead, or wait for the wrong one. */
+import type { Variant } from './mutant.ts';
+
+export const electionVariants: readonly Variant[] = [
+  {
+    name: 'no-look',
+    breaks: 'A candidate looks first and asks for promises later (E2).',
+    script: 'election/no-damage-without-a-quorum.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && counts(s, peer)) askForSupport',
+        replace:
+          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && counts(s, peer)) askForSupport',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'answer-without-a-quorum',
+    breaks: 'A peer answers, and so silences a lower one, only if it can win (E3).',
+    script: 'election/no-answer-without-a-quorum.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: '|| !hearsQuorum(s) || s.now < s.standing.failedUntil) return false;',
+        replace: '|| s.now < s.standing.failedUntil) return false;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'told-lists-are-ignored',
+    breaks: 'Those on a list that a voter tells are believed (V8).',
+    script: 'election/newcomers-on-an-open-list.txt',
+    edits: [
+      {
+        file: 'trust.ts',
+        find: 'for (const [by, lists] of s.told) {',
+        replace: 'for (const [by, lists] of []) {',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'answer-from-outside-the-list',
+    breaks: 'A peer does not answer if it is missing in the newest list of a better log (E4).',
+    script: 'election/unlisted-higher-peer-does-not-answer.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'return behind <= s.config.farBehindEntries && isIn(election.list, s.self);',
+        replace: 'return behind <= s.config.farBehindEntries;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'unlisted-not-refused',
+    breaks: 'A peer that hears a leader refuses candidates that are not in its newest list (E4).',
+    script: 'election/unlisted-is-refused.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'leader > candidate.id || !listed || isTooEarly',
+        replace: 'leader > candidate.id || isTooEarly',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'winner-not-waited-for',
+    breaks: 'A winner that makes progress is waited for, and others are refused for its sake (E5).',
+    script: 'election/slow-winner.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'if (winner === null || winner.id === candidate || s.now >= winner.until) return null;',
+        replace: 'if (winner === null || winner.id > 0) return null;',
+      },
+      {
+        file: 'election/heartbeat.ts',
+        find: '  waitOnForWinner(s, peer.id, heartbeat);\n',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'stuck-winner-waited-for',
+    breaks: 'A winner that makes no progress is not waited for (E5).',
+    script: 'election/stuck-winner.txt',
+    edits: [
+      {
+        file: 'election/candidacy.ts',
+        find: 'if (winner.until !== 0 && synchronising <= winner.progress) return;',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'far-behind-goes-first',
+    breaks: 'A peer that lags far behind lets a better one go first, and does not answer it (E5).',
+    script: 'election/far-behind.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'if (isFarBehind(s, count) && s.standing.failures < DEFERRALS_MAX) {',
+        replace: 'if (isFarBehind(s, count) && s.standing.failures < 0) {',
+      },
+      {
+        file: 'election/election.ts',
+        find: 'return behind <= s.config.farBehindEntries && isIn(election.list, s.self);',
+        replace: 'return behind > 0 && isIn(election.list, s.self);',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'caught-up-with-the-mark',
+    breaks:
+      "A peer takes over only if it is close to the leader's last entry, not merely to its mark (E6).",
+    script: 'election/caught-up-means-the-last-seq.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'role.matched + s.config.caughtUpEntries >= Math.max(last, s.log.last.seq) &&',
+        replace: 'role.matched + s.config.caughtUpEntries >= s.mark &&',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'takeover-before-the-leader-entry-is-final',
+    breaks: "Nobody takes over before the leader's own entry is final (E6).",
+    script: 'election/leader-entry-must-be-final.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: '    compareEpochs(final, epoch) === 0\n',
+        replace: '    compareEpochs(final, epoch) <= 0\n',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'heard-is-connected',
+    breaks: 'Connected means heard and hearing us (E10).',
+    script: 'election/one-way-link.txt',
+    edits: [
+      {
+        file: 'peers.ts',
+        find: 'return !this.suspected && this.hearsUs && !this.diverged;',
+        replace: 'return !this.suspected && !this.diverged;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'no-yield',
+    breaks: 'A peer that lost the lead waits before it takes over again, longer each time (E11).',
+    script: 'election/flapping-highest-yields.txt',
+    edits: [
+      {
+        file: 'election/candidacy.ts',
+        find: '  standing.yieldUntil = s.now + standing.yieldMs;\n',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'stands-before-it-hears-the-new-leader',
+    breaks:
+      'A peer that lost the lead lets another lead, though it hears a quorum before it hears that one (E11).',
+    script: 'election/yields-to-who-leads-elsewhere.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'return (hearsQuorum(s) || hearsOfEstablished(s)) && !yields(s);',
+        replace: 'return hearsQuorum(s) || hearsOfEstablished(s);',
+      },
+      { file: 'election/election.ts', find: '  maybeYield(s);\n', replace: '' },
+    ],
+    within: null,
+  },
+  {
+    name: 'yields-to-who-is-higher',
+    breaks: 'A peer that lost the lead waits only for a lower leader (E11).',
+    script: 'election/yields-to-lower-peers-alone.txt',
+    edits: [
+      {
+        file: 'election/flap-damping.ts',
+        find: 'hearsOfEstablished(s, s.self.id) && !leaves',
+        replace: 'hearsOfEstablished(s) && !leaves',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'yields-away-from-its-followers',
+    breaks: 'A peer does not yield if it alone can lead on what its followers write (E11).',
+    script: 'election/yields-no-further-than-its-followers.txt',
+    edits: [
+      {
+        file: 'election/flap-damping.ts',
+        find: ' && !leavesSomebodyAlone(s)',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'newcomer-takes-over',
+    breaks: 'A newcomer does not take the lead from others, and they do not support it (E17).',
+    script: 'election/newcomer-does-not-take-over.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'return since !== undefined && now - since < ms;',
+        replace: 'return since !== undefined && now - since < 0;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'newcomer-has-only-its-own-word',
+    breaks: 'The others remember who is new, because its own program may not (E17).',
+    script: 'election/newcomer-does-not-take-over.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: 'const isTooEarly = waitsToLead(s, candidate.key);',
+        replace: 'const isTooEarly = false;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'every-group-waits',
+    breaks: 'Where the founder chose its id, the highest leads at once (E17).',
+    script: 'election/highest-leads-at-once.txt',
+    edits: [
+      {
+        file: 'config.ts',
+        find: 'founderId === config.appFounderId ?',
+        replace: 'founderId !== null ?',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'founder-forgotten-at-restart',
+    breaks: 'A peer knows the founder’s id also when entry 1 is not in memory (E17).',
+    script: 'election/app-founded-group-waits.txt',
+    edits: [{ file: 'log.ts', find: 'durable.founderId ?? null', replace: 'null' }],
+    within: null,
+  },
+  {
+    name: 'nobody-leads-because-one-is-new',
+    breaks: 'A newcomer leads like anybody if nobody else does (E17).',
+    script: 'election/newcomer-leads-if-nobody-does.txt',
+    edits: [
+      {
+        file: 'election/flap-damping.ts',
+        find: 'return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !leavesSomebodyAlone(s);',
+        replace: 'return letsOthersLead(s);',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'lead-lost-to-a-number',
+    breaks: 'The lead is lost when somebody else leads, not when a higher number is heard (E11).',
+    script: 'election/no-lead-is-lost-to-a-number.txt',
+    edits: [
+      {
+        file: 'replica.ts',
+        find: 'if (hearsOfEstablished(s)) giveUpEpoch(s, role);',
+        replace: 'giveUpEpoch(s, role);',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'follows-who-is-gone',
+    breaks:
+      'A peer that yields does not follow a leader that it has just lost through one peer after the other (E11).',
+    script: 'election/follows-no-leader-that-is-gone.txt',
+    edits: [
+      {
+        file: 'replica.ts',
+        find: 'if (role.via === null && yields(s)) waitForNews(s);',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'quiet-though-others-talk',
+    breaks: 'A peer that wakes up wakes all the others (E15).',
+    script: 'election/quiet-group-wakes.txt',
+    edits: [
+      {
+        file: 'election/heartbeat.ts',
+        find: 'if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteBusy(s);',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'own-pause-held-against-others',
+    breaks:
+      'After a pause of its own, a peer suspects nobody because of what the clock says (E12).',
+    script: 'election/own-pause.txt',
+    edits: [
+      {
+        file: 'replica.ts',
+        find: 'if (isLate && last !== null && now - last > pause) forgiveSilence(s);',
+        replace: 'if (isLate && last !== null && now - last < -pause) forgiveSilence(s);',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'waits-for-the-second-one',
+    breaks: 'A group of one takes a list back that was never final (E14).',
+    script: 'membership/founder-adds-a-second.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'return s.now - guest.at >= s.config.evictAfterMs;',
+        replace: 'return s.now < guest.at;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'waits-for-an-id-that-nobody-has',
+    breaks: 'A group of one takes a list back if its guest is here under another id (E14).',
+    script: 'membership/guest-takes-another-id.txt',
+    edits: [{ file: 'membership/membership.ts', find: 'hasMoved(s, newest) || ', replace: '' }],
+    within: null,
+  },
+];

@@ -1,0 +1,114 @@
+/** Variants that leave a group that has its quorum without a leader, or with the wrong one. */
+import type { Variant } from './mutant.ts';
+
+export const livenessVariants: readonly Variant[] = [
+  {
+    name: 'no-reunion',
+    breaks: 'A peer that leads or follows provisionally stands when it hears a quorum (E1).',
+    script: 'election/reunion.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: `    case 'leading-provisionally':
+      return mayReunite(s) ? 'reunion' : null;`,
+        replace: `    case 'leading-provisionally':
+      return null;`,
+      },
+    ],
+    within: 2_000,
+  },
+  {
+    name: 'no-preparing-above',
+    breaks: 'A leader that is refused for a higher promise prepares above it (E2).',
+    script: 'election/prepares-above-a-promise.txt',
+    edits: [
+      {
+        file: 'replica.ts',
+        find: 'if (s.now - role.refusedSince < raisePatience(s)) return;',
+        replace: 'if (role.refusedSince > 0) return;',
+      },
+    ],
+    within: 2_000,
+    seed: 143,
+  },
+  {
+    name: 'provisional-leader-is-a-reason-to-refuse',
+    breaks: 'Only an established leader is a reason to refuse (E3).',
+    script: 'election/provisional-is-no-reason-to-refuse.txt',
+    edits: [
+      {
+        file: 'state.ts',
+        find: "if (s.role.kind !== 'following' || s.role.via !== null) return null;",
+        replace:
+          "if (s.role.kind === 'leading-provisionally') return s.self.id;\n  if (s.role.kind !== 'following-provisionally' && (s.role.kind !== 'following' || s.role.via !== null)) return null;",
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'asks-the-silent-one-again',
+    breaks: 'A peer that catches up asks another one if the first is of no use.',
+    script: 'catch-up/source-is-silent.txt',
+    edits: [
+      {
+        file: 'replication/catch-up.ts',
+        find: 'const able = others.length > 0 ? others : above;',
+        replace: 'const able = others.length > above.length ? others : above;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'no-relay',
+    breaks: 'A follower passes on what is submitted to it for the leader that it hears.',
+    script: 'order/relay-loses-the-first.txt',
+    edits: [
+      {
+        file: 'replication/submission.ts',
+        find: 'if (direct && role.leader !== from) {',
+        replace: 'if (direct && role.leader !== from && from < 0) {',
+      },
+    ],
+    within: 200,
+    seed: 27,
+  },
+  {
+    name: 'no-takeover',
+    breaks: 'A caught-up member higher than the leader takes over (G6).',
+    script: 'election/taking-over.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: "return mayTakeOver(s, role.leader, role.epoch) ? 'takeover' : null;",
+        replace:
+          "return mayTakeOver(s, role.leader, role.epoch) && s.membership.leaving ? 'takeover' : null;",
+      },
+    ],
+    within: 100,
+  },
+  {
+    name: 'leader-removes-itself',
+    breaks: 'No leader takes itself off the list, and a list is never empty (E7).',
+    script: 'membership/last-member-just-closes.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'inTurn.delete(s.self.id);',
+        replace: 'if (s.membership.leaving) inTurn.add(s.self.id);',
+      },
+      {
+        file: 'membership/membership.ts',
+        find: 'for (const voter of old) if (isThere(s, voter)) gone.delete(voter.id);',
+        replace: '',
+      },
+      {
+        file: 'membership/membership.ts',
+        find: 'if (!mayChange && isSelfCurrent(s, list.voters)) return;',
+        replace:
+          'if (!s.membership.leaving && !mayChange && isSelfCurrent(s, list.voters)) return;',
+      },
+    ],
+    within: 2_000,
+    seed: 91,
+  },
+];

@@ -1,0 +1,194 @@
+/** Variants that put peers on the list, or take them off it, when the remaining voters cannot carry that. */
+import type { Variant } from './mutant.ts';
+
+export const membershipVariants: readonly Variant[] = [
+  {
+    name: 'three-become-one',
+    breaks: 'Nobody comes off a list of three by goodbyes and evictions (E13).',
+    script: 'membership/three-stay-listed.txt',
+    edits: [
+      { file: 'membership/membership.ts', find: 'VOTERS_KEPT = 3;', replace: 'VOTERS_KEPT = 1;' },
+    ],
+    within: null,
+  },
+  {
+    name: 'former-member-stays-listed',
+    breaks: 'Those who have left for good come off a list of three, too (E13).',
+    script: 'membership/left-for-good.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'return s.membership.former.has(voter.key) || ',
+        replace: 'return ',
+      },
+    ],
+    within: 200,
+    weights: { depart: 2, remove: 2 },
+  },
+  {
+    name: 'former-member-is-called',
+    breaks: 'Nobody dials former members once they are off the list (E19).',
+    script: 'membership/former-is-not-called.txt',
+    edits: [{ file: 'membership/connections.ts', find: '!former.has(key)', replace: 'true' }],
+    within: null,
+  },
+  {
+    name: 'newcomer-stays-nameless',
+    breaks: 'A peer tells the names of newcomers who were here and have gone (V10).',
+    script: 'membership/name-of-a-newcomer-who-has-gone.txt',
+    edits: [{ file: 'membership/connections.ts', find: 'nonce !== 0', replace: 'false' }],
+    within: null,
+  },
+  {
+    name: 'old-lists-count',
+    breaks: 'Where a group has gone on, only the lists from there on count (E16).',
+    script: 'membership/goes-on-alone.txt',
+    edits: [{ file: 'log.ts', find: 'durable.listsFrom ?? 1', replace: '1' }],
+    within: null,
+  },
+  {
+    name: 'no-room-for-newcomers',
+    breaks: 'A voter that is away makes room for a newcomer (E8).',
+    script: 'membership/absent-one-makes-room.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'old.length + added.length - VOTERS_KEPT',
+        replace: 'old.length - VOTERS_KEPT',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'no-hand-over',
+    breaks: 'When a leader says that it leaves, the next one takes over at once (E7).',
+    script: 'membership/leader-hands-over.txt',
+    edits: [
+      {
+        file: 'election/election.ts',
+        find: "      if (s.peers.get(role.leader)?.leaving === true) return 'no-leader';\n      return mayTakeOver",
+        replace: '      return mayTakeOver',
+      },
+    ],
+    within: 200,
+    seed: 9,
+  },
+  {
+    name: 'needed-one-let-go',
+    breaks:
+      'A leaver that the remaining voters need for a quorum stays listed until others are back (E7).',
+    script: 'membership/needed-one-stays-listed.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'for (const voter of old) if (isThere(s, voter)) gone.delete(voter.id);',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'newcomers-left-alone',
+    breaks: 'Voters that leave stay until newcomers have their votes (E18).',
+    script: 'membership/newcomers-get-the-vote-first.txt',
+    edits: [
+      {
+        file: 'membership/graceful-leave.ts',
+        find: 'if (canDecide && leavesNewcomersAlone(s)) return false;',
+        replace: '',
+      },
+    ],
+    within: 100,
+  },
+  {
+    name: 'unlinked-newcomer-left-alone',
+    breaks: 'Voters stay also for a newcomer whom only another voter hears (E18).',
+    script: 'membership/newcomer-heard-by-another.txt',
+    edits: [
+      {
+        file: 'membership/graceful-leave.ts',
+        find: 'if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;',
+        replace: 'if (!isLinked) return false;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'goodbye-without-answer',
+    breaks: 'A voter that leaves waits for the answers to its goodbye (E18).',
+    script: 'membership/newcomer-since-the-last-heartbeat.txt',
+    edits: [
+      {
+        file: 'membership/graceful-leave.ts',
+        find: 'if (peers.some(({ heartbeat }) => (heartbeat?.echo?.stamp ?? 0) < leavingSince)) return true;',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'joiner-listed-unheard',
+    breaks: 'A joiner is listed once it stores what it is sent (E8).',
+    script: 'membership/joiner-must-have-acknowledged.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'if (progress === undefined || progress.matched === 0) return false;\n  return progress.matched + s.config.caughtUpEntries >= s.log.last.seq;',
+        replace: 'return progress !== undefined;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'listed-by-an-old-wish',
+    breaks: 'After a pause of its own, a leader lists only joiners that have heard it since (E12).',
+    script: 'membership/sleeper-lists-nobody.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: '  if ((peer.heartbeat?.echo?.stamp ?? 0) < s.membership.awakeSince) return false;\n',
+        replace: '',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'all-join-at-once',
+    breaks: 'Only so many join at once as the old members can carry (E8).',
+    script: 'membership/many-join-at-once.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'return isQuorum(next, (voter) => before.has(voter.id) && isThere(s, voter));',
+        replace: 'return before.size > 0;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'evicted-though-heard',
+    breaks: 'A voter that a connected member hears is not taken off the list (E9).',
+    script: 'membership/heard-by-somebody-is-not-evicted.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'return other?.connected === true && other.heartbeat?.hears.includes(id) === true;',
+        replace: 'return false;',
+      },
+    ],
+    within: null,
+  },
+  {
+    name: 'evicted-again-as-fast',
+    breaks: 'The second eviction of the same peer takes twice as long (E9).',
+    script: 'membership/second-eviction-is-slower.txt',
+    edits: [
+      {
+        file: 'membership/membership.ts',
+        find: 'evictAfterMs * 2 ** (s.membership.evictions.get(id) ?? 0)',
+        replace: 'evictAfterMs',
+      },
+    ],
+    within: null,
+  },
+];

@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest';
+import { Play } from '../sim/interactive.ts';
+import type { Acquaintance, Fact, Telling } from './events.ts';
+import { Gatherer } from './collector.ts';
+import { Picture } from './timeline.ts';
+
+const NAMES = ['Ada', 'Ben', 'Cleo'];
+
+/** A group in which the leader dies and comes back, as the simulator tells it. */
+function play(): readonly Fact[] {
+  const facts: Fact[] = [];
+  const run = new Play({ seed: 7, names: NAMES }, (fact) => facts.push(fact));
+  run.runTo(1_500);
+  run.act({ kind: 'say', host: 0, text: 'hello' });
+  run.runTo(1_900);
+  run.act({ kind: 'crash', host: 2, power: false, survivors: 0 });
+  run.runTo(3_000);
+  run.act({ kind: 'say', host: 1, text: 'where is Cleo?' });
+  run.runTo(4_000);
+  run.act({ kind: 'start', host: 2 });
+  run.runTo(6_000);
+  return facts;
+}
+
+/** The same as these peers would tell it if they were real: each knows its own end of a frame. */
+function asToldBy(watched: readonly number[], facts: readonly Fact[]): (Telling | Fact)[] {
+  const frames = new Map<number, Extract<Fact, { kind: 'sent' }>>();
+  const told: (Telling | Fact)[] = [];
+  for (const fact of facts) {
+    const { at } = fact;
+    if (fact.kind === 'sent') {
+      const { from, to, content } = fact;
+      frames.set(fact.frame, fact);
+      if (watched.includes(from)) told.push({ at, peer: from, kind: 'sends', to, content });
+    } else if (fact.kind === 'arrived') {
+      const frame = frames.get(fact.frame);
+      if (frame === undefined || !watched.includes(frame.to)) continue;
+      const { from, to, content } = frame;
+      told.push({ at, peer: to, kind: 'gets', from, content });
+    } else if ('peer' in fact && watched.includes(fact.peer)) told.push(fact);
+  }
+  return told;
+}
+
+function pictureOf(watched: readonly number[], told: readonly (Telling | Fact)[]): Picture {
+  const picture = new Picture();
+  const gatherer = new Gatherer(watched, picture.see);
+  gatherer.take(told);
+  gatherer.tellUntil(Infinity);
+  return picture;
+}
+
+test('nobody can tell a group of real nodes from a simulated one', () => {
+  const facts = play();
+  const simulated = new Picture();
+  for (const fact of facts) simulated.see(fact);
+  const picture = pictureOf([1, 2, 3], asToldBy([1, 2, 3], facts));
+  expect(picture.story).toEqual(simulated.story);
+  expect(picture.lanes).toEqual(simulated.lanes);
+  const ends = (of: Picture) =>
+    of.frames.map(({ end }) => (end?.fate === 'arrived' ? end.at : null));
+  expect(ends(picture)).toEqual(ends(simulated));
+});
+
+test('a single node tells who leads, what gets a number and what is final', () => {
+  const facts = play();
+  const members = facts.flatMap((fact): Acquaintance[] =>
+    fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
+  );
+  const told: (Telling | Fact)[] = [
+    { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) },
+    ...asToldBy([1], facts),
+  ];
+  const picture = pictureOf([1], told);
+  const texts = picture.story.flatMap((each) => {
+    if (each.kind === 'followed') return [`follows ${each.leader}`];
+    if (each.kind !== 'numbered' && each.kind !== 'final') return [];
+    return each.messages.map(({ text }) => `${each.kind} by ${each.peer}: ${text}`);
+  });
+  expect(texts.slice(-7)).toEqual([
+    'follows 3',
+    'numbered by 3: hello',
+    'final by 1: hello',
+    'follows 2',
+    'numbered by 2: where is Cleo?',
+    'final by 1: where is Cleo?',
+    'follows 3',
+  ]);
+  expect(picture.lanes.map(({ isWatched }) => isWatched)).toEqual([true, false, false]);
+});
+
+test('a clock that is a little behind loses no frame and invents none', () => {
+  const facts = play();
+  const told = asToldBy([1, 2, 3], facts).map((each) =>
+    'peer' in each && each.peer === 2 ? { ...each, at: each.at - 40 } : each,
+  );
+  const picture = pictureOf([1, 2, 3], told);
+  const simulated = new Picture();
+  for (const fact of facts) simulated.see(fact);
+  const counts = ({ frames }: Picture) =>
+    ['arrived', 'lost'].map((fate) => frames.filter(({ end }) => end?.fate === fate).length);
+  expect(picture.frames).toHaveLength(simulated.frames.length);
+  expect(counts(picture)).toEqual(counts(simulated));
+});
+
+test('what two peers hear of a leader that tells nothing is told once', () => {
+  const facts = play();
+  const members = facts.flatMap((fact): Acquaintance[] =>
+    fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
+  );
+  const knows = { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) } as const;
+  const { story } = pictureOf([1, 2], [knows, ...asToldBy([1, 2], facts)]);
+  for (const kind of ['numbered', 'final'] as const) {
+    const told = story.flatMap((each) => (each.kind === kind ? each.messages : []));
+    expect(told.map(({ text }) => text)).toEqual(['hello', 'where is Cleo?']);
+  }
+});

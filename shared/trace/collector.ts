@@ -1,0 +1,171 @@
+/**
+ * Makes one stream of facts out of what real nodes tell. Each node knows its own end of a frame only: here the two ends
+ * come together. Of a peer that is not watched nobody knows the other end, so its frames are drawn at the time at which
+ * the watched one saw them.
+ */
+import type { PeerId } from '../model.ts';
+import type { Acquaintance, Fact, FrameContent, Standing, Telling, Witness } from './events.ts';
+
+type Seeming = Extract<Fact, { kind: 'seems' }>['doing'];
+
+/** The clocks of two computers agree but for this much, once they have been compared, milliseconds. */
+const CLOCKS_APART_MS = 50;
+
+interface Frame {
+  readonly number: number;
+  readonly text: string;
+}
+
+export class Gatherer {
+  readonly #witness: Witness;
+  /** Peers that tell what happens to them. */
+  readonly #watched: Set<PeerId>;
+  #told: (Telling | Fact)[] = [];
+  /** What is handed on just now, and has not been yet. */
+  #due: (Telling | Fact)[] = [];
+  #at = 0;
+  #frames = 0;
+  /** Frames between watched peers that have not arrived, by the way from one to the other. */
+  readonly #underWay = new Map<string, Frame[]>();
+  readonly #members = new Map<PeerId, Acquaintance>();
+  readonly #seeming = new Map<PeerId, string>();
+
+  constructor(watched: readonly PeerId[], witness: Witness) {
+    this.#watched = new Set(watched);
+    this.#witness = witness;
+  }
+
+  /** Takes what a node tells, and facts about the world around the nodes, in any order. */
+  take(told: readonly (Telling | Fact)[]): void {
+    for (const each of told) this.#told.push(each);
+  }
+
+  /** Hands on everything up to this time, in order. What comes later than that is told late. */
+  tellUntil(until: number): void {
+    const due = this.#told.filter(({ at }) => at <= until);
+    if (due.length === 0) return;
+    this.#told = this.#told.filter(({ at }) => at > until);
+    // What happened at one time keeps its order.
+    this.#due = due.toSorted((a, b) => a.at - b.at).toReversed();
+    for (let each = this.#due.pop(); each !== undefined; each = this.#due.pop()) {
+      this.#at = Math.max(this.#at, each.at);
+      this.#tell({ ...each, at: this.#at });
+    }
+  }
+
+  #tell(told: Telling | Fact): void {
+    switch (told.kind) {
+      case 'sends':
+        this.#send(told.peer, told.to, told.content);
+        return;
+      case 'gets':
+        this.#get(told.from, told.peer, told.content);
+        return;
+      case 'knows':
+        for (const member of told.members) this.#members.set(member.id, member);
+        return;
+      case 'hushes':
+        this.#watched.delete(told.peer);
+        this.#seeming.delete(told.peer);
+        for (const id of this.#watched) this.#lose(`${id} ${told.peer}`);
+        return;
+      case 'begins':
+        this.#watched.add(told.peer);
+        break;
+      case 'stands':
+        this.#tellOthers(told.standing);
+        break;
+      case 'link-down':
+        this.#lose(`${told.peer} ${told.with}`);
+        break;
+      case 'ends':
+        for (const id of this.#watched) this.#lose(`${id} ${told.peer}`);
+        break;
+      default:
+        break;
+    }
+    this.#witness(told);
+  }
+
+  #send(from: PeerId, to: PeerId, content: FrameContent): void {
+    const number = this.#tellSent(from, to, content);
+    if (this.#watched.has(to)) {
+      this.#framesOn(`${from} ${to}`).push({ number, text: JSON.stringify(content) });
+    } else this.#witness({ kind: 'arrived', at: this.#at, frame: number });
+  }
+
+  /** A link keeps the order: what was sent before this and has not arrived never will. */
+  #get(from: PeerId, to: PeerId, content: FrameContent): void {
+    const open = this.#framesOn(`${from} ${to}`);
+    const isSeen = open.length > 0 || this.#watched.has(from);
+    const text = isSeen ? JSON.stringify(content) : '';
+    const find = (): number => open.findIndex((frame) => frame.text === text);
+    if (find() === -1 && this.#watched.has(from)) this.#sendEarly(from, to, text);
+    const index = find();
+    // Its sender was not watched yet, or never is.
+    const number = open[index]?.number ?? this.#tellSent(from, to, content);
+    for (const passed of open.splice(0, index + 1)) {
+      if (passed.number !== number) this.#tellLost(passed.number);
+    }
+    this.#witness({ kind: 'arrived', at: this.#at, frame: number });
+  }
+
+  /** By the clocks of two computers a frame may arrive a little before it is sent. Then it is sent now. */
+  #sendEarly(from: PeerId, to: PeerId, text: string): void {
+    for (const told of [this.#due, this.#told]) {
+      const index = told.findLastIndex(
+        (each) =>
+          each.kind === 'sends' &&
+          each.peer === from &&
+          each.to === to &&
+          each.at < this.#at + CLOCKS_APART_MS &&
+          JSON.stringify(each.content) === text,
+      );
+      const [sends] = index === -1 ? [] : told.splice(index, 1);
+      if (sends?.kind !== 'sends') continue;
+      this.#send(from, to, sends.content);
+      return;
+    }
+  }
+
+  #framesOn(way: string): Frame[] {
+    const frames = this.#underWay.get(way) ?? [];
+    this.#underWay.set(way, frames);
+    return frames;
+  }
+
+  #tellSent(from: PeerId, to: PeerId, content: FrameContent): number {
+    this.#frames += 1;
+    const frame = this.#frames;
+    this.#witness({ kind: 'sent', at: this.#at, frame, from, to, content, due: null });
+    return frame;
+  }
+
+  #tellLost(frame: number): void {
+    this.#witness({ kind: 'lost', at: this.#at, frame, byHand: false });
+  }
+
+  #lose(way: string): void {
+    for (const { number } of this.#underWay.get(way) ?? []) this.#tellLost(number);
+    this.#underWay.delete(way);
+  }
+
+  /** How those look who tell nothing themselves. */
+  #tellOthers(standing: Standing): void {
+    for (const { id, key, name } of this.#members.values()) {
+      if (this.#watched.has(id)) continue;
+      const doing = seemingOf(id, standing);
+      const isShown = doing !== 'gone' || standing.voters.includes(id) || this.#seeming.has(id);
+      if (!isShown || this.#seeming.get(id) === doing) continue;
+      this.#seeming.set(id, doing);
+      this.#witness({ kind: 'seems', at: this.#at, peer: id, key, name, doing });
+    }
+  }
+}
+
+function seemingOf(id: PeerId, standing: Standing): Seeming {
+  const { leader, established, connected, suspects } = standing;
+  if (!connected.includes(id) || suspects.includes(id)) return 'gone';
+  if (leader === id) return established ? 'leads' : 'leads-for-now';
+  return leader === null ? 'seeks' : 'follows';
+}

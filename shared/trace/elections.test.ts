@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { Play } from '../sim/interactive.ts';
+import { electionsIn } from './elections.ts';
+import { Picture } from './timeline.ts';
+import type { Happening } from './narrative.ts';
+
+test('an election has its cause, its people, and the messages that waited for it', () => {
+  const picture = new Picture();
+  const play = new Play({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
+  play.runTo(1_500);
+  play.act({ kind: 'crash', host: 2, power: false, survivors: 0 });
+  play.act({ kind: 'say', host: 0, text: 'hello' });
+  play.runTo(3_000);
+  play.act({ kind: 'start', host: 2 });
+  play.runTo(6_000);
+  const { journeys, story } = picture;
+  const all = electionsIn({ story, journeys: journeys.all }, 6_000);
+  const told = all.map(({ cause, from, stood, waited, winner }) => {
+    return { why: cause?.kind, from, stood, winner, waited: waited.map(({ text }) => text) };
+  });
+  expect(told.slice(-2)).toEqual([
+    { why: 'ended', from: 1_500, stood: expect.arrayContaining([2]), winner: 2, waited: ['hello'] },
+    { why: 'began', from: 3_000, stood: expect.arrayContaining([3]), winner: 3, waited: [] },
+  ]);
+  expect(all.at(-2)?.promisedBy).toEqual([1]);
+  expect(electionsIn({ story, journeys: journeys.all }, 3_000)).toHaveLength(all.length - 1);
+});
+
+test('a peer that leads for now until it has a quorum was elected once', () => {
+  const began = { at: 10, kind: 'began', peer: 3 } as const;
+  const story: readonly Happening[] = [
+    began,
+    { at: 10, kind: 'led-for-now', peer: 3, hears: 1, voters: 3, wasLeader: false },
+    { at: 40, kind: 'stood', bids: [{ at: 40, peer: 3, asked: [1, 2] }] },
+    { at: 60, kind: 'led', peer: 3, isAgain: false, promisedBy: [2], voters: 3 },
+  ];
+  const [election, ...others] = electionsIn({ story, journeys: [] }, 100);
+  expect(others).toEqual([]);
+  expect(election).toMatchObject({ cause: began, from: 10, at: 60, stood: [3], established: true });
+});

@@ -1,0 +1,227 @@
+/**
+ * Says in facts what a core was given and what it decided. A host that is watched calls this beside each step; it
+ * changes nothing and decides nothing.
+ */
+import { assertNever } from '../assert.ts';
+import type { ReplicaStatus } from '../model.ts';
+import { decodeVoters } from '../protocol/wire/codec.ts';
+import type { ProtocolMessage } from '../protocol/messages.ts';
+import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
+import type { Entry, Epoch, Member, Message } from '../protocol/types.ts';
+import type {
+  Cell,
+  CellContent,
+  FrameContent,
+  PeerFact,
+  Standing,
+  Telling,
+  Words,
+} from './events.ts';
+
+/** Reads the body of a message: what people see of it. */
+export type ReadText = (body: Uint8Array) => string;
+
+/** A process starts. */
+export function beginningOf(
+  self: Member,
+  {
+    log,
+    mark,
+    pending,
+  }: { readonly log: readonly Entry[] } & Pick<DurableState, 'mark' | 'pending'>,
+  read: ReadText,
+): PeerFact {
+  const { name, key } = self;
+  return {
+    kind: 'begins',
+    name,
+    key,
+    log: log.map((entry) => cellOf(entry, read)),
+    final: mark,
+    waiting: pending.map((message) => wordsOf(message, read)),
+  };
+}
+
+/** What is worth seeing of an input. The network tells of frames. */
+export function factOfInput(input: Input, read: ReadText): PeerFact | null {
+  switch (input.kind) {
+    case 'submit':
+      return { kind: 'writes', id: input.id, text: read(input.body) };
+    case 'link-up':
+      return { kind: 'link-up', with: input.peer.id };
+    case 'link-down':
+      return { kind: 'link-down', with: input.peer, refused: input.refused };
+    case 'persisted':
+      return { kind: 'stores', upTo: input.upTo };
+    default:
+      return null;
+  }
+}
+
+/** What a peer decided, in the order in which it happens. */
+export function factsOfReady(
+  { write, events, delivered, status }: Ready,
+  read: ReadText,
+): PeerFact[] {
+  const facts: PeerFact[] = [];
+  if (status !== null) facts.push({ kind: 'stands', standing: standingOf(status) });
+  for (const op of write?.ops ?? []) {
+    const fact = factOfWrite(op, write?.number ?? 0, read);
+    if (fact !== null) facts.push(fact);
+  }
+  for (const event of events) {
+    if (event.kind !== 'provisional') continue;
+    facts.push({ kind: 'places', id: event.message.id, place: event.n });
+  }
+  const last = delivered.at(-1);
+  if (last !== undefined) facts.push({ kind: 'finds-final', seq: last.seq });
+  return facts;
+}
+
+/** What a real node tells of one turn: everything that its core was given, then everything that it decided. */
+export function tellingsOf(
+  { at, peer }: Pick<Telling, 'at' | 'peer'>,
+  { inputs, ready }: { readonly inputs: readonly Input[]; readonly ready: Ready },
+  read: ReadText,
+): Telling[] {
+  const told: Telling[] = [];
+  for (const input of inputs) {
+    if (input.kind === 'message') {
+      const content = frameContentOf(input.message, read);
+      told.push({ at, peer, kind: 'gets', from: input.from, content });
+      continue;
+    }
+    const fact = factOfInput(input, read);
+    if (fact !== null) told.push({ at, peer, ...fact });
+  }
+  for (const fact of factsOfReady(ready, read)) told.push({ at, peer, ...fact });
+  for (const { to, message } of ready.sends) {
+    told.push({ at, peer, kind: 'sends', to, content: frameContentOf(message, read) });
+  }
+  return told;
+}
+
+function factOfWrite(op: WriteOp, write: number, read: ReadText): PeerFact | null {
+  switch (op.kind) {
+    case 'cut':
+      return { kind: 'logs', write, after: op.after, cells: [] };
+    case 'append':
+      return { kind: 'logs', write, after: null, cells: op.entries.map((e) => cellOf(e, read)) };
+    case 'add-pending':
+      return { kind: 'waits', write, words: op.messages.map((m) => wordsOf(m, read)) };
+    default:
+      return null;
+  }
+}
+
+/** How often a peer that is watched tells how it hears the others, milliseconds. */
+export const HEARING_MS = 250;
+
+/** How a peer hears the others now. */
+export function hearingOf({ peers }: Pick<ReplicaStatus, 'peers'>): PeerFact {
+  const others = peers.map(({ id, connected, phi, rttMs }) => {
+    return { of: id, isConnected: connected, phi, rttMs };
+  });
+  return { kind: 'hears', others };
+}
+
+export function standingOf(status: ReplicaStatus): Standing {
+  const { role, leader, established, epoch, voters, peers } = status;
+  return {
+    role: role === 'joining' ? 'candidate' : role,
+    leader,
+    established,
+    epoch,
+    voters,
+    connected: peers.filter(({ connected }) => connected).map(({ id }) => id),
+    suspects: peers.filter(({ suspected }) => suspected).map(({ id }) => id),
+  };
+}
+
+/**
+ * What was told before, by the bytes of a message, by entry and by frame. A peer tells of one message when it is written,
+ * sent, stored, ordered and got. All of that costs one reading, and a window gets one copy.
+ */
+const toldWords = new WeakMap<Uint8Array, Words>();
+const toldCells = new WeakMap<Entry, Cell>();
+const toldContents = new WeakMap<ProtocolMessage, FrameContent>();
+
+function wordsOf({ id, author, body }: Message, read: ReadText): Words {
+  const told = toldWords.get(body);
+  if (told?.id === id) return told;
+  const words = { id, author, text: read(body) };
+  toldWords.set(body, words);
+  return words;
+}
+
+function cellOf(entry: Entry, read: ReadText): Cell {
+  const told = toldCells.get(entry);
+  if (told !== undefined) return told;
+  const cell = { seq: entry.seq, epoch: pairOf(entry.epoch), content: contentOf(entry, read) };
+  toldCells.set(entry, cell);
+  return cell;
+}
+
+function contentOf(entry: Entry, read: ReadText): CellContent {
+  switch (entry.kind) {
+    case 'message':
+      return { kind: 'message', message: wordsOf(entry, read) };
+    case 'leader':
+      return { kind: 'leader' };
+    case 'voters': {
+      const voters = decodeVoters(entry.body);
+      return { kind: 'voters', voters: voters.ok ? voters.value.map(({ id }) => id) : [] };
+    }
+    default:
+      return assertNever(entry.kind, 'entry kind');
+  }
+}
+
+function pairOf({ number, leader }: Epoch): readonly [number, number] {
+  return [number, leader];
+}
+
+/** What a frame says. */
+export function frameContentOf(message: ProtocolMessage, read: ReadText): FrameContent {
+  const told = toldContents.get(message);
+  if (told !== undefined) return told;
+  const content = readFrame(message, read);
+  toldContents.set(message, content);
+  return content;
+}
+
+function readFrame(message: ProtocolMessage, read: ReadText): FrameContent {
+  const { kind } = message;
+  switch (kind) {
+    case 'heartbeat':
+    case 'refuse':
+    case 'reject':
+      return { kind, leader: message.leader } as FrameContent;
+    case 'prepare':
+    case 'promise':
+      return { kind, epoch: pairOf(message.epoch) };
+    case 'coordinator':
+      return { kind, established: message.lead.kind === 'established' };
+    case 'submit':
+      return { kind, messages: message.messages.map((m) => wordsOf(m, read)) };
+    case 'offer':
+    case 'want':
+      return { kind, count: message.ids.length };
+    case 'accept':
+      return { kind, cells: message.entries.map((e) => cellOf(e, read)), final: message.mark };
+    case 'ack':
+      return { kind, seq: message.seq };
+    case 'behind':
+      return { kind, last: message.last.seq };
+    case 'tentative': {
+      const messages = message.messages.map((m) => wordsOf(m, read));
+      return { kind, from: message.from, messages };
+    }
+    case 'fetch':
+      return { kind, after: message.after.seq };
+    case 'entries':
+      return { kind, cells: message.entries.map((e) => cellOf(e, read)) };
+    default:
+      return { kind };
+  }
+}

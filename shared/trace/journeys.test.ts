@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { Play } from '../sim/interactive.ts';
+import { Picture } from './timeline.ts';
+
+test('a message that was numbered in vain is final only at the number that it keeps', () => {
+  const picture = new Picture();
+  const play = new Play({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
+  play.runTo(1_500);
+  play.act({ kind: 'split', sides: [[0, 1], [2]] });
+  play.act({ kind: 'say', host: 2, text: 'can you hear me?' });
+  play.runTo(4_000);
+  play.act({ kind: 'say', host: 1, text: 'we go on' });
+  play.runTo(5_000);
+  play.act({ kind: 'split', sides: [[0, 1, 2]] });
+  play.runTo(9_000);
+  const [inVain, other] = picture.journeys.all;
+  expect([inVain?.text, other?.text]).toEqual(['can you hear me?', 'we go on']);
+  expect(inVain?.seq).toBeGreaterThan(other?.seq ?? Infinity);
+  const numbered = inVain?.steps.filter(({ kind }) => kind === 'numbered');
+  expect(numbered?.map(({ peer }) => peer)).toEqual([3, 2]);
+  expect(inVain?.steps.at(-1)?.kind).toBe('final');
+  expect(inVain?.steps.at(-1)?.at).toBeGreaterThan(5_000);
+});

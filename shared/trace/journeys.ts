@@ -1,0 +1,136 @@
+/**
+ * The way of each message: written, on its author's disk, numbered, on the disks of others, final. It is told step by
+ * step with the time of each, as far as the facts know it.
+ */
+import type { MessageId, PeerId, Seq } from '../model.ts';
+import type { Drawn } from './diagram.ts';
+import type { Cell, Fact } from './events.ts';
+import { type Look, cellsBetween } from './peer-snapshot.ts';
+
+export interface Step {
+  readonly at: number;
+  /** `saved`: its author has it on disk, and says that it is accepted. */
+  readonly kind: 'written' | 'saved' | 'numbered' | 'stored' | 'final';
+  readonly peer: PeerId;
+}
+
+export interface Journey {
+  readonly id: MessageId;
+  readonly text: string;
+  /** Null while it has none. */
+  readonly seq: Seq | null;
+  readonly steps: readonly Step[];
+}
+
+interface OpenJourney extends Journey {
+  seq: Seq | null;
+  readonly steps: Step[];
+}
+
+export class Journeys {
+  /** The newest last. */
+  readonly all: readonly Journey[] = [];
+  readonly #picture: Drawn;
+  readonly #open = new Map<MessageId, OpenJourney>();
+  readonly #known = new Set<MessageId>();
+
+  constructor(picture: Drawn) {
+    this.#picture = picture;
+  }
+
+  /** The picture has taken in the fact already. */
+  see(fact: Fact): void {
+    switch (fact.kind) {
+      case 'writes':
+        this.#begin(fact.id, fact.text);
+        this.#step(fact.id, { at: fact.at, kind: 'written', peer: fact.peer });
+        break;
+      case 'logs':
+        for (const cell of fact.cells) this.#seeCell(cell, fact.at);
+        break;
+      case 'stores':
+        this.#seeStored(fact.peer, fact.at);
+        break;
+      case 'arrived':
+        this.#seeArrived(fact.frame, fact.at);
+        break;
+      case 'finds-final':
+        this.#seeFinal(fact.peer, fact.seq, fact.at);
+        break;
+      default:
+        break;
+    }
+  }
+
+  #begin(id: MessageId, text: string): void {
+    if (this.#known.has(id)) return;
+    this.#known.add(id);
+    const journey: OpenJourney = { id, text, seq: null, steps: [] };
+    this.#open.set(id, journey);
+    (this.all as Journey[]).push(journey);
+  }
+
+  #step(id: MessageId, step: Step): void {
+    const steps = this.#open.get(id)?.steps;
+    const isKnown = steps?.some(({ kind, peer }) => kind === step.kind && peer === step.peer);
+    if (isKnown === false) steps?.push(step);
+  }
+
+  #seeCell({ seq, epoch, content }: Cell, at: number): void {
+    if (content.kind !== 'message') return;
+    const { id, text } = content.message;
+    this.#begin(id, text);
+    const journey = this.#open.get(id);
+    if (journey === undefined || journey.seq === seq) return;
+    journey.seq = seq;
+    journey.steps.push({ at, kind: 'numbered', peer: epoch[1] });
+  }
+
+  #seeStored(peer: PeerId, at: number): void {
+    const look = this.#picture.lane(peer)?.looks.at(-1);
+    if (look === undefined) return;
+    for (const { id, steps } of this.#open.values()) {
+      const isAuthor = steps[0]?.kind === 'written' && steps[0].peer === peer;
+      const isLogged = isOnDisk(look, this.#open.get(id)?.seq ?? null, id);
+      if (!isLogged && !(isAuthor && isKept(look, id))) continue;
+      if (isAuthor && !steps.some(({ kind }) => kind === 'saved')) {
+        this.#step(id, { at, kind: 'saved', peer });
+      } else if (isLogged && !isAuthor) this.#step(id, { at, kind: 'stored', peer });
+    }
+  }
+
+  /** The same number may stand for something else in the log of a peer that was cut off. */
+  #seeFinal(peer: PeerId, upTo: Seq, at: number): void {
+    const look = this.#picture.lane(peer)?.looks.at(-1);
+    for (const { id, seq } of this.#open.values()) {
+      if (look === undefined || seq === null || seq > upTo || !isLoggedAt(look, seq, id)) continue;
+      this.#step(id, { at, kind: 'final', peer });
+      this.#open.delete(id);
+    }
+  }
+
+  /** A peer that is not watched says how far it has stored what its leader sent. */
+  #seeArrived(number: number, at: number): void {
+    const frame = this.#picture.frame(number);
+    if (frame?.content.kind !== 'ack' || this.#picture.lane(frame.from)?.isWatched !== false)
+      return;
+    for (const { id, seq } of this.#open.values()) {
+      if (seq === null || seq > frame.content.seq) continue;
+      this.#step(id, { at, kind: 'stored', peer: frame.from });
+    }
+  }
+}
+
+function isOnDisk(look: Look, seq: Seq | null, id: MessageId): boolean {
+  return seq !== null && seq <= look.log.stored && isLoggedAt(look, seq, id);
+}
+
+function isLoggedAt({ log }: Look, seq: Seq, id: MessageId): boolean {
+  const [cell] = cellsBetween(log, seq - 1, seq);
+  return cell?.content.kind === 'message' && cell.content.message.id === id;
+}
+
+/** It waits for a number, on disk. */
+function isKept({ waiting }: Look, id: MessageId): boolean {
+  return waiting.some((each) => each.id === id && each.write === null);
+}

@@ -1,0 +1,491 @@
+/**
+ * Tells what happened, from facts: one happening for each thing that a person would mention. Happenings are data; the
+ * words for them belong to whoever shows them.
+ */
+import type { PeerId, Seq } from '../model.ts';
+import type { Drawn } from './diagram.ts';
+import type { Cell, Fact, FrameContent, Standing, WayState, Words } from './events.ts';
+import { type Look, cellsBetween, cellsOf } from './peer-snapshot.ts';
+
+/** A message and its number. */
+export interface Numbered {
+  readonly seq: Seq;
+  readonly text: string;
+}
+
+/** One peer no longer hears another. */
+export interface Silence {
+  readonly at: number;
+  readonly peer: PeerId;
+  readonly about: PeerId;
+  /** The connection was closed by the other side, so its process has ended. */
+  readonly isEnded: boolean;
+}
+
+/** A peer that wants to lead, and whom it asks. */
+export interface Bid {
+  readonly at: number;
+  readonly peer: PeerId;
+  readonly asked: readonly PeerId[];
+}
+
+export type Event =
+  | { readonly kind: 'wrote'; readonly peer: PeerId; readonly text: string }
+  | { readonly kind: 'numbered'; readonly peer: PeerId; readonly messages: readonly Numbered[] }
+  | {
+      readonly kind: 'final';
+      readonly peer: PeerId;
+      /** Those who have stored it, as far as the leader knows; empty where the leader does not tell. */
+      readonly holders: readonly PeerId[];
+      readonly voters: number;
+      readonly messages: readonly Numbered[];
+    }
+  /** A leader without a quorum gives a message a place that is not final. */
+  | {
+      readonly kind: 'placed';
+      readonly peer: PeerId;
+      readonly place: number;
+      readonly text: string;
+    }
+  | {
+      readonly kind: 'ended';
+      readonly peer: PeerId;
+      readonly how: 'crashed' | 'left' | 'refused';
+      /** What its person had written a moment before, and was not on the disk. */
+      readonly unsaved: readonly string[];
+    }
+  | { readonly kind: 'joined' | 'began' | 'froze' | 'thawed'; readonly peer: PeerId }
+  /** A new list of voters is final. */
+  | { readonly kind: 'listed'; readonly peer: PeerId; readonly voters: readonly PeerId[] }
+  | { readonly kind: 'split'; readonly sides: readonly (readonly PeerId[])[] }
+  /** Somebody makes the way from one peer to another harder, or whole again. */
+  | {
+      readonly kind: 'treated';
+      readonly from: PeerId;
+      readonly to: PeerId;
+      readonly how: WayState;
+    }
+  | { readonly kind: 'noted'; readonly text: string }
+  | { readonly kind: 'silence'; readonly silences: readonly Silence[] }
+  /** A peer asks others whether it may lead. */
+  | { readonly kind: 'stood'; readonly bids: readonly Bid[] }
+  /** A higher peer says that it stands itself. */
+  | {
+      readonly kind: 'outranked';
+      readonly by: PeerId;
+      readonly others: readonly { readonly at: number; readonly peer: PeerId }[];
+    }
+  | {
+      readonly kind: 'refused';
+      readonly peer: PeerId;
+      readonly by: readonly PeerId[];
+      readonly leader: PeerId;
+    }
+  /** A quorum would follow it; now it asks for promises. */
+  | { readonly kind: 'prepared'; readonly peer: PeerId; readonly supporters: readonly PeerId[] }
+  | {
+      readonly kind: 'led';
+      readonly peer: PeerId;
+      /** It takes up its old epoch, because it hears a quorum again. */
+      readonly isAgain: boolean;
+      /** Empty where its own promise is enough. */
+      readonly promisedBy: readonly PeerId[];
+      readonly voters: number;
+    }
+  | {
+      readonly kind: 'led-for-now';
+      readonly peer: PeerId;
+      readonly hears: number;
+      readonly voters: number;
+      readonly wasLeader: boolean;
+    }
+  /** A peer hears who leads. It is told where nobody knows how that leader came to it. */
+  | {
+      readonly kind: 'followed';
+      readonly peer: PeerId;
+      readonly leader: PeerId;
+      readonly established: boolean;
+    }
+  /** Entries of a log that were never final make room for others. */
+  | { readonly kind: 'withdrew'; readonly peer: PeerId; readonly messages: readonly Numbered[] }
+  | {
+      readonly kind: 'caught-up';
+      readonly peer: PeerId;
+      readonly from: PeerId;
+      readonly messages: readonly Numbered[];
+    }
+  | {
+      readonly kind: 'lost';
+      readonly from: PeerId;
+      readonly to: PeerId;
+      readonly content: FrameContent;
+    };
+
+export type Happening = Event & { readonly at: number };
+
+type OfPeer = Extract<Fact, { readonly peer: PeerId }>;
+
+/** What a peer has heard since it stood. */
+interface Campaign {
+  readonly supporters: Set<PeerId>;
+  readonly promises: Set<PeerId>;
+}
+
+/** Silences that begin within this time have one cause, milliseconds. */
+const ONE_CAUSE_MS = 1_500;
+
+/** Follows the facts and writes the story. */
+export class Storyteller {
+  readonly story: Happening[] = [];
+  /** Grows with every word that is added or changed. */
+  changes = 0;
+  readonly #picture: Drawn;
+  readonly #campaigns = new Map<PeerId, Campaign>();
+  /** How far each peer has told a leader that it has stored. */
+  readonly #stored = new Map<string, Seq>();
+  readonly #ended = new Set<string>();
+  /**
+   * What a leader that tells nothing itself has numbered, and up to where it is final. Several peers hear of that, and it
+   * is told once.
+   */
+  readonly #numbered = new Set<string>();
+  #final: Seq = 0;
+
+  constructor(picture: Drawn) {
+    this.#picture = picture;
+  }
+
+  /** `before` is how the peer of the fact looked until now. */
+  tell(fact: Fact, before: Look | undefined): void {
+    const { at } = fact;
+    switch (fact.kind) {
+      case 'notes':
+        this.#add({ at, kind: 'noted', text: fact.text });
+        break;
+      case 'splits':
+        this.#add({ at, kind: 'split', sides: fact.sides });
+        break;
+      case 'judged':
+        break;
+      case 'treats':
+        this.#add({ ...fact, kind: 'treated' });
+        break;
+      case 'sent':
+        this.#tellSent(fact);
+        break;
+      case 'arrived':
+        this.#tellArrived(fact.frame, at);
+        break;
+      case 'lost': {
+        const frame = this.#picture.frame(fact.frame);
+        if (!fact.byHand || frame === undefined) break;
+        const { from, to, content } = frame;
+        this.#add({ at, kind: 'lost', from, to, content });
+        break;
+      }
+      default:
+        this.#tellOfPeer(fact, before);
+    }
+  }
+
+  #tellOfPeer(fact: OfPeer, before: Look | undefined): void {
+    const { at, peer } = fact;
+    switch (fact.kind) {
+      case 'begins':
+        if (before?.doing === 'gone') this.#add({ at, kind: 'began', peer });
+        // One that was up before only begins to share what happens to it.
+        else if (before === undefined && fact.log.length === 0)
+          this.#add({ at, kind: 'joined', peer });
+        break;
+      case 'ends':
+        this.#add({ at, kind: 'ended', peer, how: fact.how, unsaved: this.#unsaved(peer, before) });
+        break;
+      case 'freezes':
+        this.#add({ at, kind: 'froze', peer });
+        break;
+      case 'thaws':
+        this.#add({ at, kind: 'thawed', peer });
+        break;
+      case 'writes':
+        this.#add({ at, kind: 'wrote', peer, text: fact.text });
+        break;
+      case 'link-up':
+        this.#ended.delete(`${peer} ${fact.with}`);
+        break;
+      case 'link-down':
+        if (fact.refused) this.#ended.add(`${peer} ${fact.with}`);
+        break;
+      case 'logs':
+        this.#tellLog(fact, before);
+        break;
+      case 'finds-final':
+        this.#tellFinal(peer, fact.seq, at, before);
+        break;
+      case 'places': {
+        if (before?.doing !== 'leads-for-now') break;
+        const text = this.#heldBy(peer).find(({ id }) => id === fact.id)?.text ?? '';
+        this.#add({ at, kind: 'placed', peer, place: fact.place, text });
+        break;
+      }
+      case 'stands':
+        this.#tellStanding(fact, before);
+        break;
+      default:
+        break;
+    }
+  }
+
+  /** Every message that a peer has, with a number or without. */
+  #heldBy(peer: PeerId): readonly Words[] {
+    const look = this.#picture.lane(peer)?.looks.at(-1);
+    return look === undefined ? [] : wordsIn(look);
+  }
+
+  #unsaved(peer: PeerId, before: Look | undefined): readonly string[] {
+    if (before === undefined) return [];
+    const key = this.#picture.lane(peer)?.key;
+    const saved = new Set(this.#heldBy(peer).map(({ id }) => id));
+    return wordsIn(before)
+      .filter(({ id, author }) => author === key && !saved.has(id))
+      .map(({ text }) => text);
+  }
+
+  #add(happening: Happening): void {
+    this.story.push(happening);
+    this.changes += 1;
+  }
+
+  /** More of the same belongs to what is told already. */
+  #change(index: number, happening: Happening): void {
+    this.story[index] = happening;
+    this.changes += 1;
+  }
+
+  #tellLog(fact: Extract<Fact, { kind: 'logs' }>, before: Look | undefined): void {
+    const { at, peer, after, cells } = fact;
+    if (after !== null && before !== undefined) {
+      const gone = messagesIn(cellsBetween(before.log, after, Infinity));
+      if (gone.length > 0) this.#add({ at, kind: 'withdrew', peer, messages: gone });
+    }
+    const messages = messagesIn(cells.filter(({ epoch }) => epoch[1] === peer));
+    if (before?.doing !== 'leads' || messages.length === 0) return;
+    this.#add({ at, kind: 'numbered', peer, messages });
+  }
+
+  #tellFinal(peer: PeerId, seq: Seq, at: number, before: Look | undefined): void {
+    if (before === undefined || (before.doing !== 'leads' && !this.#followsStranger(before)))
+      return;
+    const { log, standing } = before;
+    const isLeader = before.doing === 'leads';
+    const cells = cellsBetween(log, isLeader ? log.final : Math.max(log.final, this.#final), seq);
+    this.#final = Math.max(this.#final, seq);
+    for (const { content } of cells) {
+      if (content.kind !== 'voters') continue;
+      this.#add({ at, kind: 'listed', peer, voters: content.voters });
+    }
+    const messages = messagesIn(cells);
+    if (messages.length === 0) return;
+    const voters = isLeader ? (standing?.voters ?? []) : [];
+    const holders = voters.filter(
+      (id) => (id === peer ? log.stored : (this.#stored.get(`${id} ${peer}`) ?? 0)) >= seq,
+    );
+    this.#add({ at, kind: 'final', peer, holders, voters: voters.length, messages });
+  }
+
+  #isWatched(peer: PeerId): boolean {
+    return this.#picture.lane(peer)?.isWatched === true;
+  }
+
+  /** Its leader tells nothing, so what that one does is told by those who hear of it. */
+  #followsStranger({ standing }: Look): boolean {
+    return standing !== null && standing.leader !== null && !this.#isWatched(standing.leader);
+  }
+
+  #tellStanding(
+    { at, peer, standing }: Extract<Fact, { kind: 'stands' }>,
+    before: Look | undefined,
+  ): void {
+    const was = before?.standing ?? null;
+    const known = was?.suspects ?? [];
+    for (const about of standing.suspects) {
+      if (!known.includes(about)) this.#tellSilence(at, peer, about);
+    }
+    const { leader, established } = standing;
+    const isNews = leader !== was?.leader || established !== was.established;
+    if (leader !== null && isNews && !this.#isWatched(leader)) {
+      this.#add({ at, kind: 'followed', peer, leader, established });
+    }
+    // Before its first standing nobody was looking.
+    if (standing.role !== 'leader' || was === null) return;
+    const wasLeader = was.role === 'leader' && was.established;
+    if (standing.established && !wasLeader) {
+      const campaign = this.#campaigns.get(peer);
+      const promisedBy = [...(campaign?.promises ?? [])];
+      const voters = standing.voters.length;
+      // Somebody alone has nobody to ask.
+      const isAgain = campaign === undefined && voters > 1;
+      this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
+      this.#campaigns.delete(peer);
+    } else if (!standing.established && (wasLeader || was.role !== 'leader')) {
+      this.#tellAlone(at, peer, standing, wasLeader);
+    }
+  }
+
+  #tellAlone(at: number, peer: PeerId, standing: Standing, wasLeader: boolean): void {
+    const { voters, connected } = standing;
+    const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
+    this.#add({
+      at,
+      kind: 'led-for-now',
+      peer,
+      hears,
+      voters: voters.length,
+      wasLeader,
+    });
+  }
+
+  /** Silences with one cause are one happening. */
+  #tellSilence(at: number, peer: PeerId, about: PeerId): void {
+    const silence = { at, peer, about, isEnded: this.#ended.has(`${peer} ${about}`) };
+    const index = this.story.findLastIndex(({ kind }) => kind === 'silence');
+    const last = this.story[index];
+    const cause = this.story.findLastIndex(({ kind }) => kind === 'ended' || kind === 'split');
+    if (last?.kind === 'silence' && index > cause && at - last.at < ONE_CAUSE_MS) {
+      this.#change(index, { ...last, silences: [...last.silences, silence] });
+    } else this.#add({ at, kind: 'silence', silences: [silence] });
+  }
+
+  #tellSent({ at, from, to, content }: Extract<Fact, { kind: 'sent' }>): void {
+    if (content.kind === 'election') {
+      this.#tellBid(at, from, to);
+    } else if (content.kind === 'prepare') {
+      const last = this.story.at(-1);
+      if (last?.kind === 'prepared' && last.peer === from && last.at === at) return;
+      const supporters = [...(this.#campaigns.get(from)?.supporters ?? [])];
+      this.#add({ at, kind: 'prepared', peer: from, supporters });
+    }
+  }
+
+  #tellBid(at: number, peer: PeerId, to: PeerId): void {
+    const last = this.story.at(-1);
+    const bids = last?.kind === 'stood' ? last.bids : [];
+    const bid = bids.at(-1);
+    if (last?.kind === 'stood' && bid?.peer === peer && bid.at === at) {
+      const longer = { ...bid, asked: [...bid.asked, to] };
+      this.#change(this.story.length - 1, { ...last, bids: [...bids.slice(0, -1), longer] });
+      return;
+    }
+    this.#campaigns.set(peer, { supporters: new Set(), promises: new Set() });
+    const next = { at, peer, asked: [to] };
+    if (last?.kind === 'stood' && this.#isCrowd) {
+      this.#change(this.story.length - 1, { ...last, bids: [...bids, next] });
+    } else this.#add({ at, kind: 'stood', bids: [next] });
+  }
+
+  #tellOutranked(at: number, peer: PeerId, by: PeerId): void {
+    const last = this.story.at(-1);
+    if (last?.kind === 'outranked' && last.by === by) {
+      this.#change(this.story.length - 1, { ...last, others: [...last.others, { at, peer }] });
+    } else this.#add({ at, kind: 'outranked', by, others: [{ at, peer }] });
+  }
+
+  /** With many peers, those who do the same share a sentence. */
+  get #isCrowd(): boolean {
+    return this.#picture.lanes.length > 3;
+  }
+
+  /** One after the other refuses for the same reason. */
+  #tellRefusal(at: number, peer: PeerId, by: PeerId, leader: PeerId): void {
+    const index = this.story.findLastIndex(({ kind }) => kind === 'refused' || kind === 'stood');
+    const last = this.story[index];
+    if (last?.kind === 'refused' && last.peer === peer && last.leader === leader) {
+      this.#change(index, { ...last, by: [...last.by, by] });
+    } else this.#add({ at, kind: 'refused', peer, by: [by], leader });
+  }
+
+  #tellArrived(number: number, at: number): void {
+    const frame = this.#picture.frame(number);
+    if (frame === undefined) return;
+    const { from, to, content, isQuiet } = frame;
+    switch (content.kind) {
+      case 'accept': {
+        if (isQuiet || this.#isWatched(from)) break;
+        const news = content.cells.filter((cell) => !this.#numbered.has(nameOf(cell)));
+        for (const cell of news) this.#numbered.add(nameOf(cell));
+        const messages = messagesIn(news);
+        if (messages.length === 0) break;
+        this.#add({ at, kind: 'numbered', peer: from, messages });
+        break;
+      }
+      case 'support':
+        this.#campaigns.get(to)?.supporters.add(from);
+        break;
+      case 'promise':
+        this.#campaigns.get(to)?.promises.add(from);
+        break;
+      case 'answer':
+        this.#tellOutranked(at, to, from);
+        break;
+      case 'refuse':
+        this.#tellRefusal(at, to, from, content.leader);
+        break;
+      case 'ack':
+        this.#stored.set(`${from} ${to}`, content.seq);
+        break;
+      case 'entries': {
+        const messages = messagesIn(content.cells);
+        if (messages.length > 0) {
+          this.#add({ at, kind: 'caught-up', peer: to, from, messages });
+        }
+        break;
+      }
+      default:
+        break;
+    }
+  }
+}
+
+/** The peer that stood first, everybody whom it has asked, and others that stood soon after it. */
+export function standersOf(bids: readonly Bid[]): {
+  readonly first: PeerId;
+  readonly asked: readonly PeerId[];
+  readonly others: readonly PeerId[];
+} {
+  const first = bids[0]?.peer ?? 0;
+  const asked = bids.filter(({ peer }) => peer === first).flatMap((bid) => bid.asked);
+  const others = bids.map(({ peer }) => peer).filter((peer) => peer !== first);
+  return { first, asked: [...new Set(asked)], others: [...new Set(others)] };
+}
+
+/** A happening that took a while, as far as it had come. */
+export function asOf(happening: Happening, at: number): Happening {
+  const isThere = (part: { readonly at: number }): boolean => part.at <= at;
+  switch (happening.kind) {
+    case 'silence':
+      return { ...happening, silences: happening.silences.filter(isThere) };
+    case 'stood':
+      return { ...happening, bids: happening.bids.filter(isThere) };
+    case 'outranked':
+      return { ...happening, others: happening.others.filter(isThere) };
+    default:
+      return happening;
+  }
+}
+
+function wordsIn({ waiting, log }: Look): readonly Words[] {
+  const numbered = cellsOf(log).flatMap(({ content }) =>
+    content.kind === 'message' ? [content.message] : [],
+  );
+  return [...waiting, ...numbered];
+}
+
+function nameOf({ epoch, seq }: Cell): string {
+  return `${epoch.join('.')} ${seq}`;
+}
+
+/** The messages among these cells. */
+export function messagesIn(cells: readonly Cell[]): Numbered[] {
+  return cells.flatMap(({ seq, content }) =>
+    content.kind === 'message' ? [{ seq, text: content.message.text }] : [],
+  );
+}

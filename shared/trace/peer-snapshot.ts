@@ -1,0 +1,180 @@
+/** How a peer looks at a moment, and how a fact changes that. Looks are immutable, so a view may keep any of them. */
+import type { MessageId, Seq } from '../model.ts';
+import type { Cell, PeerFact, Standing, Words } from './events.ts';
+
+/** What a peer does with its time. */
+export type Doing = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
+
+/** A log at some time. */
+export interface LogLook {
+  /** Later changes may have added to the end of it: only the first `length` cells count. */
+  readonly cells: readonly Cell[];
+  readonly length: number;
+  /** Up to here it is on disk. */
+  readonly stored: Seq;
+  readonly final: Seq;
+  /** Writes that are not on disk, and where the log ends with each. */
+  readonly writes: readonly { readonly number: number; readonly end: Seq }[];
+}
+
+/** A message that has no number yet. */
+export interface Waiting extends Words {
+  /** Its place in an order that is not final. */
+  readonly place: number | null;
+  /** The write that brings it to the disk; null when it is there. */
+  readonly write: number | null;
+}
+
+/** How a peer looks from some time on. */
+export interface Look {
+  readonly at: number;
+  readonly doing: Doing;
+  readonly standing: Standing | null;
+  readonly log: LogLook;
+  readonly waiting: readonly Waiting[];
+  /** Which part of a split network it is in. */
+  readonly side: number;
+}
+
+/** Before anything is known of a peer. */
+export const UNSEEN: Look = {
+  at: 0,
+  doing: 'gone',
+  standing: null,
+  log: { cells: [], length: 0, stored: 0, final: 0, writes: [] },
+  waiting: [],
+  side: 0,
+};
+
+/** What a fact changes in how its peer looks. */
+export function changesBy(fact: PeerFact, look: Look): Partial<Look> {
+  const { log, waiting, standing } = look;
+  switch (fact.kind) {
+    case 'begins':
+      return beginning(fact);
+    case 'ends':
+      return ending(look);
+    case 'freezes':
+      return { doing: 'frozen' };
+    case 'thaws':
+      return { doing: doingOf(standing) };
+    case 'logs': {
+      const next = append(fact.after === null ? log : cut(log, fact.after), fact.cells);
+      const write = { number: fact.write, end: endOf(next) };
+      const logged = new Set(fact.cells.map(idIn));
+      return {
+        log: { ...next, writes: [...next.writes, write] },
+        waiting: waiting.filter(({ id }) => !logged.has(id)),
+      };
+    }
+    case 'stores':
+      return storing(look, fact.upTo);
+    case 'finds-final':
+      return { log: { ...log, final: fact.seq } };
+    case 'waits':
+      return { waiting: waitingAfter(waiting, fact) };
+    case 'places': {
+      const { id, place } = fact;
+      return { waiting: waiting.map((each) => (each.id === id ? { ...each, place } : each)) };
+    }
+    case 'stands':
+      return { standing: fact.standing, doing: doingOf(fact.standing) };
+    case 'seems':
+      return { doing: fact.doing };
+    default:
+      return {};
+  }
+}
+
+function beginning({ log, final, waiting }: Extract<PeerFact, { kind: 'begins' }>): Partial<Look> {
+  const stored = log.at(-1)?.seq ?? 0;
+  return {
+    doing: 'seeks',
+    standing: null,
+    log: { cells: [...log], length: log.length, stored, final, writes: [] },
+    waiting: waiting.map((words) => ({ ...words, place: null, write: null })),
+  };
+}
+
+/** What never reached the disk is gone. */
+function ending({ log, waiting }: Look): Partial<Look> {
+  return {
+    doing: 'gone',
+    standing: null,
+    log: cut(log, log.stored),
+    waiting: waiting.filter(({ write }) => write === null),
+  };
+}
+
+function storing({ log, waiting }: Look, upTo: number): Partial<Look> {
+  const done = log.writes.findLast(({ number }) => number <= upTo);
+  const stored = done === undefined ? log.stored : Math.min(done.end, endOf(log));
+  const writes = log.writes.filter(({ number }) => number > upTo);
+  const isAwaited = waiting.some(({ write }) => write !== null && write <= upTo);
+  return {
+    log: done === undefined ? log : { ...log, stored, writes },
+    waiting: isAwaited ? waiting.map((each) => storedBy(each, upTo)) : waiting,
+  };
+}
+
+function storedBy(waiting: Waiting, upTo: number): Waiting {
+  return waiting.write !== null && waiting.write <= upTo ? { ...waiting, write: null } : waiting;
+}
+
+function waitingAfter(
+  waiting: readonly Waiting[],
+  { write, words }: Extract<PeerFact, { kind: 'waits' }>,
+): readonly Waiting[] {
+  const known = new Set(waiting.map(({ id }) => id));
+  const fresh = words
+    .filter(({ id }) => !known.has(id))
+    .map((each) => ({ ...each, place: null, write }));
+  return [...waiting, ...fresh];
+}
+
+function idIn({ content }: Cell): MessageId | null {
+  return content.kind === 'message' ? content.message.id : null;
+}
+
+function doingOf(standing: Standing | null): Doing {
+  if (standing === null || standing.role === 'candidate') return 'seeks';
+  if (standing.role === 'follower') return 'follows';
+  return standing.established ? 'leads' : 'leads-for-now';
+}
+
+function endOf({ cells, length }: LogLook): Seq {
+  return cells[length - 1]?.seq ?? 0;
+}
+
+function cut(log: LogLook, after: Seq): LogLook {
+  const first = log.cells[0]?.seq ?? 1;
+  const length = Math.max(0, Math.min(log.length, after - first + 1));
+  return { ...log, length, stored: Math.min(log.stored, after) };
+}
+
+/** Earlier looks share the cells: these are copied only where others have been there before. */
+function append(log: LogLook, more: readonly Cell[]): LogLook {
+  if (more.length === 0) return log;
+  const isEnd = log.length === log.cells.length;
+  const cells = isEnd ? (log.cells as Cell[]) : log.cells.slice(0, log.length);
+  for (const cell of more) cells.push(cell);
+  return { ...log, cells, length: log.length + more.length };
+}
+
+/** The cells of a log as it was. */
+export function cellsOf({ cells, length }: LogLook): readonly Cell[] {
+  return length === cells.length ? cells : cells.slice(0, length);
+}
+
+/** How far the entry with this number is: in memory, on disk, or final. */
+export function stateIn({ final, stored }: LogLook, seq: Seq): 'final' | 'stored' | 'queued' {
+  if (seq <= final) return 'final';
+  return seq <= stored ? 'stored' : 'queued';
+}
+
+/** The cells of a log with numbers above `after`, up to `upTo`. */
+export function cellsBetween(log: LogLook, after: Seq, upTo: Seq): readonly Cell[] {
+  const before = (log.cells[0]?.seq ?? 1) - 1;
+  const end = Math.min(log.length, Math.max(0, upTo - before));
+  return log.cells.slice(Math.max(0, after - before), end);
+}

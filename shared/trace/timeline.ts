@@ -1,0 +1,250 @@
+/**
+ * What a stream of facts adds up to: a lane for each peer with everything that it looked like over time, the frames
+ * between the lanes, and the story. Views draw any moment of it without asking anybody. It only grows, so a view may
+ * keep a reference and look again when `version` has changed.
+ */
+import type { PeerId } from '../model.ts';
+import type { Dated, Drawn, Frame, FrameEnd, Hearings, Lane, Span, Treatment } from './diagram.ts';
+import type { Cell, Fact, FrameContent, Judgement } from './events.ts';
+import { Journeys } from './journeys.ts';
+import { type Look, UNSEEN, changesBy } from './peer-snapshot.ts';
+import { type Happening, Storyteller } from './narrative.ts';
+
+export type { Frame, Hearings, Lane } from './diagram.ts';
+
+interface OpenFrame extends Frame {
+  isQuiet: boolean;
+  end: FrameEnd | null;
+}
+
+interface OpenLane extends Lane {
+  isWatched: boolean;
+  readonly looks: Look[];
+  readonly spans: Span[];
+  readonly hearings: Hearings[];
+}
+
+/** Draws a picture from facts. */
+export class Picture implements Drawn {
+  /** Ascending by id. */
+  readonly lanes: readonly Lane[] = [];
+  /** In the order in which they were sent. */
+  readonly frames: readonly Frame[] = [];
+  readonly story: readonly Happening[];
+  readonly journeys = new Journeys(this);
+  /** What the checkers said, and since when; ascending. Empty where nobody judges. */
+  readonly judgements: readonly Dated<Judgement>[] = [];
+  /** What somebody has done to the ways between peers, ascending. */
+  readonly treatments: readonly Treatment[] = [];
+  /** When something happened that is worth a look, ascending. */
+  readonly moments: readonly number[] = [];
+  /** When any frame was sent or arrived, also one that says nothing new. */
+  readonly beats: readonly number[] = [];
+  /** Those moments at which a frame arrived or was lost, or the story went on. */
+  readonly stops: readonly number[] = [];
+  /** Time of the newest fact. */
+  until = 0;
+  version = 0;
+  readonly #frames = new Map<number, OpenFrame>();
+  /** What each peer has told each other one, by the way from one to the other. */
+  readonly #told = new Map<string, Map<string, number>>();
+  readonly #storyteller: Storyteller;
+
+  constructor() {
+    this.#storyteller = new Storyteller(this);
+    this.story = this.#storyteller.story;
+  }
+
+  readonly see = (fact: Fact): void => {
+    this.version += 1;
+    this.until = fact.at;
+    if (fact.kind === 'begins' || fact.kind === 'seems') this.#addLane(fact);
+    const before = 'peer' in fact ? this.lane(fact.peer)?.looks.at(-1) : undefined;
+    switch (fact.kind) {
+      case 'sent':
+        this.#seeSent(fact);
+        break;
+      case 'arrived':
+      case 'lost':
+        this.#seeEnd(fact);
+        break;
+      case 'splits':
+        for (const lane of this.lanes) {
+          const side = fact.sides.findIndex((ids) => ids.includes(lane.id));
+          change(lane as OpenLane, fact.at, { side: Math.max(0, side) });
+        }
+        break;
+      case 'judged':
+        (this.judgements as Dated<Judgement>[]).push(fact);
+        break;
+      case 'treats':
+        (this.treatments as Treatment[]).push(fact);
+        break;
+      case 'notes':
+        break;
+      default: {
+        const lane = this.lane(fact.peer);
+        if (lane === undefined) break;
+        if (fact.kind === 'hears') (lane as OpenLane).hearings.push(fact);
+        change(lane as OpenLane, fact.at, changesBy(fact, lane.looks.at(-1) ?? UNSEEN));
+      }
+    }
+    this.journeys.see(fact);
+    const told = this.#storyteller.changes;
+    this.#storyteller.tell(fact, before);
+    const isSeen = 'frame' in fact && this.frame(fact.frame)?.isQuiet === false;
+    const isStop = this.#storyteller.changes > told || (isSeen && fact.kind !== 'sent');
+    if (isStop) note(this.stops, fact.at);
+    if (isStop || isSeen) note(this.moments, fact.at);
+    if (isStop || 'frame' in fact) note(this.beats, fact.at);
+  };
+
+  lane(id: PeerId): Lane | undefined {
+    return this.lanes.find((lane) => lane.id === id);
+  }
+
+  frame(number: number): Frame | undefined {
+    return this.#frames.get(number);
+  }
+
+  /** Place of the first frame sent at this time or later. */
+  firstFrameFrom(at: number): number {
+    return firstFrom(this.frames, (frame) => frame.sentAt >= at);
+  }
+
+  #addLane({ kind, peer, name, key }: Extract<Fact, { kind: 'begins' | 'seems' }>): void {
+    const isWatched = kind === 'begins';
+    const known = this.lane(peer) as OpenLane | undefined;
+    if (known !== undefined) {
+      // It may begin to share what happens to it, or end that.
+      known.isWatched = isWatched;
+      return;
+    }
+    const lane: OpenLane = { id: peer, key, name, isWatched, looks: [], spans: [], hearings: [] };
+    const lanes = this.lanes as Lane[];
+    lanes.splice(
+      firstFrom(lanes, ({ id }) => id > peer),
+      0,
+      lane,
+    );
+  }
+
+  #seeSent({ at, frame, from, to, content, due }: Extract<Fact, { kind: 'sent' }>): void {
+    const isQuiet = this.#isQuiet(at, from, to, content);
+    const open = { number: frame, from, to, sentAt: at, due, content, isQuiet, end: null };
+    if (isFirstWord(content)) this.#hush(at, from, to);
+    this.#frames.set(frame, open);
+    (this.frames as Frame[]).push(open);
+  }
+
+  /** A new leader says that it leads, and at the same moment sends its first entry, which says so, too. */
+  #hush(at: number, from: PeerId, to: PeerId): void {
+    for (let i = this.frames.length - 1; this.frames[i]?.sentAt === at; i--) {
+      const frame = this.frames[i] as OpenFrame;
+      const isSame = frame.from === from && frame.to === to;
+      if (isSame && frame.content.kind === 'coordinator') frame.isQuiet = true;
+    }
+  }
+
+  #seeEnd(fact: Extract<Fact, { kind: 'arrived' | 'lost' }>): void {
+    const frame = this.#frames.get(fact.frame);
+    if (frame === undefined) return;
+    const byHand = fact.kind === 'lost' && fact.byHand;
+    frame.end = { at: fact.at, fate: fact.kind, byHand };
+    // What was lost is news when it is said again.
+    if (fact.kind === 'lost') this.#told.delete(`${frame.from} ${frame.to}`);
+  }
+
+  /** A frame that tells its receiver nothing new is not worth a look. */
+  #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
+    const way = `${from} ${to}`;
+    const told = this.#told.get(way) ?? new Map<string, number>();
+    this.#told.set(way, told);
+    const isNews = (what: string, value: number): boolean => {
+      const before = told.get(what);
+      told.set(what, value);
+      return value !== before;
+    };
+    const areNews = (cells: readonly Cell[]): boolean =>
+      cells.filter(({ seq, epoch }) => isNews(`entry ${seq}`, epoch[0])).length > 0;
+    switch (content.kind) {
+      case 'heartbeat':
+      case 'addresses':
+      // A peer that says that it is behind also asks for what it lacks.
+      case 'behind':
+        return true;
+      case 'coordinator': {
+        isNews('leads', at);
+        // A peer that has just started leads nobody. One that hears a real leader does not care.
+        const receiver = this.lane(to)?.looks.at(-1)?.standing;
+        return !content.established && receiver?.established === true;
+      }
+      case 'accept': {
+        const isFinal = isNews('final', content.final);
+        if (content.cells.length === 0) return !isFinal || !isNews('leads', at);
+        return !areNews(content.cells);
+      }
+      case 'entries':
+        return !areNews(content.cells);
+      case 'ack':
+        return !isNews('stored', content.seq);
+      default:
+        return false;
+    }
+  }
+}
+
+/** The first entry of a leader in its epoch, alone. */
+export function isFirstWord(content: FrameContent): boolean {
+  return (
+    content.kind === 'accept' &&
+    content.cells.length === 1 &&
+    content.cells[0]?.content.kind === 'leader'
+  );
+}
+
+function note(times: readonly number[], at: number): void {
+  if (times.at(-1) !== at) (times as number[]).push(at);
+}
+
+/** From `at` on the peer looks like this. */
+function change({ looks, spans }: OpenLane, at: number, changes: Partial<Look>): void {
+  if (Object.keys(changes).length === 0) return;
+  const before = looks.at(-1);
+  const look: Look = { ...(before ?? UNSEEN), ...changes, at };
+  if (before?.at === at) looks.pop();
+  looks.push(look);
+  if (spans.at(-1)?.from === at) spans.pop();
+  const { doing, side } = look;
+  const last = spans.at(-1);
+  if (last?.doing !== doing || last.side !== side) spans.push({ from: at, doing, side });
+}
+
+/** How a peer looked at this time; undefined before its first look. */
+export function lookAt({ looks }: Lane, at: number): Look | undefined {
+  return looks[firstFrom(looks, (look) => look.at > at) - 1];
+}
+
+/** What the checkers said of everything until this time; undefined where nobody judges. */
+export function judgementAt(
+  { judgements }: Pick<Picture, 'judgements'>,
+  at: number,
+): Judgement | undefined {
+  return judgements[firstFrom(judgements, (judgement) => judgement.at > at) - 1];
+}
+
+/** Place of the first item for which this is true; it is true for all after it. */
+export function firstFrom<T>(items: readonly T[], isThere: (item: T) => boolean): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isThere(items[middle] as T)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** When something last happened that is worth a stop; 0 before anything has. */
+export function lastStop({ stops }: Pick<Picture, 'stops'>, at: number): number {
+  return stops[firstFrom(stops, (stop) => stop > at) - 1] ?? 0;
+}

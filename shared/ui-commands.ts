@@ -1,0 +1,42 @@
+/**
+ * What people can do from everywhere in the app: menus, shortcuts and the palette offer the same list, in the same words
+ * (`t.commands`). The page carries it out (renderer/store/ui-commands.ts). Pure.
+ */
+
+/** The keys of each. `Mod` is Cmd on macOS and Ctrl elsewhere. The first is the one that is shown. */
+const KEYS = {
+  palette: ['Mod+K'],
+  search: ['Mod+F'],
+  gallery: ['Mod+G'],
+  poll: [],
+  task: [],
+  list: [],
+  queue: [],
+  topic: [],
+  'next-unread': ['Alt+Shift+Down'],
+  'next-group': ['Alt+Down'],
+  'previous-group': ['Alt+Up'],
+  'new-group': ['Mod+N'],
+  invite: ['Mod+I'],
+  ways: [],
+  'select-messages': ['Mod+Shift+A'],
+  forward: [],
+  mute: ['Mod+Shift+M'],
+  'name-group': [],
+  'name-self': [],
+  'leave-group': [],
+  export: [],
+  settings: ['Mod+,'],
+  'larger-text': ['Mod+Plus'],
+  'smaller-text': ['Mod+-'],
+  'normal-text': ['Mod+0'],
+  shortcuts: ['Mod+/', '?'],
+} as const satisfies Readonly<Record<string, readonly string[]>>;
+
+export type Command = keyof typeof KEYS;
+
+export const COMMANDS = Object.keys(KEYS) as readonly Command[];
+
+export function keysOf(command: Command): readonly string[] {
+  return KEYS[command];
+}

@@ -1,0 +1,91 @@
+/** What rows say, in words: on screen and in exports. Pure. */
+import type { PersonKey } from '../model.ts';
+import { oneLine } from '../sanitize-line.ts';
+import { isVoice } from '../record/attachment.ts';
+import type { Text } from '../record/contents.ts';
+import type { List, ListOption } from '../record/list.ts';
+import { fitLength } from '../markup/truncate.ts';
+import { plainText } from '../markup/plain-text.ts';
+import { t } from '../i18n/texts.ts';
+import type { Row } from './row.ts';
+import { lineIn, seatedIn, type Turn } from './seats.ts';
+
+/** What a message says in lists: its text, or else “Photo”, “Voice message” or the name of its file. */
+export function lineOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
+  if (text !== '' || file === undefined) return text;
+  if (isVoice(file)) return t.voice.title;
+  return file.media === 'picture' ? t.files.media.picture : file.name;
+}
+
+/** “2 of 4 seats”, “3 votes”: how many people are on an option. */
+export function describeCount({ look }: List, option: ListOption): string {
+  const people = option.by.length;
+  if (option.seats > 0) return t.lists.seats(seatedIn(option).length, option.seats);
+  return look === 'poll' ? t.lists.votes(people) : t.lists.people(people);
+}
+
+/** A list with its result as text, a line for each option. `called` knows what people are called. */
+export function resultLines(list: List, called: (who: PersonKey) => string): readonly string[] {
+  const lines = list.options.map((option) => {
+    const count = describeCount(list, option);
+    const [seated, line] = [seatedIn(option).map(called), lineIn(option).map(called)];
+    return [
+      `${option.number}. ${option.label === '' ? count : `${oneLine(option.label)} (${count})`}`,
+      seated.length === 0 ? '' : `: ${seated.join(', ')}`,
+      line.length === 0 ? '' : `; ${t.lists.inLine}: ${line.join(', ')}`,
+    ].join('');
+  });
+  return list.isClosed ? [...lines, t.lists.closed] : lines;
+}
+
+/** What a message says as text: a list with its result below the question. */
+export function textWithResult(
+  { list, text }: Pick<Text, 'list' | 'text'>,
+  called: (who: PersonKey) => string,
+): string {
+  return list === undefined ? text : [text, ...resultLines(list, called)].join('\n');
+}
+
+/** A sentence about a list has this much of its question, UTF-16 units. */
+const QUESTION_LENGTH = 100;
+
+/** Tells somebody the news of the list with this question. */
+export function describeTurn(turn: Turn, question: string): string {
+  const about = oneLine(plainText(fitLength(question, QUESTION_LENGTH)));
+  if (turn.kind !== 'seated') return t.lists.turns[turn.kind](about);
+  return t.lists.turns.seated(turn.label === '' ? about : `${about} – ${oneLine(turn.label)}`);
+}
+
+/**
+ * The text of a row, or what happened there: “Ann joined”. `called` knows what people are called, and `shown` makes a
+ * name from the row fit the place where the words are to stand.
+ */
+export function wordsOf(
+  row: Row,
+  called: (who: PersonKey) => string,
+  shown: (name: string) => string = (name) => name,
+): string {
+  switch (row.kind) {
+    case 'text':
+      return lineOf(row);
+    case 'erased':
+    case 'unknown':
+      return t.rows[row.kind];
+    case 'hidden':
+      return t.rows.hidden(called(row.by));
+    case 'founded':
+      return t.rows.founded(called(row.author));
+    case 'joined':
+      return t.rows.joined(row.people.map(called));
+    case 'removal':
+      return t.rows.removed(called(row.author), called(row.who));
+    case 'departure':
+      return t.rows.departed(called(row.author));
+    case 'went-on':
+      return t.rows.wentOn(called(row.author));
+    case 'group-name':
+      return t.rows.groupName(called(row.author), shown(row.name));
+    case 'member-name':
+      return t.rows.memberName(shown(row.was) || t.words.somebody, shown(row.name));
+  }
+}

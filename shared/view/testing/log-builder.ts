@@ -1,0 +1,100 @@
+/** Logs for tests of views, told in a few words. Nobody has signed anything in them. */
+import {
+  chain,
+  type Content,
+  epoch,
+  idOf,
+  keyOf,
+  messageOf,
+} from '../../protocol/testing/entries.ts';
+import type { Entry, Message } from '../../protocol/types.ts';
+import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
+import { encodeEdit, encodeHiding, encodeReaction, encodeText } from '../../record/contents.ts';
+import { encodeAdmission, encodeAppointment, encodeKey } from '../../record/membership.ts';
+import {
+  ADMISSION,
+  APPOINTMENT,
+  deletionOf,
+  DELETION,
+  EDIT,
+  encodeRecord,
+  GROUP_NAME,
+  HIDING,
+  MEMBER_NAME,
+  REACTION,
+  REFERRING_TEXT,
+  REMOVAL,
+  SALT_BYTES,
+  SIGNATURE_BYTES,
+  TEXT,
+} from '../../record/record.ts';
+
+const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
+
+/** Entries of peer 1 as the leader: messages, lists of voters by their ids, and elections. */
+export function story(...contents: readonly Content[]): Entry[] {
+  // As long as real hashes are.
+  return chain(epoch(4, 1), contents).map((entry) => ({ ...entry, hash: entry.hash.slice(-32) }));
+}
+
+/** Message number `n`, by the peer with this id. */
+export function says(n: number, author: number, text: string): Message {
+  return record(n, author, TEXT, encodeUtf8(text));
+}
+
+/** Answers message number `re`. */
+export function answers(n: number, author: number, re: number, text: string): Message {
+  return record(n, author, REFERRING_TEXT, encodeText({ re: idOf(re), text }));
+}
+
+/** Gives message number `of` another text. */
+export function edits(n: number, author: number, of: number, text: string): Message {
+  return record(n, author, EDIT, encodeEdit({ message: idOf(of), text }));
+}
+
+/** Puts an emoji below message number `of`. */
+export function reacts(n: number, author: number, of: number, emoji: string): Message {
+  return record(n, author, REACTION, encodeReaction({ message: idOf(of), emoji, isOn: true }));
+}
+
+/** Hides message number `of`, or shows it again. */
+export function hides(n: number, author: number, of: number, isHidden = true): Message {
+  return record(n, author, HIDING, encodeHiding({ message: idOf(of), isHidden }));
+}
+
+/** Deletes message number `of`. */
+export function deletes(n: number, author: number, of: number): Message {
+  return record(n, author, DELETION, deletionOf(idOf(of)));
+}
+
+export function namesGroup(n: number, author: number, name: string): Message {
+  return record(n, author, GROUP_NAME, encodeUtf8(name));
+}
+
+export function namesSelf(n: number, author: number, name: string): Message {
+  return record(n, author, MEMBER_NAME, encodeUtf8(name));
+}
+
+/** Lets somebody in, with an invite of one's own. */
+export function lets(n: number, author: number, who: number): Message {
+  const signature = new Uint8Array(SIGNATURE_BYTES);
+  const invite = { maker: keyOf(author), key: keyOf(100 + n), until: 0, uses: 0, signature };
+  return record(n, author, ADMISSION, encodeAdmission({ invite, who: keyOf(who), signature }));
+}
+
+export function removes(n: number, author: number, who: number): Message {
+  return record(n, author, REMOVAL, encodeKey(keyOf(who)));
+}
+
+export function appoints(n: number, author: number, who: number): Message {
+  return record(n, author, APPOINTMENT, encodeAppointment({ who: keyOf(who), isAdmin: true }));
+}
+
+export function dismisses(n: number, author: number, who: number): Message {
+  return record(n, author, APPOINTMENT, encodeAppointment({ who: keyOf(who), isAdmin: false }));
+}
+
+function record(n: number, author: number, type: number, content: Uint8Array): Message {
+  const salt = new Uint8Array(SALT_BYTES);
+  return { ...messageOf(n, author), body: encodeRecord({ type, salt, content }, proof) };
+}

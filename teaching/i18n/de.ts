@@ -1,0 +1,688 @@
+/** Everything that the pages about the protocol say, in German. The words are those of shared/i18n/de.ts. */
+import {
+  type Cell,
+  type CellContent,
+  type FrameContent,
+  SIGNS,
+  type WayState,
+} from '../../shared/trace/events.ts';
+import type { Doing } from '../../shared/trace/peer-snapshot.ts';
+import { isFirstWord } from '../../shared/trace/timeline.ts';
+import {
+  type Happening,
+  type Numbered,
+  type Silence,
+  standersOf,
+} from '../../shared/trace/narrative.ts';
+import { grammarOf } from '../../shared/i18n/grammar.ts';
+import type { NameOf, Texts } from './en.ts';
+
+const { and } = grammarOf('de');
+const signs: ReadonlyMap<string, string> = new Map([
+  [SIGNS.invite, 'eine Einladung'],
+  [SIGNS.revocation, 'eine zurückgenommene Einladung'],
+  [SIGNS.admission, 'eine Aufnahme'],
+  [SIGNS.removal, 'einen Ausschluss'],
+  [SIGNS.features, 'eine Notiz für die Apps'],
+]);
+/** A message as it stands in a list; what is no text is named. */
+const inList = (text: string): string => signs.get(text) ?? text;
+const quote = (text: string): string => signs.get(text) ?? `„${text}“`;
+/** 0,25 */
+const decimal = (value: number, digits: number): string => value.toFixed(digits).replace('.', ',');
+
+function people(ids: readonly number[], nameOf: NameOf): string {
+  return and(ids.toSorted((a, b) => a - b).map(nameOf));
+}
+
+function messages(which: readonly Numbered[]): string {
+  return and(which.map(({ seq, text }) => `#${seq} ${quote(text)}`));
+}
+
+function numbers(which: readonly Numbered[]): string {
+  return and(which.map(({ seq }) => `#${seq}`));
+}
+
+/** Chooses the form for one or for several. */
+function forms(count: number, one: string, several: string): string {
+  return count === 1 ? one : several;
+}
+
+/** Exactly half is enough if the highest of all is there. */
+function quorum(there: number, voters: number): string {
+  const why = there * 2 === voters ? 'die Hälfte mit der höchsten Nummer' : 'mehr als die Hälfte';
+  return `${there} von ${voters} sind ${why}, also ein Quorum`;
+}
+
+/** What an arrow says, as short as can be. */
+function frameLabel(content: FrameContent, nameOf: NameOf): string {
+  switch (content.kind) {
+    case 'heartbeat':
+      return 'ich bin da';
+    case 'election':
+      return 'darf ich leiten?';
+    case 'answer':
+      return 'nein, ich';
+    case 'support':
+      return 'ja, gern';
+    case 'refuse':
+      return `nein, ${nameOf(content.leader)} leitet`;
+    case 'prepare':
+      return 'versprichst du es?';
+    case 'promise':
+      return 'versprochen';
+    case 'reject':
+      return content.leader === null
+        ? 'nein, schon vergeben'
+        : `nein, ${nameOf(content.leader)} leitet`;
+    case 'coordinator':
+      return content.established ? 'ich leite' : 'ich leite vorläufig';
+    case 'submit':
+      return `${content.messages.map(({ text }) => quote(text)).join(', ')}, bitte eine Nummer`;
+    case 'offer':
+      return content.count === 1
+        ? 'ich habe eine Nachricht'
+        : `ich habe ${content.count} Nachrichten`;
+    case 'want':
+      return 'schick sie mir';
+    case 'accept':
+      if (isFirstWord(content)) return `ich leite (#${content.cells[0]?.seq})`;
+      return content.cells.length === 0
+        ? `#${content.final} endgültig`
+        : content.cells.map((cell) => cellLabel(cell, nameOf)).join(', ');
+    case 'ack':
+      return `#${content.seq} gespeichert`;
+    case 'behind':
+      return `mein Log endet bei #${content.last}`;
+    case 'tentative':
+      return content.messages
+        .map(({ text }, index) => `Platz ${content.from + index}: ${quote(text)}`)
+        .join(', ');
+    case 'fetch':
+      return `was kam nach #${content.after}?`;
+    case 'entries':
+      return content.cells.length === 0
+        ? 'nichts Neues'
+        : content.cells.map((cell) => cellLabel(cell, nameOf)).join(', ');
+    case 'join':
+      return 'darf ich mitstimmen?';
+    case 'join-refused':
+      return 'die Nummer ist vergeben';
+    case 'leave':
+      return 'ich gehe';
+    case 'addresses':
+      return 'wo die anderen sind';
+  }
+}
+
+function cellLabel({ seq, epoch, content }: Cell, nameOf: NameOf): string {
+  const text = cellContent(content, nameOf(epoch[1]));
+  return `#${seq} ${content.kind === 'message' ? quote(text) : text}`;
+}
+
+function cellContent(content: CellContent, leader: string): string {
+  switch (content.kind) {
+    case 'message':
+      return inList(content.message.text);
+    case 'leader':
+      return `${leader} leitet`;
+    case 'voters':
+      return 'wer abstimmt';
+  }
+}
+
+/** What a frame means, for somebody who sees it for the first time. */
+function frameMeaning(content: FrameContent, from: string, to: string): string {
+  switch (content.kind) {
+    case 'heartbeat':
+      return `Ein Lebenszeichen. Hört ${to} eine Weile keines, gilt ${from} dort als weg.`;
+    case 'election':
+      return `${from} möchte leiten und fragt erst einmal. Noch muss niemand etwas versprechen.`;
+    case 'answer':
+      return `${from} hat eine höhere Nummer als ${to} und will deshalb selbst leiten. Das ist der „Bully“, der Stärkere, nach dem das Verfahren heißt.`;
+    case 'support':
+      return `${from} würde ${to} folgen und sagt, wie weit das eigene Log reicht.`;
+    case 'refuse':
+      return `${from} hört jemanden, der leitet. Dem soll auch ${to} folgen.`;
+    case 'prepare':
+      return `Genug haben Ja gesagt. Jetzt bittet ${from} um ein Versprechen, das gilt.`;
+    case 'promise':
+      return `${from} hat das Versprechen auf der Platte und hört ab jetzt auf niemanden mehr, der früher geleitet hat.`;
+    case 'reject':
+      return `${from} hat jemand anderem etwas versprochen und hält es.`;
+    case 'coordinator':
+      return content.established
+        ? `Ein Quorum hat versprochen, ${from} zu folgen. Das erfährt jetzt auch ${to}.`
+        : `${from} hört kein Quorum. Eine Reihenfolge gibt es trotzdem, aber nichts davon wird endgültig.`;
+    case 'submit':
+      return `Nummern vergibt nur, wer leitet. Deshalb schickt ${from} die Nachricht dorthin.`;
+    case 'offer':
+      return `${from} hat Nachrichten, die noch keine Nummer haben.`;
+    case 'want':
+      return `${from} fehlt eine Nachricht, die ${to} hat.`;
+    case 'accept':
+      if (isFirstWord(content)) {
+        return `Ein Quorum hat versprochen, ${from} zu folgen. Auch das bekommt eine Nummer. So steht in jedem Log, wer wann geleitet hat.`;
+      }
+      return content.cells.length === 0
+        ? `Ein Quorum hat alles bis #${content.final} gespeichert. Das ändert sich nie mehr.`
+        : `${from} hat die nächste Nummer vergeben. ${to} speichert die Nachricht an derselben Stelle.`;
+    case 'ack':
+      return `${from} hat es auf der Platte. ${to} zählt mit: Es braucht ein Quorum.`;
+    case 'behind':
+      return `Was von ${to} kam, passt bei ${from} noch nicht. ${from} sagt, wo das eigene Log endet.`;
+    case 'tentative':
+      return 'Ein vorläufiger Platz. Die endgültige Nummer kommt, wenn wieder ein Quorum da ist.';
+    case 'fetch':
+      return `${from} hat etwas verpasst und fragt ${to} danach.`;
+    case 'entries':
+      return `${from} reicht nach, was ${to} verpasst hat.`;
+    case 'join':
+      return `${from} möchte auf die Liste derer, die abstimmen.`;
+    case 'join-refused':
+      return `Die Nummer von ${to} hat schon jemand anderes.`;
+    case 'leave':
+      return `${from} verabschiedet sich, damit niemand wartet.`;
+    case 'addresses':
+      return `${to} erfährt von ${from}, wo die anderen zu finden sind.`;
+  }
+}
+
+function tell(happening: Happening, nameOf: NameOf): string {
+  const name = 'peer' in happening ? nameOf(happening.peer) : '';
+  switch (happening.kind) {
+    case 'wrote':
+      return `${name} schreibt ${quote(happening.text)}.`;
+    case 'numbered':
+      return `${name} leitet und vergibt die nächste Nummer: ${messages(happening.messages)}.`;
+    case 'final': {
+      const { holders, voters } = happening;
+      if (holders.length === 0) {
+        return `Ein Quorum hat ${messages(happening.messages)} gespeichert: endgültig.`;
+      }
+      const have = forms(holders.length, 'hat', 'haben');
+      return `${people(holders, nameOf)} ${have} ${numbers(happening.messages)} gespeichert. ${quorum(holders.length, voters)}: endgültig.`;
+    }
+    case 'placed':
+      return `${quote(happening.text)} bekommt von ${name} vorläufig Platz ${happening.place}.`;
+    case 'ended': {
+      const { how, unsaved } = happening;
+      if (how !== 'crashed') return `${name} geht.`;
+      if (unsaved.length === 0) return `${name} stürzt ab.`;
+      return `${name} stürzt ab. ${and(unsaved.map(quote))} war noch nicht auf der Platte und galt deshalb nie als gesendet. Das ist weg.`;
+    }
+    case 'joined':
+      return `${name} kommt mit leerem Log in die Gruppe.`;
+    case 'listed':
+      return `Eine neue Liste ist endgültig. Jetzt stimmen ab: ${people(happening.voters, nameOf)}.`;
+    case 'began':
+      return `${name} startet wieder, mit allem, was auf der Platte ist.`;
+    case 'froze':
+      return `${name} friert ein, hört nichts und sagt nichts.`;
+    case 'thawed':
+      return `${name} macht weiter, als wäre nichts gewesen.`;
+    case 'split':
+      return happening.sides.length < 2
+        ? 'Das Netz ist wieder ganz.'
+        : `Das Netz zerfällt: ${happening.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
+    case 'treated':
+      return treated[happening.how](nameOf(happening.from), nameOf(happening.to));
+    case 'noted':
+      return happening.text;
+    case 'silence':
+      return tellSilence(happening.silences, nameOf);
+    case 'followed':
+      return happening.established
+        ? `${nameOf(happening.leader)} leitet, ${name} folgt.`
+        : `${name} folgt vorläufig ${nameOf(happening.leader)}: Es gibt kein Quorum.`;
+    case 'withdrew':
+      return `${name} nimmt ${messages(happening.messages)} zurück. Endgültig war das nie. Es wartet auf eine neue Nummer.`;
+    case 'caught-up':
+      return `${name} bekommt von ${nameOf(happening.from)}, was gefehlt hat: ${messages(happening.messages)}.`;
+    case 'lost': {
+      const says = quote(frameLabel(happening.content, nameOf));
+      return `Du nimmst eine Nachricht weg: ${says} von ${nameOf(happening.from)} kommt bei ${nameOf(happening.to)} nie an.`;
+    }
+    default:
+      return tellElection(happening, nameOf);
+  }
+}
+
+type OfElection = Extract<
+  Happening,
+  { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
+>;
+
+function tellElection(happening: OfElection, nameOf: NameOf): string {
+  const name = 'peer' in happening ? nameOf(happening.peer) : '';
+  switch (happening.kind) {
+    case 'stood': {
+      const { asked, first, others } = standersOf(happening.bids);
+      const asks = `${nameOf(first)} fragt ${people(asked, nameOf)}: Darf ich leiten?`;
+      if (others.length === 0) return asks;
+      return `${asks} ${people(others, nameOf)} ${forms(others.length, 'fragt', 'fragen')} dasselbe.`;
+    }
+    case 'outranked': {
+      const others = [...new Set(happening.others.map(({ peer }) => peer))];
+      const wait =
+        others.length === 1 ? `${people(others, nameOf)} wartet.` : 'Alle anderen warten.';
+      return `${nameOf(happening.by)} hat die höhere Nummer und sagt zu ${people(others, nameOf)}: Nein, ich. ${wait}`;
+    }
+    case 'refused': {
+      const { by, leader } = happening;
+      if (by.length === 1 && by[0] === leader) {
+        return `${nameOf(leader)} sagt zu ${name}: Ich leite schon.`;
+      }
+      return `${name} erfährt von ${people(by, nameOf)}, dass ${nameOf(leader)} schon leitet.`;
+    }
+    case 'prepared': {
+      const { supporters } = happening;
+      if (supporters.length === 0) return `${name} bittet um Versprechen.`;
+      const would = forms(supporters.length, 'würde', 'würden');
+      return `${people(supporters, nameOf)} ${would} ${name} folgen. Jetzt bittet ${name} um Versprechen.`;
+    }
+    case 'led':
+      return tellLeader(happening, nameOf);
+    case 'led-for-now': {
+      const { hears, voters, wasLeader } = happening;
+      const heard = hears === 1 ? 'sonst niemanden' : `nur ${hears} von ${voters}`;
+      const why =
+        hears * 2 > voters ? `Kein Quorum folgt ${name}.` : `${name} hört ${heard}: kein Quorum.`;
+      return `${why} ${wasLeader ? 'Jetzt wird nichts mehr endgültig.' : `${name} leitet vorläufig, und nichts wird endgültig.`}`;
+    }
+  }
+}
+
+function tellLeader(
+  { peer, isAgain, promisedBy, voters }: Extract<Happening, { kind: 'led' }>,
+  nameOf: NameOf,
+): string {
+  const name = nameOf(peer);
+  if (isAgain) return `${name} hört wieder ein Quorum und leitet weiter.`;
+  if (promisedBy.length === 0) {
+    return `${name} ist allein schon ein Quorum derer, die abstimmen: ${name} leitet.`;
+  }
+  const have = forms(promisedBy.length, 'hat', 'haben');
+  return `${people(promisedBy, nameOf)} ${have} versprochen, ${name} zu folgen. Mit ${name} zusammen: ${quorum(promisedBy.length + 1, voters)}. ${name} leitet.`;
+}
+
+/** Peers that miss the same others share a sentence. */
+function tellSilence(silences: readonly Silence[], nameOf: NameOf): string {
+  const missing = new Map<number, number[]>();
+  for (const { peer, about } of silences) missing.set(peer, [...(missing.get(peer) ?? []), about]);
+  const groups = new Map<string, { readonly who: number[]; readonly about: readonly number[] }>();
+  for (const [peer, about] of missing) {
+    const key = about.toSorted((a, b) => a - b).join(' ');
+    const group = groups.get(key) ?? { who: [], about };
+    group.who.push(peer);
+    groups.set(key, group);
+  }
+  const isEnded = silences.every((silence) => silence.isEnded);
+  const sentences = [...groups.values()].map(({ who, about }) => {
+    const [watchers, gone] = [people(who, nameOf), people(about, nameOf)];
+    return isEnded
+      ? `${watchers} ${forms(who.length, 'merkt', 'merken')}, dass ${gone} weg ${forms(about.length, 'ist', 'sind')}: Die Verbindung ist zu.`
+      : `${watchers} ${forms(who.length, 'hört', 'hören')} nichts mehr von ${gone}.`;
+  });
+  return sentences.join(' ');
+}
+
+const treated: Readonly<Record<WayState, (from: string, to: string) => string>> = {
+  whole: (from, to) => `Der Weg von ${from} zu ${to} ist wieder in Ordnung.`,
+  slow: (from, to) => `Von ${from} zu ${to} dauert ab jetzt alles länger.`,
+  lossy: (from, to) =>
+    `Auf dem Weg von ${from} zu ${to} geht ab jetzt manches verloren. Es wird noch einmal geschickt und kommt deshalb später an.`,
+  cut: (from, to) =>
+    `Der Weg von ${from} zu ${to} ist unterbrochen: ${to} hört nichts von ${from}.`,
+};
+
+const doing: Readonly<Record<Doing, string>> = {
+  leads: 'leitet',
+  'leads-for-now': 'leitet vorläufig',
+  follows: 'folgt',
+  seeks: 'sucht, wer leitet',
+  frozen: 'ist eingefroren',
+  gone: 'ist weg',
+};
+
+export const german: Texts = {
+  title: 'Lockstep-Spielplatz',
+  names: ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo'],
+  said: {
+    lunch: 'Essen?',
+    yes: 'um zwölf',
+    still: 'bis gleich',
+    hello: 'hallo',
+    tea: 'Tee?',
+    coffee: 'Kaffee?',
+    enough: 'zwei reichen',
+    anybody: 'ist jemand da?',
+    two: 'wir sind zwei',
+    three: 'wir sind drei',
+  },
+  phrases: [
+    'hallo',
+    'wer bringt Brot mit?',
+    'ich',
+    'bis um sechs',
+    'nehmt Jacken mit',
+    'und Käse?',
+  ],
+  lessons: {
+    bully: {
+      title: 'Die höchste Nummer leitet',
+      text: 'Ada, Ben und Cleo chatten ohne Server. Einer ihrer Computer leitet: Er nummeriert die Nachrichten, damit alle dieselbe Reihenfolge sehen. Es leitet die höchste Nummer, und das ist Cleo mit der 3. Was passiert, wenn der Computer von Cleo abstürzt?',
+      tries: ['Cleo abstürzen lassen', 'Ada schreibt'],
+      question: 'Auch Ada könnte leiten. Warum wird es Ben?',
+      answer:
+        'Ben hat die höhere Nummer und antwortet auf „Darf ich leiten?“ mit „Nein, ich.“ Der Stärkere setzt sich durch, deshalb heißt diese Wahl „Bully“. Und Nummer 5? Sie sagt, dass jetzt Ben leitet: Schau in die Logs.',
+    },
+    back: {
+      title: 'Die höchste Nummer kommt zurück',
+      text: 'Der Computer von Cleo ist abgestürzt, und Ben leitet. Inzwischen hat jemand „hallo“ geschrieben. Jetzt startet der Computer von Cleo wieder.',
+      tries: ['Cleo wieder starten'],
+      question: 'Leitet Cleo sofort?',
+      answer:
+        'Nein. Erst holt sich Cleo, was gefehlt hat. Nur wer alles hat, darf leiten, sonst gingen Nachrichten verloren. Dann übernimmt Cleo, denn 3 ist wieder die höchste Nummer.',
+    },
+    sequencer: {
+      title: 'Nur einer vergibt die Nummern',
+      text: 'Zwei schreiben im selben Moment. Alle müssen die beiden Nachrichten in derselben Reihenfolge sehen. Deshalb nummeriert niemand selbst: Alle schicken ihre Nachrichten zu Cleo, und Cleo vergibt die Nummern.',
+      tries: ['Ada und Ben schreiben gleichzeitig'],
+      question: 'Wer entscheidet, welche Nachricht zuerst kommt?',
+      answer:
+        'Cleo, je nachdem, was dort zuerst ankommt. Welche zuerst geschrieben wurde, ist egal. Wichtig ist, dass alle dieselbe Reihenfolge haben. Wer die Nummern vergibt, heißt „Sequencer“.',
+    },
+    quorum: {
+      title: 'Endgültig durch mehr als die Hälfte',
+      text: 'Eine Nachricht ist endgültig, sobald genug Computer sie gespeichert haben: Dann behält sie ihre Nummer für immer. Genug ist mehr als die Hälfte, hier zwei von drei. Das heißt Quorum. Der Computer von Ada ist aus.',
+      tries: ['Ben schreibt', 'Ben stürzt ab, dann schreibt Cleo'],
+      question:
+        'Die Nachricht von Ben wird auch ohne Ada endgültig. Und die von Cleo, wenn sonst niemand da ist?',
+      answer:
+        'Nein. Einer von dreien ist kein Quorum. Cleo zeigt die Nachricht und behält sie, aber endgültig ist sie nicht. Starte Ben oder Ada wieder und schau zu. Warum mehr als die Hälfte? Zwei Quoren haben immer einen Computer gemeinsam. So erfährt jeder, der später leitet, von allen endgültigen Nachrichten.',
+    },
+    loss: {
+      title: 'Eine Nachricht geht verloren',
+      text: 'In Netzen geht manches verloren. Lass Ada schreiben: Cleo gibt der Nachricht die Nummer 3 und schickt sie an alle. Geh dann in der Zeit zurück, und lass die Kopie für Ben verschwinden.',
+      tries: ['Ada schreibt', 'Kopie für Ben verlieren'],
+      question: 'Ben hat die Nummer 3 nicht bekommen. Ist sie trotzdem endgültig geworden?',
+      answer:
+        'Ja. Ada und Cleo haben sie, und zwei von drei sind ein Quorum. Beim nächsten Wort von Cleo merkt Ben, dass etwas fehlt, fragt danach und bekommt es. Auch jede andere Nachricht kannst du verlieren: Drück darauf, solange sie unterwegs ist.',
+    },
+    split: {
+      title: 'Das Netz zerfällt',
+      text: 'Jetzt sind es fünf. Jemand schneidet ein Kabel durch: Ada und Ben hören Cleo, Dina und Emil nicht mehr. Jede Seite denkt, die anderen sind weg, und redet weiter.',
+      tries: ['Kabel durchschneiden', 'Ada schreibt, und Dina schreibt'],
+      question: 'Beide Nachrichten bekommen einen Platz. Welche ist endgültig?',
+      answer:
+        'Die von Dina: Drei von fünf sind ein Quorum. Ada und Ben sind nur zwei. Sie sehen ihre Nachrichten, aber in einer Reihenfolge, die sich noch ändern kann. So gibt es nie zwei endgültige.',
+    },
+    reunion: {
+      title: 'Das Wiedersehen',
+      text: 'Das Kabel ist noch durchgeschnitten, und beide Seiten haben etwas geschrieben. Nur die größere konnte ihre Nachricht endgültig machen. Jetzt repariert jemand das Kabel.',
+      tries: ['Kabel reparieren'],
+      question: 'Was wird aus den Nachrichten der kleineren Seite?',
+      answer:
+        'Sie bekommen die nächsten Nummern, hinter allem, was schon endgültig war. Nichts geht verloren, nichts steht doppelt da, und alle fünf sehen wieder dasselbe.',
+    },
+  },
+
+  people,
+  frameLabel,
+  frameMeaning,
+  cellContent,
+  inList,
+  epoch: ([number, leader], nameOf) =>
+    number === 0 ? 'Von der Gründung' : `Epoche ${number}, geleitet von ${nameOf(leader)}`,
+  inEpoch: (number) => `e${number}`,
+  tell,
+  doing: (what, leader) =>
+    what === 'follows' && leader !== null ? `folgt ${leader}` : doing[what],
+  seconds: (ms) => `${decimal(ms / 1_000, 2)} s`,
+  quiet: (ms, withSignsOfLife) =>
+    `${decimal(ms / 1_000, 1)} s ${withSignsOfLife ? 'Stille' : 'nur mit Lebenszeichen'}`,
+
+  marks: {
+    wrote: quote,
+    numbered: numbers,
+    final: (which) => `${numbers(which)} endgültig`,
+    ended: 'stürzt ab',
+    left: 'geht',
+    joined: 'kommt dazu',
+    began: 'startet',
+    froze: 'friert ein',
+    thawed: 'macht weiter',
+    led: 'leitet',
+    ledForNow: 'leitet vorläufig',
+    withdrew: (which) => `nimmt ${numbers(which)} zurück`,
+  },
+
+  tour: 'Tour',
+  free: {
+    title: 'Freies Spiel',
+    text: 'Mach mit den Computern, was du willst, und schau, was die anderen daraus machen.',
+    onPhone:
+      'Drück auf eine Person, mach etwas mit ihrem Computer und schau, was die anderen daraus machen.',
+    peers: 'Leute',
+    join: 'Jemand kommt dazu',
+    riddles: 'Rätsel',
+    riddleList: [
+      'Bring zwei dazu, gleichzeitig zu leiten. Was kann einer von beiden nicht?',
+      'Lass alle bis auf einen abstürzen. Wie viele müssen zurückkommen, bis eine Nachricht endgültig ist?',
+      'Trenne jemanden ab, lass ihn schreiben und dann abstürzen. Ist die Nachricht verloren?',
+      'Bring zwei dazu, an derselben endgültigen Nummer verschiedene Nachrichten zu zeigen. Wenn du es schaffst, speichere den Ablauf und melde ihn: Das wäre ein Fehler.',
+    ],
+  },
+  step: (number, all) => `Schritt ${number} von ${all}`,
+  back: 'Zurück',
+  next: 'Weiter',
+  nextStep: 'Nächster Schritt',
+  showAnswer: 'Antwort',
+  again: 'Diesen Schritt neu beginnen',
+
+  parts: {
+    all: 'Was zu sehen ist',
+    peers: 'Leute',
+    lesson: 'Lektion',
+    diagram: 'Diagramm',
+    logs: 'Logs',
+    story: 'Verlauf',
+  },
+  circle: 'Leute und was sie sagen',
+  more: 'Mehr',
+  close: 'Schließen',
+
+  side: 'Über den Ablauf',
+  tabs: { story: 'Verlauf', elections: 'Wahlen', ways: 'Nachrichten', links: 'Netz' },
+  story: 'Was passiert ist',
+  storyEmpty: 'Hier steht dann, was passiert.',
+  goThere: (time) => `Gehe zu ${time}`,
+  diagram: 'Raum-Zeit-Diagramm',
+  diagramTime: 'Nachrichten zwischen den Computern. „Text“ zeigt sie als Tabelle',
+  asText: 'Text',
+  shown: 'Was das Diagramm zeigt',
+  topics: {
+    election: 'wer leitet',
+    order: 'Nummern',
+    stored: 'gespeichert',
+    final: 'endgültig',
+    life: 'Lebenszeichen',
+  },
+  topicHints: {
+    election: 'Fragen, Antworten und Versprechen dazu, wer leitet',
+    order: 'Nachrichten auf dem Weg zu dem, der leitet, und mit ihrer Nummer zu allen',
+    stored: 'Wer was gespeichert hat, und wer nach Fehlendem fragt',
+    final: 'Was ein Quorum gespeichert hat',
+    life: '„Ich bin da“ und Wiederholungen: Sie sagen nichts Neues',
+  },
+  messagesOf: 'Wessen Nachrichten zu sehen sind',
+  ofAll: 'von allen',
+  ofOne: (name) => `von und an ${name}`,
+  zoomIn: 'Größer',
+  zoomOut: 'Kleiner',
+  fullDiagramAsText: 'Nachrichten als Text',
+  frameCounts: (elections, others) =>
+    `${elections} ${forms(elections, 'Nachricht', 'Nachrichten')} dazu, wer leitet, ${others} zur Reihenfolge`,
+  columns: { time: 'Zeit', from: 'Von', to: 'An', says: 'Sagt', fate: 'Was daraus wurde' },
+  fates: { arrived: 'angekommen', lost: 'verloren', 'under-way': 'unterwegs' },
+  arrow: (from, to) => `${from} → ${to}`,
+  lose: 'Diese Nachricht verlieren',
+  loseInPast: 'Zurückgehen und verlieren',
+  captionEmpty:
+    'Mit „Abspielen“ geht die Zeit weiter, mit „Nächste Nachricht“ nur bis zur nächsten Nachricht.',
+  begin: 'Drück auf den farbigen Knopf des Schritts. Du kannst auch auf jede Person drücken.',
+  held: 'Die Zeit steht still. Mach noch mehr in diesem Moment, oder drück „Abspielen“ und schau, was daraus wird.',
+  howToRead: [
+    'Jede Linie ist der Computer einer Person. Die dicke grüne leitet.',
+    'Die Zeit läuft nach unten.',
+    'Jede Nachricht dazwischen wird ein beschrifteter Pfeil.',
+    'Tasten: Leertaste spielt ab, → ist die nächste Nachricht, ↑ und ↓ erklären andere, Entf verliert eine, + und − ändern die Größe.',
+  ],
+
+  logs: 'Logs',
+  nothing: 'nichts',
+  legend: {
+    final: 'endgültig',
+    stored: 'gespeichert',
+    queued: 'noch nicht',
+    waiting: 'wartet auf eine Nummer',
+    epoch: 'Epoche, nach jeder Wahl eine neue',
+  },
+  place: (place) => (place === null ? '…' : `${place}?`),
+
+  acts: {
+    say: 'Sagen',
+    crash: 'Absturz',
+    start: 'Starten',
+    freeze: 'Einfrieren',
+    thaw: 'Weiter',
+    cutOff: 'Trennen',
+    reconnect: 'Verbinden',
+  },
+  say: (name) => `Als ${name} etwas sagen`,
+  send: 'Senden',
+  crash: (name) => `${name} abstürzen lassen`,
+  start: (name) => `${name} wieder starten`,
+  freeze: (name) => `${name} einfrieren`,
+  thaw: (name) => `${name} weitermachen lassen`,
+  cutOff: (name) => `${name} abtrennen`,
+  reconnect: (name) => `${name} wieder verbinden`,
+  peer: (id) => `Peer ${id}`,
+
+  play: 'Abspielen',
+  pause: 'Pause',
+  toStart: 'Zum Anfang',
+  stepBack: 'Schritt zurück',
+  stepOn: 'Nächste Nachricht',
+  undo: 'Letzte Aktion zurücknehmen',
+  time: 'Zeit',
+  speed: 'Tempo',
+  speeds: { 0.03: 'sehr langsam', 0.06: 'langsam', 0.2: 'schnell', 1: 'Echtzeit' },
+  calm: 'Alles ist ruhig: Nur Lebenszeichen sind unterwegs. Mach etwas mit einem Computer, dann geht die Zeit weiter.',
+
+  verdict: {
+    well: 'Eine Reihenfolge, nichts verloren oder doppelt',
+    broken: 'Eine Zusage wurde gebrochen',
+    counts: (final, open) => {
+      if (final + open === 0) return 'noch keine Nachrichten';
+      return `${final} endgültig${open === 0 ? '' : `, ${open} noch nicht`}`;
+    },
+  },
+
+  recording: {
+    title: 'Eine Aufnahme',
+    text: 'Du kannst sie abspielen, Schritt für Schritt ansehen und zurückgehen. Ändern lässt sich nichts mehr.',
+  },
+  elections: {
+    empty:
+      'Seit dem Anfang hier wurde niemand gewählt. Lass jemanden abstürzen, der leitet, und schau wieder hierher.',
+    result: (name, established) => (established ? `${name} leitet` : `${name} leitet vorläufig`),
+    took: (ms) => `nach ${decimal(ms / 1_000, 2)} s`,
+    why: 'Warum',
+    noCause: 'Niemand hat geleitet.',
+    stood: 'Wollte leiten',
+    heldBack: 'Wartete',
+    promised: 'Versprochen',
+    waited: 'Inzwischen',
+    final: (text, seq, ms) =>
+      `${quote(text)} hat gewartet. ${ms.toFixed(0)} ms nach der Wahl war es als #${seq} endgültig.`,
+    open: (text) => `${quote(text)} wartet und ist noch nicht endgültig.`,
+  },
+  ways: {
+    choose: 'Nachricht',
+    empty:
+      'Lass jemanden schreiben. Hier siehst du dann, wie die Nachricht ihre Nummer bekommt, mit den Zeiten.',
+    missed:
+      'Diese Nachricht wurde gesendet, bevor dieses Fenster offen war. Ihr Weg ist deshalb nicht bekannt. Schreib eine neue, dann erscheint sie hier.',
+    steps: {
+      written: (name) => `${name} schreibt sie`,
+      saved: (name) => `Sie ist bei ${name} auf der Platte: angenommen`,
+      numbered: (name) => `${name} gibt ihr die Nummer`,
+      stored: (name) => `${name} hat sie gespeichert`,
+      final: (name) => `Endgültig: ${name} weiß, dass ein Quorum sie hat`,
+    },
+    later: (ms) => `+${ms < 10 ? decimal(ms, 1) : ms.toFixed(0)} ms`,
+  },
+  links: {
+    empty: 'Noch ist niemand verbunden.',
+    of: 'Verbindungen von',
+    ofOne: (name) => `Verbindungen von ${name}`,
+    way: 'Von, zu',
+    suspicion: 'Verdacht',
+    roundTrip: 'Hin und zurück',
+    hint: 'Je länger jemand schweigt, desto größer wird der Verdacht, dass er weg ist. An der gestrichelten Linie ist es sicher genug.',
+    level: (phi, limit) => `Verdacht ${decimal(phi, 1)} von ${limit}`,
+    speed: (ms) => (ms < 1 ? 'unter 1 ms' : `${ms.toFixed(0)} ms`),
+    silent: 'schweigt',
+    apart: 'nicht verbunden',
+    treat: (way) => `Was auf dem Weg ${way} passiert`,
+    states: {
+      whole: 'geht',
+      slow: 'ist langsam',
+      lossy: 'verliert etwas',
+      cut: 'ist unterbrochen',
+    },
+  },
+  live: {
+    follow: 'Mitlaufen',
+    save: 'Speichern, was passiert ist',
+    open: 'Eine Aufnahme öffnen',
+    damaged: 'Der Rest dieser Aufnahme ist nicht lesbar.',
+    waiting: 'Gleich kommen die ersten Lebenszeichen …',
+  },
+  lab: {
+    title: 'Echte Programme',
+    text: 'Hier laufen echte Programme auf deinem Computer, mit echten Verbindungen und Platten. Mach sie kaputt, und behalte oben das Urteil im Auge.',
+    scenarios: {
+      'leader-dies': 'Wer leitet, stürzt ab',
+      reunion: 'Trennung und Wiedersehen',
+      'all-write': 'Alle schreiben gleichzeitig',
+      'late-joiner': 'Jemand kommt später',
+      flapping: 'Mal da, mal weg',
+      'last-standing': 'Nur einer bleibt übrig',
+      'one-seat': 'Zehn Leute, ein Platz',
+    },
+    hints: {
+      'leader-dies': 'Wer leitet als Nächstes, und wie lange dauert es?',
+      reunion:
+        'Wer leitet, wird abgetrennt. Beide Seiten reden weiter. Dann treffen sie sich wieder.',
+      'all-write': 'In welcher Reihenfolge stehen die Nachrichten?',
+      'late-joiner': 'Wie bekommt jemand Neues, was die anderen vorher gesagt haben?',
+      flapping: 'Die höchste Nummer stürzt ab und kommt zurück, dreimal.',
+      'last-standing': 'Einer nach dem anderen stürzt ab. Was kann der Letzte noch?',
+      'one-seat':
+        'Zehn Leute klicken gleichzeitig auf denselben Platz, und die Leitung stürzt ab. Wer hat ihn?',
+    },
+  },
+  languages: { en: 'English', de: 'Deutsch' },
+  language: 'Sprache',
+  theme: { light: 'Helle Farben', dark: 'Dunkle Farben' },
+  share: 'Link kopieren',
+  copied: 'Der Link ist kopiert. Er öffnet diesen Ablauf in diesem Moment.',
+  inAddress: 'Die Adresse dieser Seite ist der Link. Er öffnet diesen Ablauf in diesem Moment.',
+  save: 'Speichern',
+  open: 'Öffnen',
+  notARun: 'Das ist kein Ablauf vom Spielplatz, oder er stammt von einem neueren.',
+  fileName: 'lockstep-ablauf.json',
+};

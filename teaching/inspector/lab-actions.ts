@@ -1,0 +1,50 @@
+/** What people may do to the real peers of a lab. */
+import { Play, Power, Snowflake, Unplug } from 'lucide-react';
+import { texts } from '../i18n/index.ts';
+import type { Deed, Hand } from '../views/diagram/lane-head.tsx';
+import type { LabAct } from '../../shared/ipc/inspector.ts';
+import type { Look } from '../../shared/trace/peer-snapshot.ts';
+import type { Lane } from '../../shared/trace/timeline.ts';
+
+export function handIn(onAct: (act: LabAct) => void, canPause: boolean): Hand {
+  let said = 0;
+  const act = (what: LabAct) => () => onAct(what);
+  const deedsOn = ({ id: peer, name }: Lane, look: Look | undefined): readonly Deed[] => {
+    const { acts } = texts;
+    if (look === undefined || look.doing === 'gone') {
+      const perform = act({ kind: 'start', peer });
+      return [{ word: acts.start, label: texts.start(name), icon: Play, perform }];
+    }
+    const isFrozen = look.doing === 'frozen';
+    const isBeyond = look.side > 0;
+    const kill: Deed = {
+      word: acts.crash,
+      label: texts.crash(name),
+      icon: Power,
+      perform: act({ kind: 'kill', peer }),
+    };
+    const pause: Deed = {
+      word: isFrozen ? acts.thaw : acts.freeze,
+      label: isFrozen ? texts.thaw(name) : texts.freeze(name),
+      icon: Snowflake,
+      isOn: isFrozen,
+      perform: act({ kind: isFrozen ? 'resume' : 'pause', peer }),
+    };
+    const cross: Deed = {
+      word: isBeyond ? acts.reconnect : acts.cutOff,
+      label: isBeyond ? texts.reconnect(name) : texts.cutOff(name),
+      icon: Unplug,
+      isOn: isBeyond,
+      perform: act({ kind: 'cross', peer }),
+    };
+    return canPause ? [kill, pause, cross] : [kill, cross];
+  };
+  return {
+    deedsOn,
+    say: ({ id: peer }, text) => act({ kind: 'say', peer, text })(),
+    proposal: () => {
+      said += 1;
+      return texts.phrases[(said - 1) % texts.phrases.length] ?? '';
+    },
+  };
+}

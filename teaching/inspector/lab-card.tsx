@@ -1,0 +1,43 @@
+/** What a lab is, who can join, and stories that it can play. */
+import '../playground/lesson-card.css';
+import './lab-card.css';
+import { texts } from '../i18n/index.ts';
+import { type LabAct, LAB_PEERS_MAX, SCENARIOS } from '../../shared/ipc/inspector.ts';
+
+export function LabCard(props: {
+  readonly onAct: (act: LabAct) => void;
+  /** So many are in the group. */
+  readonly peers: number;
+}) {
+  const { onAct, peers } = props;
+  const { lab } = texts;
+  const isFull = peers >= LAB_PEERS_MAX;
+  return (
+    <section className="lesson" aria-label={lab.title}>
+      <h2>{lab.title}</h2>
+      <p>{lab.text}</p>
+      <div className="lab-stories">
+        {SCENARIOS.map((scenario) => (
+          <button
+            key={scenario}
+            type="button"
+            className="button"
+            title={lab.hints[scenario]}
+            disabled={scenario === 'late-joiner' && isFull}
+            onClick={() => onAct({ kind: 'play', scenario })}
+          >
+            {lab.scenarios[scenario]}
+          </button>
+        ))}
+        <button
+          type="button"
+          className="button"
+          disabled={isFull}
+          onClick={() => onAct({ kind: 'join' })}
+        >
+          {texts.free.join}
+        </button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,31 @@
+/** Mounts the page that shows real peers at work. Nothing else is decided here. */
+// First of all: the components' own rules come after, and win.
+import '../../renderer/styles/tokens.css';
+import '../../renderer/styles/base.css';
+import '../styles/colours.css';
+import '../playground/app.css';
+import '../playground/header.css';
+import '../playground/controls.css';
+import { createRoot } from 'react-dom/client';
+import { replay } from '../playground/run/replay.ts';
+import { speak } from '../i18n/index.ts';
+import { must } from '../../shared/assert.ts';
+import type { SightBridge } from '../../shared/ipc/inspector.ts';
+import { App } from './app.tsx';
+import { Live } from './live.ts';
+
+const { lockstepSight } = window as { readonly lockstepSight?: SightBridge };
+const bridge = must(lockstepSight, 'the bridge to the main process');
+const view = await bridge.look();
+speak(view.language);
+const live = new Live(view.kind === 'recording');
+live.see(view.facts);
+if (view.recording !== null) void replay(view.recording, live.see);
+if (view.message !== null) live.choose(view.message);
+bridge.onFacts(live.see);
+bridge.onMessage(live.choose);
+document.title = view.title;
+
+createRoot(must(document.querySelector('#root'), 'the root element')).render(
+  <App bridge={bridge} live={live} view={view} />,
+);

@@ -1,0 +1,106 @@
+/** Time: on and back, message by message, to any moment, and how fast. */
+import './controls.css';
+import { Pause, Play, SkipBack, StepBack, StepForward, Undo2 } from 'lucide-react';
+import { IconButton } from './icon-button.tsx';
+import { SPEEDS } from './run/session.ts';
+import { texts } from '../i18n/index.ts';
+import { useSession, useView } from './use-view.ts';
+
+export function Controls() {
+  return (
+    <footer className="controls">
+      <Steps />
+      <Moment />
+      <Speed />
+    </footer>
+  );
+}
+
+/** Message by message, on and back, and the last thing undone. */
+export function Steps() {
+  const session = useSession();
+  const isPlaying = useView((view) => view.isPlaying);
+  const hasPast = useView((view) => view.undoable.length > 0);
+  return (
+    <>
+      <IconButton
+        label={texts.toStart}
+        icon={SkipBack}
+        shortcut="Home"
+        onPress={() => session.go(0)}
+      />
+      <button
+        type="button"
+        className="button"
+        aria-keyshortcuts="ArrowLeft"
+        onClick={() => session.stepBack()}
+      >
+        <StepBack aria-hidden /> <span>{texts.stepBack}</span>
+      </button>
+      <button
+        type="button"
+        className="button button-primary play"
+        aria-keyshortcuts="Space"
+        onClick={() => session.toggle()}
+      >
+        {isPlaying ? <Pause aria-hidden /> : <Play aria-hidden />}
+        {isPlaying ? texts.pause : texts.play}
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-keyshortcuts="ArrowRight"
+        onClick={() => session.stepOn()}
+      >
+        <span>{texts.stepOn}</span> <StepForward aria-hidden />
+      </button>
+      <IconButton
+        label={texts.undo}
+        icon={Undo2}
+        shortcut="Control+Z"
+        isDisabled={!hasPast}
+        onPress={() => session.undo()}
+      />
+    </>
+  );
+}
+
+function Moment() {
+  const session = useSession();
+  const { at, end, run } = useView((view) => view);
+  const time = texts.seconds(at - run.since);
+  return (
+    <>
+      <input
+        type="range"
+        className="time"
+        aria-label={texts.time}
+        aria-valuetext={time}
+        min={run.since}
+        max={Math.max(end, run.since + 1)}
+        step="any"
+        value={at}
+        onChange={(event) => session.go(event.target.valueAsNumber)}
+      />
+      <output>{time}</output>
+    </>
+  );
+}
+
+export function Speed() {
+  const session = useSession();
+  const speed = useView((view) => view.speed);
+  return (
+    <select
+      aria-label={texts.speed}
+      value={speed}
+      onChange={(event) => session.setSpeed(Number(event.target.value))}
+    >
+      {SPEEDS.map((each) => (
+        <option key={each} value={each}>
+          {texts.speeds[each]}
+        </option>
+      ))}
+    </select>
+  );
+}

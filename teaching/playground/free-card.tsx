@@ -1,0 +1,51 @@
+/**
+ * Free play: how many peers there are, and some riddles for people who like them.
+ */
+import { freeRun } from './run/session.ts';
+import { PEERS_MAX } from './run/share.ts';
+import { texts } from '../i18n/index.ts';
+import { useSession, useView } from './use-view.ts';
+
+const SIZES = Array.from({ length: PEERS_MAX }, (_, index) => index + 1);
+
+export function FreeCard() {
+  const session = useSession();
+  const peers = useView(({ run }) => run.peers);
+  const isFull = useView(({ picture }) => picture.lanes.length >= PEERS_MAX);
+  const { free } = texts;
+  return (
+    <section className="lesson" aria-label={free.title}>
+      <h2>{free.title}</h2>
+      <p>{free.text}</p>
+      <div className="lesson-tries">
+        <label>
+          {free.peers}{' '}
+          <select
+            value={peers}
+            onChange={(event) => session.show(freeRun(Number(event.target.value)))}
+          >
+            {SIZES.map((count) => (
+              <option key={count}>{count}</option>
+            ))}
+          </select>
+        </label>
+        <button
+          type="button"
+          className="button"
+          disabled={isFull}
+          onClick={() => session.addPeer()}
+        >
+          {free.join}
+        </button>
+      </div>
+      <details>
+        <summary>{free.riddles}</summary>
+        <ol>
+          {free.riddleList.map((riddle) => (
+            <li key={riddle}>{riddle}</li>
+          ))}
+        </ol>
+      </details>
+    </section>
+  );
+}

@@ -1,0 +1,83 @@
+/** What is played, whether all is well, and how to hand a run on. */
+import './header.css';
+import { Moon, Sun } from 'lucide-react';
+import { useState } from 'react';
+import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
+import { judgementAt } from '../../shared/trace/timeline.ts';
+import type { Language } from '../../shared/i18n/texts.ts';
+import { IconButton } from './icon-button.tsx';
+import { type Run, freeRun, lessonRun } from './run/session.ts';
+import { ShareButtons } from './share-buttons.tsx';
+import { spoken, texts } from '../i18n/index.ts';
+import { useSession, useView } from './use-view.ts';
+import { Verdict } from '../views/verdict.tsx';
+
+const LANGUAGES: readonly Language[] = ['en', 'de'];
+
+export function Header(props: { readonly onLanguage: (language: Language) => void }) {
+  const judgement = useView(({ picture, at }) => judgementAt(picture, at));
+  return (
+    <header className="top">
+      <h1>{texts.title}</h1>
+      <Modes />
+      <Verdict judgement={judgement} />
+      <ShareButtons />
+      <LanguageChoice onLanguage={props.onLanguage} />
+      <ThemeButton />
+    </header>
+  );
+}
+
+/** The tour, or free play. */
+export function Modes({ onChoose }: { readonly onChoose?: () => void }) {
+  const session = useSession();
+  const isRecorded = useView((view) => view.isRecorded);
+  const isTour = useView(({ run }) => run.lesson !== null);
+  const show = (run: Run): void => {
+    session.show(run);
+    onChoose?.();
+  };
+  return (
+    <nav className="modes">
+      <button type="button" aria-pressed={isTour} onClick={() => show(lessonRun('bully'))}>
+        {texts.tour}
+      </button>
+      <button type="button" aria-pressed={!isTour && !isRecorded} onClick={() => show(freeRun(5))}>
+        {texts.free.title}
+      </button>
+    </nav>
+  );
+}
+
+export function LanguageChoice(props: { readonly onLanguage: (language: Language) => void }) {
+  return (
+    <select
+      aria-label={texts.language}
+      value={spoken}
+      onChange={({ target }) => props.onLanguage(target.value as Language)}
+    >
+      {LANGUAGES.map((language) => (
+        <option key={language} value={language} lang={language}>
+          {texts.languages[language]}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** A projector may need the other theme than the room's computer has. */
+export function ThemeButton() {
+  const isSystemDark = useMediaQuery('(prefers-color-scheme: dark)');
+  const [chosen, setChosen] = useState<boolean | null>(null);
+  const isDark = chosen ?? isSystemDark;
+  return (
+    <IconButton
+      label={isDark ? texts.theme.light : texts.theme.dark}
+      icon={isDark ? Sun : Moon}
+      onPress={() => {
+        document.documentElement.dataset['theme'] = isDark ? 'light' : 'dark';
+        setChosen(!isDark);
+      }}
+    />
+  );
+}

@@ -1,0 +1,97 @@
+/** One step of the tour: what it is about, something to try, and a question that the picture answers. */
+import './lesson-card.css';
+import { ArrowLeft, ArrowRight, RotateCcw } from 'lucide-react';
+import { IconButton } from './icon-button.tsx';
+import { copyOf, lessonRun } from './run/session.ts';
+import { texts } from '../i18n/index.ts';
+import { type Lesson, type Try, isTried, tour } from './tour.ts';
+import { useSession, useView } from './use-view.ts';
+
+export function LessonCard() {
+  const lesson = useLesson();
+  const acts = useView(({ run }) => run.acts);
+  if (lesson === undefined) return null;
+  const words = texts.lessons[lesson.id];
+  const next = lesson.tries.findIndex((attempt) => !isTried(lesson, attempt, acts));
+  return (
+    <section className="lesson" aria-label={texts.tour}>
+      <LessonSteps />
+      <h2>{words.title}</h2>
+      <p>{words.text}</p>
+      <div className="lesson-tries">
+        {lesson.tries.map((attempt, place) => (
+          <TryButton
+            key={words.tries[place]}
+            attempt={attempt}
+            isNext={place === next}
+            words={words.tries[place] ?? ''}
+          />
+        ))}
+      </div>
+      <details key={lesson.id}>
+        <summary>{words.question}</summary>
+        <p>{words.answer}</p>
+      </details>
+    </section>
+  );
+}
+
+/** The step of the tour that is on screen. */
+export function useLesson(): Lesson | undefined {
+  const id = useView(({ run }) => run.lesson);
+  return tour().find((lesson) => lesson.id === id);
+}
+
+/** Does something, and lets time run: so there is always something to see. */
+export function TryButton(props: {
+  readonly attempt: Try;
+  readonly words: string;
+  /** The one to press now. */
+  readonly isNext: boolean;
+}) {
+  const { attempt, isNext, words } = props;
+  const session = useSession();
+  const isPossible = useView(
+    (view) => attempt.kind === 'do' || copyOf(attempt, view) !== undefined,
+  );
+  return (
+    <button
+      type="button"
+      className={isNext ? 'button button-primary' : 'button'}
+      disabled={!isPossible}
+      onClick={() => session.attempt(attempt)}
+    >
+      {words}
+    </button>
+  );
+}
+
+/** Where somebody is in the tour, and the way on and back. */
+export function LessonSteps() {
+  const session = useSession();
+  const id = useView(({ run }) => run.lesson);
+  const lessons = tour();
+  const index = lessons.findIndex((lesson) => lesson.id === id);
+  const go = (to: number): void => {
+    const next = lessons[to];
+    if (next !== undefined) session.show(lessonRun(next.id));
+  };
+  return (
+    <div className="lesson-steps">
+      <span>{texts.step(index + 1, lessons.length)}</span>
+      <IconButton label={texts.again} onPress={() => go(index)} icon={RotateCcw} />
+      <IconButton
+        label={texts.back}
+        isDisabled={index === 0}
+        onPress={() => go(index - 1)}
+        icon={ArrowLeft}
+      />
+      <IconButton
+        label={texts.next}
+        isDisabled={index === lessons.length - 1}
+        onPress={() => go(index + 1)}
+        icon={ArrowRight}
+      />
+    </div>
+  );
+}

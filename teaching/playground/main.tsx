@@ -1,0 +1,21 @@
+/** Mounts the playground. Nothing else is decided here. */
+// First of all: the components' own rules come after, and win.
+import '../../renderer/styles/tokens.css';
+import '../../renderer/styles/base.css';
+import '../styles/colours.css';
+import { createRoot } from 'react-dom/client';
+import { must } from '../../shared/assert.ts';
+import { fromRecording } from '../../shared/trace/recording.ts';
+import { App } from './app.tsx';
+import { Session, lessonRun } from './run/session.ts';
+import { speak } from '../i18n/index.ts';
+
+speak(navigator.language.startsWith('de') ? 'de' : 'en');
+const root = must(document.querySelector('#root'), 'the root element of index.html');
+
+const session = new Session(lessonRun('bully'));
+// `npm run sim -- --open` puts a recording into a copy of the page.
+const recording = fromRecording(document.querySelector('#recording')?.textContent?.trim() ?? '');
+if (recording !== null) session.showRecording(recording);
+
+createRoot(root).render(<App session={session} />);

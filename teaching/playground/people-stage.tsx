@@ -1,0 +1,54 @@
+/** The middle of the page while it shows the people and what they say; press one of them to do something. */
+import { type ReactNode, useState } from 'react';
+import type { PeerId } from '../../shared/model.ts';
+import { PeerSheets } from './phone/peer-sheet.tsx';
+import { texts } from '../i18n/index.ts';
+import { Circle, type CircleProps } from '../views/circle.tsx';
+import type { Hand } from '../views/diagram/lane-head.tsx';
+
+export function PeopleStage(
+  props: Omit<CircleProps, 'onPeer'> & {
+    readonly hand: Hand | null;
+    readonly before: ReactNode;
+    readonly children: ReactNode;
+  },
+) {
+  const { before, children, hand, ...seen } = props;
+  const { looks, nameOf, picture } = seen;
+  const [peer, setPeer] = useState<PeerId | null>(null);
+  return (
+    <main className="stage">
+      <div className="diagram-bar">{before}</div>
+      <Circle {...seen} onPeer={setPeer} />
+      {hand !== null && (
+        <PeerSheets
+          lanes={picture.lanes}
+          looks={looks}
+          hand={hand}
+          nameOf={nameOf}
+          open={peer}
+          onClose={() => setPeer(null)}
+        />
+      )}
+      {children}
+    </main>
+  );
+}
+
+/** The same happens in both: the people say it, or it stands in a diagram of time. */
+export function ViewChoice(props: {
+  readonly isPeople: boolean;
+  readonly onChoose: (isPeople: boolean) => void;
+}) {
+  const { isPeople, onChoose } = props;
+  return (
+    <nav className="modes" aria-label={texts.parts.all}>
+      <button type="button" aria-pressed={isPeople} onClick={() => onChoose(true)}>
+        {texts.parts.peers}
+      </button>
+      <button type="button" aria-pressed={!isPeople} onClick={() => onChoose(false)}>
+        {texts.parts.diagram}
+      </button>
+    </nav>
+  );
+}

@@ -1,0 +1,108 @@
+/**
+ * What stands below the picture on a phone: first what the step is about, then what happens, then the question that it
+ * answers. The one thing to press next stands at the bottom.
+ */
+import { type ReactNode, useMemo } from 'react';
+import { firstFrom, lastStop } from '../../../shared/trace/timeline.ts';
+import { asOf } from '../../../shared/trace/narrative.ts';
+import { Caption, waitsForTime } from '../caption.tsx';
+import { TryButton, useLesson } from '../lesson-card.tsx';
+import { type View, freeRun, lessonRun } from '../run/session.ts';
+import { type NameOf, texts } from '../../i18n/index.ts';
+import { isTried, tour } from '../tour.ts';
+import { useSession, useView } from '../use-view.ts';
+
+/** So many of the story fit below the picture. */
+const SENTENCES = 3;
+
+export function Guide({ nameOf }: { readonly nameOf: NameOf }) {
+  const view = useView((all) => all);
+  const lesson = useLesson();
+  const { isCalm, isRecorded, picked, picture, run } = view;
+  const happened = useHappened(view, nameOf);
+  if (picked !== null) return <Caption frame={picture.frame(picked)} nameOf={nameOf} />;
+  if (waitsForTime(view)) return <Card>{texts.held}</Card>;
+  if (isRecorded)
+    return <Card title={texts.recording.title}>{happened ?? texts.recording.text}</Card>;
+  if (lesson === undefined) {
+    if (happened === null) return <Card title={texts.free.title}>{texts.free.onPhone}</Card>;
+    return <Card>{isCalm ? texts.free.onPhone : happened}</Card>;
+  }
+  const words = texts.lessons[lesson.id];
+  const isNew = run.acts.length === lesson.before.length;
+  // Also for somebody who has gone back to the start.
+  const isAtStart = isNew || happened === null;
+  const next = lesson.tries.findIndex((attempt) => !isTried(lesson, attempt, run.acts));
+  const attempt = lesson.tries[next];
+  if (attempt === undefined && isCalm) return <Question key={lesson.id} {...words} />;
+  return (
+    <Card
+      {...(isAtStart && { title: words.title })}
+      next={
+        attempt !== undefined &&
+        (isNew || isCalm) && <TryButton isNext attempt={attempt} words={words.tries[next] ?? ''} />
+      }
+    >
+      {isAtStart ? words.text : happened}
+    </Card>
+  );
+}
+
+function Card(props: {
+  readonly title?: string;
+  readonly next?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { children, next, title } = props;
+  return (
+    <section className="guide" aria-label={texts.story}>
+      <div className="guide-text" aria-live="polite">
+        {title !== undefined && <h2>{title}</h2>}
+        <p>{children}</p>
+      </div>
+      {next}
+    </section>
+  );
+}
+
+/** What the step has shown, and the way to the next one. */
+function Question(props: { readonly question: string; readonly answer: string }) {
+  const session = useSession();
+  const lessons = tour();
+  const place = lessons.findIndex(({ id }) => id === session.store.getState().run.lesson);
+  const next = lessons[place + 1];
+  return (
+    <section className="guide" aria-label={texts.tour}>
+      <div className="guide-text">
+        <h2>{props.question}</h2>
+        <details>
+          <summary>{texts.showAnswer}</summary>
+          <p>{props.answer}</p>
+        </details>
+      </div>
+      <button
+        type="button"
+        className="button button-primary"
+        onClick={() => session.show(next === undefined ? freeRun(5) : lessonRun(next.id))}
+      >
+        {next === undefined ? texts.free.title : texts.nextStep}
+      </button>
+    </section>
+  );
+}
+
+/** The last sentences of the story; null before there is one. */
+function useHappened({ at, picture, run }: View, nameOf: NameOf): ReactNode {
+  const stop = lastStop(picture, at);
+  return useMemo(() => {
+    const { story } = picture;
+    const end = firstFrom(story, (each) => each.at > stop);
+    const told = story
+      .slice(Math.max(0, end - SENTENCES), end)
+      .filter(({ at: when }) => when >= run.since);
+    if (told.length === 0) return null;
+    return told.map((happening, index) => (
+      <span key={end - told.length + index}>{texts.tell(asOf(happening, stop), nameOf)}</span>
+    ));
+  }, [picture, run.since, stop, nameOf]);
+}

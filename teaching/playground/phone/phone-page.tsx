@@ -1,0 +1,156 @@
+/** The page on a phone: one thing at a time, and everything that is pressed at the bottom. */
+import './phone.css';
+import { Tabs } from '@base-ui/react/tabs';
+import {
+  ArrowRightLeft,
+  BookOpen,
+  ListOrdered,
+  type LucideIcon,
+  Menu,
+  MessagesSquare,
+  Users,
+} from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { PeerId } from '../../../shared/model.ts';
+import type { Look } from '../../../shared/trace/peer-snapshot.ts';
+import type { Frame } from '../../../shared/trace/timeline.ts';
+import { judgementAt } from '../../../shared/trace/timeline.ts';
+import type { Language } from '../../../shared/i18n/texts.ts';
+import { Caption } from '../caption.tsx';
+import { Steps } from '../controls.tsx';
+import { FreeCard } from '../free-card.tsx';
+import { IconButton } from '../icon-button.tsx';
+import { LessonCard, LessonSteps } from '../lesson-card.tsx';
+import { type NameOf, texts } from '../../i18n/index.ts';
+import { useView } from '../use-view.ts';
+import { Circle } from '../../views/circle.tsx';
+import type { Hand } from '../../views/diagram/lane-head.tsx';
+import { LogColumns } from '../../views/log-columns.tsx';
+import { SideTabs } from '../../views/side-tabs.tsx';
+import { SpaceTime } from '../../views/diagram/space-time.tsx';
+import type { DiagramChoice } from '../../views/diagram/use-diagram.ts';
+import { Verdict } from '../../views/verdict.tsx';
+import { Guide } from './guide.tsx';
+import { MoreSheet } from './more-sheet.tsx';
+import { PeerSheets } from './peer-sheet.tsx';
+
+const PARTS = {
+  peers: Users,
+  lesson: BookOpen,
+  diagram: ArrowRightLeft,
+  logs: ListOrdered,
+  story: MessagesSquare,
+} as const satisfies Record<string, LucideIcon>;
+
+type Part = keyof typeof PARTS;
+
+interface Props {
+  readonly looks: readonly (Look | undefined)[];
+  readonly hand: Hand | null;
+  readonly choice: DiagramChoice;
+  readonly explained: Frame | undefined;
+  readonly nameOf: NameOf;
+  readonly onPick: (frame: number) => void;
+  readonly onPull: (frame: number) => void;
+  readonly onGo: (at: number) => void;
+  readonly onLanguage: (language: Language) => void;
+}
+
+export function PhonePage(props: Props) {
+  const { hand, looks, nameOf, onLanguage } = props;
+  const { isPlaying, isRecorded, picture, run } = useView((all) => all);
+  const [part, setPart] = useState<Part>('peers');
+  const [peer, setPeer] = useState<PeerId | null>(null);
+  const [isMore, setIsMore] = useState(false);
+  // Whoever presses a button beside the text wants to see what comes of it.
+  useEffect(() => {
+    if (isPlaying) setPart((open) => (open === 'lesson' ? 'peers' : open));
+  }, [isPlaying]);
+  return (
+    <Tabs.Root className="phone" value={part} onValueChange={setPart}>
+      <header className="phone-top">
+        {run.lesson === null ? (
+          <h1>{isRecorded ? texts.recording.title : texts.free.title}</h1>
+        ) : (
+          <>
+            <h1 className="sr-only">{texts.title}</h1>
+            <LessonSteps />
+          </>
+        )}
+        <IconButton label={texts.more} icon={Menu} onPress={() => setIsMore(true)} />
+      </header>
+      <main className="phone-main">
+        <Panels {...props} onPeer={setPeer} />
+      </main>
+      <footer className="phone-controls">
+        <Steps />
+      </footer>
+      <nav className="phone-tabs">
+        <Tabs.List aria-label={texts.parts.all} activateOnFocus>
+          {(Object.keys(PARTS) as Part[]).map((each) => {
+            const Icon = PARTS[each];
+            return (
+              <Tabs.Tab key={each} value={each}>
+                <Icon aria-hidden /> {texts.parts[each]}
+              </Tabs.Tab>
+            );
+          })}
+        </Tabs.List>
+      </nav>
+      {hand !== null && (
+        <PeerSheets
+          lanes={picture.lanes}
+          looks={looks}
+          hand={hand}
+          nameOf={nameOf}
+          open={peer}
+          onClose={() => setPeer(null)}
+        />
+      )}
+      <MoreSheet isOpen={isMore} onClose={() => setIsMore(false)} onLanguage={onLanguage} />
+    </Tabs.Root>
+  );
+}
+
+/** What each part shows; only the chosen one is on screen. */
+function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
+  const { choice, explained, looks, nameOf, onGo, onPeer, onPick, onPull } = props;
+  const { at, picked, picture, run, version } = useView((all) => all);
+  const seen = { picture, since: run.since, at, nameOf };
+  return (
+    <>
+      <Tabs.Panel className="phone-part phone-peers" value="peers">
+        <Circle {...seen} picked={picked} looks={looks} onPick={onPick} onPeer={onPeer} />
+        <Guide nameOf={nameOf} />
+      </Tabs.Panel>
+      <Tabs.Panel className="phone-part" value="lesson">
+        {run.lesson === null ? <FreeCard /> : <LessonCard />}
+      </Tabs.Panel>
+      <Tabs.Panel className="phone-part" value="diagram">
+        <SpaceTime
+          {...seen}
+          version={version}
+          picked={picked}
+          filter={choice.filter}
+          zoom={choice.zoom}
+          isPhone
+          onPick={onPick}
+          onPull={onPull}
+          head={({ id, name }) => (
+            <button type="button" onClick={() => onPeer(id)}>
+              {name}
+            </button>
+          )}
+        />
+        <Caption frame={explained} nameOf={nameOf} />
+      </Tabs.Panel>
+      <Tabs.Panel className="phone-part" value="logs">
+        <LogColumns lanes={picture.lanes} looks={looks} nameOf={nameOf} />
+        <Verdict judgement={judgementAt(picture, at)} />
+      </Tabs.Panel>
+      <Tabs.Panel className="phone-part" value="story">
+        <SideTabs {...seen} onGo={onGo} />
+      </Tabs.Panel>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+/** A card that comes up from the bottom of a phone, within the thumb's reach. */
+import './sheet.css';
+import { X } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { IconButton } from '../icon-button.tsx';
+import { texts } from '../../i18n/index.ts';
+
+export function Sheet(props: {
+  readonly title: string;
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}) {
+  const { children, isOpen, onClose, title } = props;
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    const { current } = dialog;
+    if (current === null || current.open === isOpen) return;
+    if (isOpen) current.showModal();
+    else current.close();
+  }, [isOpen]);
+  return (
+    <dialog
+      ref={dialog}
+      className="sheet"
+      aria-label={title}
+      onClose={onClose}
+      // A press beside the card closes it; Escape does the same.
+      onPointerDown={(event) => {
+        if (event.target === event.currentTarget) onClose();
+      }}
+    >
+      <div className="sheet-card">
+        <header>
+          <h2>{title}</h2>
+          <IconButton label={texts.close} icon={X} onPress={onClose} />
+        </header>
+        {children}
+      </div>
+    </dialog>
+  );
+}

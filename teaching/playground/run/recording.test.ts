@@ -1,0 +1,90 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
+import { Replica } from '../../../shared/protocol/replica.ts';
+import type { Fact } from '../../../shared/trace/events.ts';
+import { Picture, lookAt } from '../../../shared/trace/timeline.ts';
+import { fromRecording, recordingOf } from '../../../shared/trace/recording.ts';
+import { drawOptions } from '../../../shared/sim/options.ts';
+import { runSchedule } from '../../../shared/sim/simulator.ts';
+import { texts } from '../../i18n/index.ts';
+import { replay } from './replay.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+const core = { create: (start: ConstructorParameters<typeof Replica>[0]) => new Replica(start) };
+
+test('whatever the simulator does to a group can be recorded, read, drawn and told', () => {
+  for (let seed = 1; seed <= 8; seed++) {
+    const facts: Fact[] = [];
+    const witness = (fact: Fact): void => void facts.push(fact);
+    const verdict = runSchedule({ ...core, found: foundGroup }, drawOptions(seed, 400), {
+      witness,
+    });
+    expect(verdict.failure).toBeNull();
+    const picture = fromRecording(recordingOf(facts));
+    if (picture === null) throw new Error(`the recording of seed ${seed} can't be read`);
+    const finals = picture.lanes
+      .map((lane) => lookAt(lane, picture.until))
+      .filter((look) => look?.doing === 'leads')
+      .map((look) => look?.log.final);
+    expect(finals).toHaveLength(1);
+    const story = picture.story.map((happening) => texts.tell(happening, String));
+    expect(story.every((sentence) => sentence !== '')).toBe(true);
+  }
+});
+
+test('the page of a seed shows the run that the simulator judges, byte for byte', () => {
+  const options = drawOptions(7, 400);
+  const logs: string[][] = [[], []];
+  const facts: Fact[] = [];
+  const run = { ...core, found: foundGroup };
+  runSchedule(run, options, { log: (line) => void logs[0]?.push(line) });
+  runSchedule(run, options, {
+    log: (line) => void logs[1]?.push(line),
+    witness: (fact) => void facts.push(fact),
+  });
+  expect(logs[0]?.length).toBeGreaterThan(400);
+  expect(logs[1]?.join('\n')).toBe(logs[0]?.join('\n'));
+  const [seen, replayed] = [new Picture(), fromRecording(recordingOf(facts))];
+  for (const fact of facts) seen.see(fact);
+  expect(replayed?.frames).toEqual(seen.frames);
+  expect(replayed?.lanes).toEqual(seen.lanes);
+  expect(replayed?.story).toEqual(seen.story);
+});
+
+test('a damaged recording is refused', () => {
+  const lines = recordingOf([{ kind: 'arrived', at: 1, frame: 1 }]).split('\n');
+  expect(fromRecording(lines.join('\n'))).not.toBeNull();
+  for (const line of ['{', '{"kind":"arrived","at":1}', '{"kind":"new","at":1}', 'null']) {
+    expect(fromRecording([lines[0], line].join('\n'))).toBeNull();
+  }
+  expect(fromRecording('hello')).toBeNull();
+});
+
+/** A peer with this name starts. */
+function begins(peer: number, name: string): Fact {
+  return { at: 0, peer, kind: 'begins', name, key: '', log: [], final: 0, waiting: [] };
+}
+
+test('a recording that nobody could draw is refused', () => {
+  const peers = (count: number) => Array.from({ length: count }, (_, i) => begins(i, `Peer ${i}`));
+  const ids = (count: number) => Array.from({ length: count }, (_, i) => i);
+  const isRead = (...facts: readonly Fact[]) => fromRecording(recordingOf(facts)) !== null;
+  const splits = (count: number): Fact => ({ at: 0, kind: 'splits', sides: [ids(count)] });
+  expect([isRead(...peers(200)), isRead(...peers(300))]).toEqual([true, false]);
+  expect([isRead(splits(200)), isRead(splits(300))]).toEqual([true, false]);
+  expect([isRead(begins(1, 'Ada')), isRead(begins(1, 'W'.repeat(1e6)))]).toEqual([true, false]);
+});
+
+test('a window has its turns while it reads a long recording, and says where the rest is damaged', async () => {
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 10));
+  const facts = Array.from({ length: 20 }, (_, at): Fact => ({ kind: 'arrived', at, frame: at }));
+  const pieces: Fact[][] = [];
+  await replay(`${recordingOf(facts)}\n{"kind"`, (piece) => void pieces.push([...piece]));
+  expect(pieces.length).toBeGreaterThan(3);
+  const damaged = { at: 19, kind: 'notes', text: texts.live.damaged };
+  expect(pieces.flat()).toEqual([...facts, damaged]);
+});

@@ -1,0 +1,99 @@
+/**
+ * A run as text: in a link or in a file. What comes in may come from anybody, so it is checked to the last field, and
+ * nothing is played that would keep a page busy for minutes.
+ */
+import * as v from 'valibot';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import type { Run } from './session.ts';
+
+/** Peers that fit on the page. */
+export const PEERS_MAX = 9;
+/** An hour of simulated time is played in about ten seconds. */
+const LONGEST_MS = 3_600_000;
+const FORMAT = 'lockstep-run-1';
+
+const time = v.pipe(v.number(), v.minValue(0), v.maxValue(LONGEST_MS));
+const host = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(PEERS_MAX - 1));
+const id = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(PEERS_MAX));
+const text = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
+
+const act = v.variant('kind', [
+  v.strictObject({ kind: v.literal('say'), host, text }),
+  v.strictObject({
+    kind: v.literal('crash'),
+    host,
+    power: v.literal(false),
+    survivors: v.literal(0),
+  }),
+  v.strictObject({ kind: v.literal('start'), host }),
+  v.strictObject({ kind: v.literal('pause'), host }),
+  v.strictObject({ kind: v.literal('resume'), host }),
+  v.strictObject({
+    kind: v.literal('split'),
+    sides: v.pipe(v.array(v.array(host)), v.maxLength(2)),
+  }),
+  v.strictObject({ kind: v.literal('lose'), frame: v.pipe(v.number(), v.integer()) }),
+  v.strictObject({
+    kind: v.literal('join'),
+    id,
+    seeds: v.pipe(v.array(id), v.maxLength(PEERS_MAX)),
+    name: text,
+  }),
+]);
+
+const shared = v.strictObject({
+  format: v.literal(FORMAT),
+  at: time,
+  run: v.strictObject({
+    peers: id,
+    seed: v.pipe(v.number(), v.integer(), v.minValue(0)),
+    since: time,
+    acts: v.pipe(v.array(v.strictObject({ at: time, act })), v.maxLength(10_000)),
+    lesson: v.nullable(
+      v.picklist(['bully', 'back', 'sequencer', 'quorum', 'loss', 'split', 'reunion']),
+    ),
+  }),
+});
+
+/** A run, and the moment that it opens at. */
+export interface SharedRun {
+  readonly run: Run;
+  readonly at: number;
+}
+
+export function toText({ run, at }: SharedRun): string {
+  return JSON.stringify({ format: FORMAT, at, run });
+}
+
+/** Null for anything that no playground made. */
+export function fromText(json: string): SharedRun | null {
+  try {
+    const result = v.safeParse(shared, JSON.parse(json));
+    return result.success && isInOrder(result.output.run.acts) ? result.output : null;
+  } catch {
+    return null;
+  }
+}
+
+function isInOrder(acts: readonly { readonly at: number }[]): boolean {
+  return acts.every(({ at }, index) => at >= (acts[index - 1]?.at ?? 0));
+}
+
+/** The part of a link behind the `#`. */
+export function toHash(shared: SharedRun): string {
+  const bytes = String.fromCharCode(...encodeUtf8(toText(shared)));
+  return `run=${btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+}
+
+/** Null for a link that has no run, or a damaged one. */
+export function fromHash(hash: string): SharedRun | null {
+  const encoded = /^#?run=([\w-]+)$/.exec(hash)?.[1];
+  if (encoded === undefined) return null;
+  try {
+    const bytes = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+    const json = decodeUtf8(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0)));
+    return json === null ? null : fromText(json);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,104 @@
+/** Hands a run on as a link or a file, and takes one in. */
+import { FolderOpen, Link, Save } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { fromRecording } from '../../shared/trace/recording.ts';
+import { IconButton } from './icon-button.tsx';
+import { type SharedRun, fromHash, fromText, toHash, toText } from './run/share.ts';
+import { texts } from '../i18n/index.ts';
+import { useSession, useView } from './use-view.ts';
+
+/** How long a notice stays, milliseconds. */
+const NOTICE_MS = 6_000;
+
+/** `onShared`: somebody has chosen what to do. */
+export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
+  const session = useSession();
+  const isRecorded = useView((view) => view.isRecorded);
+  const file = useRef<HTMLInputElement>(null);
+  const [notice, setNotice] = useState('');
+  useEffect(() => {
+    const timer = setTimeout(() => setNotice(''), NOTICE_MS);
+    return () => clearTimeout(timer);
+  }, [notice]);
+
+  const show = (shared: SharedRun | null): void => {
+    if (shared === null) setNotice(texts.notARun);
+    else session.show(shared.run, shared.at);
+  };
+  useLink(show);
+
+  const copy = async (): Promise<void> => {
+    history.replaceState(null, '', `#${toHash(session.store.getState())}`);
+    const isCopied = await navigator.clipboard.writeText(location.href).then(
+      () => true,
+      () => false,
+    );
+    setNotice(isCopied ? texts.copied : texts.inAddress);
+    onShared?.();
+  };
+  const open = async (chosen: File | undefined): Promise<void> => {
+    if (chosen === undefined) return;
+    onShared?.();
+    const text = await chosen.text();
+    const picture = fromRecording(text);
+    if (picture === null) show(fromText(text));
+    else session.showRecording(picture);
+  };
+  return (
+    <div className="share">
+      {!isRecorded && (
+        <>
+          <IconButton label={texts.share} onPress={() => void copy()} icon={Link} />
+          <IconButton
+            label={texts.save}
+            onPress={() => download(toText(session.store.getState()))}
+            icon={Save}
+          />
+        </>
+      )}
+      <IconButton label={texts.open} onPress={() => file.current?.click()} icon={FolderOpen} />
+      <input
+        ref={file}
+        type="file"
+        accept=".json,.jsonl"
+        aria-label={texts.open}
+        hidden
+        onChange={(event) => {
+          void open(event.target.files?.[0]);
+          event.target.value = '';
+        }}
+      />
+      {/* The buttons may stand in a card that is closed. */}
+      {createPortal(
+        <p className="notice" role="status">
+          {notice}
+        </p>,
+        document.body,
+      )}
+    </div>
+  );
+}
+
+/** Shows the run of the page's address, now and when somebody pastes another. */
+function useLink(show: (shared: SharedRun | null) => void): void {
+  const latest = useRef(show);
+  latest.current = show;
+  useEffect(() => {
+    const read = (): void => {
+      if (location.hash.length > 1) latest.current(fromHash(location.hash));
+    };
+    read();
+    window.addEventListener('hashchange', read);
+    return () => window.removeEventListener('hashchange', read);
+  }, []);
+}
+
+function download(text: string): void {
+  const url = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = texts.fileName;
+  link.click();
+  URL.revokeObjectURL(url);
+}

@@ -1,0 +1,18 @@
+/** Lets a session play on as on the page, without a screen. */
+import type { Look } from '../../../shared/trace/peer-snapshot.ts';
+import type { Session } from '../run/session.ts';
+
+/** Plays for this much simulated time, also through calm. */
+export function playOn(session: Session, ms: number): void {
+  const until = session.store.getState().at + ms;
+  while (session.store.getState().at < until) {
+    session.store.setState({ isPlaying: true });
+    session.tick(100);
+  }
+}
+
+/** The messages that are final for a peer. */
+export function textsIn(look: Look | undefined): string[] {
+  const cells = look?.log.cells.slice(0, look.log.final) ?? [];
+  return cells.flatMap(({ content }) => (content.kind === 'message' ? [content.message.text] : []));
+}

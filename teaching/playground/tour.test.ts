@@ -1,0 +1,73 @@
+/** Each step of the tour asks a question. These are the answers, as the protocol gives them today. */
+import { expect, test } from 'vitest';
+import type { Look } from '../../shared/trace/peer-snapshot.ts';
+import { judgementAt, lookAt } from '../../shared/trace/timeline.ts';
+import { Session, lessonRun } from './run/session.ts';
+import { playOn, textsIn } from './testing/play-on.ts';
+import { texts } from '../i18n/index.ts';
+import { type LessonId, tour } from './tour.ts';
+
+/** Presses the buttons of a step one after the other, with time in between. */
+function tryOut(id: LessonId, afterMs = 4_000): { looks: (Look | undefined)[]; story: string } {
+  const session = new Session(lessonRun(id));
+  for (const attempt of tour().find((lesson) => lesson.id === id)?.tries ?? []) {
+    session.attempt(attempt);
+    playOn(session, afterMs);
+  }
+  const { at, picture, run } = session.store.getState();
+  expect(judgementAt(picture, at)).toMatchObject({ broken: null });
+  const nameOf = (peer: number): string => picture.lane(peer)?.name ?? '';
+  return {
+    looks: picture.lanes.map((lane) => lookAt(lane, at)),
+    story: picture.story
+      .filter((happening) => happening.at >= run.since)
+      .map((happening) => texts.tell(happening, nameOf))
+      .join('\n'),
+  };
+}
+
+test('bully: Ben leads, because he outranks Ada', () => {
+  const { looks, story } = tryOut('bully');
+  expect(looks.map((look) => look?.doing)).toEqual(['follows', 'leads', 'gone']);
+  expect(story).toContain('Ben has the higher number and tells Ada: no, I will.');
+});
+
+test('back: Cleo fetches what it missed, then leads', () => {
+  const { looks, story } = tryOut('back');
+  expect(looks.map((look) => look?.doing)).toEqual(['follows', 'follows', 'leads']);
+  expect(story.indexOf('what it missed')).toBeLessThan(story.indexOf('Cleo leads'));
+  expect(story).toContain('what it missed');
+});
+
+test('sequencer: both messages stand in one order in all logs', () => {
+  const [ada, ben, cleo] = tryOut('sequencer').looks.map(textsIn);
+  expect(ada?.toSorted()).toEqual(['coffee?', 'tea?']);
+  expect(ben).toEqual(ada);
+  expect(cleo).toEqual(ada);
+});
+
+test('quorum: two of three make a message final, one does not', () => {
+  const cleo = tryOut('quorum').looks[2];
+  expect(textsIn(cleo)).toEqual(['two are enough']);
+  expect(cleo?.doing).toBe('leads-for-now');
+});
+
+test('loss: without the copy for Ben the message is final, and Ben gets it with the next one', () => {
+  const { looks, story } = tryOut('loss');
+  expect(looks.map(textsIn)).toEqual([['hello'], ['hello'], ['hello']]);
+  const final = story.indexOf('Ada and Cleo have stored #3.');
+  expect(final).toBeGreaterThan(story.indexOf('You take a message away: Ben never hears'));
+  expect(story.indexOf('Ben gets from Cleo what it missed')).toBeGreaterThan(final);
+});
+
+test('split: the side with three of five goes on making final numbers', () => {
+  const { looks } = tryOut('split');
+  expect(textsIn(looks[4])).toEqual(['we are three']);
+  expect(textsIn(looks[0])).toEqual([]);
+  expect(looks[0]?.waiting.map(({ text, place }) => [text, place])).toEqual([['we are two', 1]]);
+});
+
+test('reunion: what waited comes behind what is final, on all five', () => {
+  const logs = tryOut('reunion').looks.map(textsIn);
+  expect(new Set(logs.map((log) => log.join(', ')))).toEqual(new Set(['we are three, we are two']));
+});

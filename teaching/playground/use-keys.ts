@@ -1,0 +1,115 @@
+/** Keys that work wherever nothing else needs them. */
+import { useEffect, useRef } from 'react';
+import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import { type Filter, isShown } from '../views/diagram/filter.ts';
+
+/** These have their own use for arrows and letters. */
+const TAKEN =
+  'input:not([type=checkbox]), select, textarea, [role=tab], .frames-as-text, .side-panel';
+
+/** Space does something to these. */
+const PRESSED = 'button, summary, input';
+
+/** What keys do on a page that shows a picture. */
+export interface Moves {
+  readonly toggle: () => void;
+  readonly stepOn: () => void;
+  readonly stepBack: () => void;
+  /** To this moment, or as near as there is one. */
+  readonly go: (at: number) => void;
+  readonly pick: (frame: number) => void;
+  readonly zoom: (by: 1 | -1) => void;
+  readonly seen: () => Seen;
+  /** Null for real peers: what has happened to them stays. */
+  readonly lose: ((frame: number) => void) | null;
+  readonly undo: (() => void) | null;
+}
+
+/** What is on screen. */
+interface Seen {
+  readonly picture: Picture;
+  readonly since: number;
+  readonly at: number;
+  /** The message that the caption explains, if any. */
+  readonly explained: Frame | undefined;
+  readonly filter: Filter;
+}
+
+export function useKeys(moves: Moves): void {
+  const latest = useRef(moves);
+  latest.current = moves;
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const { target, key, ctrlKey, altKey, metaKey } = event;
+      const element = target instanceof HTMLElement ? target : null;
+      if (altKey || element?.matches(TAKEN) === true) return;
+      const isPressed = element !== null && element.closest(PRESSED) !== null;
+      const isCommand = ctrlKey || metaKey;
+      const { current } = latest;
+      const act = isCommand ? commandOf(key, current) : actOf(key, current, isPressed);
+      if (act === null) return;
+      event.preventDefault();
+      act();
+    };
+    document.addEventListener('keydown', onKey);
+    document.addEventListener('click', leaveButton);
+    return () => {
+      document.removeEventListener('keydown', onKey);
+      document.removeEventListener('click', leaveButton);
+    };
+  }, []);
+}
+
+/** After a click with the mouse, Space plays and pauses, and does not press the same button again. */
+function leaveButton({ detail }: MouseEvent): void {
+  const { activeElement } = document;
+  if (detail > 0 && activeElement instanceof HTMLButtonElement) activeElement.blur();
+}
+
+function commandOf(key: string, moves: Moves): (() => void) | null {
+  return key === 'z' ? moves.undo : null;
+}
+
+function actOf(key: string, moves: Moves, isPressed: boolean): (() => void) | null {
+  switch (key) {
+    case ' ':
+      return isPressed ? null : moves.toggle;
+    case 'ArrowRight':
+      return moves.stepOn;
+    case 'ArrowLeft':
+      return moves.stepBack;
+    case 'Home':
+      return () => moves.go(-Infinity);
+    case 'End':
+      return () => moves.go(Infinity);
+    case 'ArrowDown':
+      return () => pickNext(moves, 1);
+    case 'ArrowUp':
+      return () => pickNext(moves, -1);
+    case '+':
+      return () => moves.zoom(1);
+    case '-':
+      return () => moves.zoom(-1);
+    case 'Delete':
+    case 'Backspace': {
+      const { explained } = moves.seen();
+      const { lose } = moves;
+      return explained === undefined || lose === null ? null : () => lose(explained.number);
+    }
+    default:
+      return null;
+  }
+}
+
+/** The message after or before the one that is explained. */
+function pickNext({ pick, seen }: Moves, by: 1 | -1): void {
+  const { at, explained, filter, picture, since } = seen();
+  const { frames } = picture;
+  const end = firstFrom(frames, ({ sentAt }) => sentAt > at);
+  const start = explained === undefined ? end : frames.indexOf(explained);
+  for (let i = start + by; i >= 0 && i < end; i += by) {
+    const frame = frames[i];
+    if (frame === undefined || frame.sentAt < since) return;
+    if (isShown(frame, filter)) return pick(frame.number);
+  }
+}

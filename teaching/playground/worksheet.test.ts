@@ -1,0 +1,151 @@
+/** The experiments of docs/teaching.md. What the worksheet says about them must stay true. */
+import { expect, test } from 'vitest';
+import type { FrameContent } from '../../shared/trace/events.ts';
+import { type Frame, lookAt } from '../../shared/trace/timeline.ts';
+import { Session, freeRun } from './run/session.ts';
+import { playOn, textsIn } from './testing/play-on.ts';
+import { crash } from './tour.ts';
+import { topicOf } from '../views/diagram/frame-style.ts';
+
+const CALM_MS = 5_000;
+
+/** Steps on until a frame of this kind is on its way to that peer. */
+function stepTo(session: Session, kind: FrameContent['kind'], to: number): Frame {
+  const since = session.store.getState().at;
+  for (;;) {
+    const frame = session.store
+      .getState()
+      .picture.frames.find(
+        (each) => each.sentAt >= since && each.content.kind === kind && each.to === to,
+      );
+    if (frame !== undefined) return frame;
+    session.stepOn();
+  }
+}
+
+/** Milliseconds from the beginning of the run until somebody leads. */
+function electionMs(session: Session): number {
+  const { picture, run } = session.store.getState();
+  const led = picture.story.find(({ at, kind }) => at > run.since && kind === 'led');
+  return (led?.at ?? Infinity) - run.since;
+}
+
+test('a crash is noticed at once, a frozen leader after more than half a second', () => {
+  const [crashed, frozen] = [new Session(freeRun(5)), new Session(freeRun(5))];
+  crashed.act(crash(4));
+  frozen.act({ kind: 'pause', host: 4 });
+  for (const session of [crashed, frozen]) playOn(session, CALM_MS);
+  expect(electionMs(crashed)).toBeLessThan(300);
+  expect(electionMs(frozen)).toBeGreaterThan(500);
+  expect(electionMs(frozen)).toBeLessThan(2_000);
+});
+
+test('a lost promise costs three peers a new attempt, and five peers nothing', () => {
+  const [three, five] = [3, 5].map((peers) => {
+    const session = new Session(freeRun(peers));
+    session.act(crash(peers - 1));
+    session.lose(stepTo(session, 'promise', peers - 1).number);
+    playOn(session, CALM_MS);
+    return electionMs(session);
+  });
+  expect(five).toBeLessThan(300);
+  expect(three).toBeGreaterThan(500);
+});
+
+test('what the leader had numbered when it crashed is final under the next one', () => {
+  const session = new Session(freeRun(3));
+  session.act({ kind: 'say', host: 0, text: 'hello' });
+  stepTo(session, 'accept', 1);
+  session.act(crash(2));
+  playOn(session, CALM_MS);
+  const { picture, at } = session.store.getState();
+  expect(picture.lanes.slice(0, 2).map((lane) => textsIn(lookAt(lane, at)))).toEqual([
+    ['hello'],
+    ['hello'],
+  ]);
+});
+
+test('a leader on the smaller side takes its number back, and its message gets another', () => {
+  const session = new Session(freeRun(5));
+  session.moveAcross(4);
+  session.moveAcross(5);
+  session.act({ kind: 'say', host: 4, text: 'from Emil' });
+  playOn(session, CALM_MS);
+  session.act({ kind: 'say', host: 0, text: 'from Ada' });
+  playOn(session, CALM_MS);
+  session.moveAcross(4);
+  session.moveAcross(5);
+  playOn(session, 2 * CALM_MS);
+  const { picture, at } = session.store.getState();
+  expect(picture.story.some(({ kind }) => kind === 'withdrew')).toBe(true);
+  for (const lane of picture.lanes) {
+    expect(textsIn(lookAt(lane, at))).toEqual(['from Ada', 'from Emil']);
+  }
+});
+
+test('what was written alone survives a crash of its author', () => {
+  const session = new Session(freeRun(5));
+  session.moveAcross(1);
+  playOn(session, CALM_MS);
+  session.act({ kind: 'say', host: 0, text: 'hello' });
+  playOn(session, 100);
+  session.act(crash(0));
+  playOn(session, 1_000);
+  session.act({ kind: 'start', host: 0 });
+  session.moveAcross(1);
+  playOn(session, CALM_MS);
+  const { picture, at } = session.store.getState();
+  for (const lane of picture.lanes) expect(textsIn(lookAt(lane, at))).toEqual(['hello']);
+});
+
+test('the price of an election grows with the square of the group', () => {
+  const prices = [3, 5, 7, 9].map((peers) => {
+    const session = new Session(freeRun(peers));
+    session.act(crash(peers - 1));
+    playOn(session, CALM_MS);
+    const { picture, run } = session.store.getState();
+    const news = picture.frames.filter(({ isQuiet, sentAt }) => !isQuiet && sentAt >= run.since);
+    return news.filter(({ content }) => topicOf(content) === 'election').length;
+  });
+  const told = [7, 33, 65, 90];
+  const isAbout = prices.map((price, at) => Math.abs(price / (told[at] ?? 0) - 1) < 0.1);
+  expect(isAbout, prices.join()).toEqual([true, true, true, true]);
+});
+
+test('a follower’s message is final after three others, one after the other', () => {
+  const session = new Session(freeRun(3));
+  session.act({ kind: 'say', host: 0, text: 'hello' });
+  const way = [stepTo(session, 'submit', 3), stepTo(session, 'accept', 1)];
+  way.push(stepTo(session, 'ack', 3));
+  playOn(session, CALM_MS);
+  const { picture } = session.store.getState();
+  const ends = way.map(({ number }) => picture.frame(number)?.end?.at ?? 0);
+  const [first, second, third] = way.map(({ sentAt }) => sentAt);
+  expect([second, third].map((sent, at) => (sent ?? 0) >= (ends[at] ?? Infinity))).toEqual([
+    true,
+    true,
+  ]);
+  const final = picture.story.find(({ at, kind }) => kind === 'final' && at > (first ?? 0));
+  expect(final?.at).toBe(Math.min(...picture.frames.flatMap(arrivalOfAck(first ?? 0))));
+});
+
+/** When the leader hears that somebody has stored the message. */
+function arrivalOfAck(since: number) {
+  return ({ content, end, sentAt }: Frame): readonly number[] =>
+    content.kind === 'ack' && sentAt > since && end !== null ? [end.at] : [];
+}
+
+test('half and half: only the side with the highest makes messages final', () => {
+  const session = new Session(freeRun(4));
+  session.moveAcross(1);
+  session.moveAcross(2);
+  playOn(session, CALM_MS);
+  session.act(
+    { kind: 'say', host: 0, text: 'from Ada' },
+    { kind: 'say', host: 3, text: 'from Dina' },
+  );
+  playOn(session, CALM_MS);
+  const { picture, at } = session.store.getState();
+  const logs = picture.lanes.map((lane) => textsIn(lookAt(lane, at)));
+  expect(logs).toEqual([[], [], ['from Dina'], ['from Dina']]);
+});

@@ -1,0 +1,212 @@
+/**
+ * The peers in a circle at one moment: how each one stands, what it says, and its words on their way to the others. It
+ * shows the same frames as the diagram, without their past.
+ */
+import './circle.css';
+import { useRef } from 'react';
+import { Avatar } from '../../renderer/ui/avatar.tsx';
+import { coloursOf } from '../../renderer/store/colours.ts';
+import type { PeerId } from '../../shared/model.ts';
+import { type Look, cellsOf, stateIn } from '../../shared/trace/peer-snapshot.ts';
+import { type Frame, type Lane, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+import { wayOf } from './diagram/arrows.tsx';
+import { type Place, placesIn, sizeOf } from './circle-layout.ts';
+import { topicOf } from './diagram/frame-style.ts';
+import { LONGEST_MS } from './diagram/scene.ts';
+import { useSize } from './use-size.ts';
+
+/** Words can be read for this long after they have arrived, simulated milliseconds. */
+const LINGER_MS = 25;
+
+export interface CircleProps {
+  readonly picture: Picture;
+  readonly since: number;
+  readonly at: number;
+  readonly picked: number | null;
+  /** How all peers look now. */
+  readonly looks: readonly (Look | undefined)[];
+  readonly nameOf: NameOf;
+  readonly onPick: (frame: number) => void;
+  readonly onPeer: (peer: PeerId) => void;
+}
+
+export function Circle(props: CircleProps) {
+  const { at, looks, nameOf, onPeer, onPick, picked, picture, since } = props;
+  const { lanes } = picture;
+  const frame = useRef<HTMLElement>(null);
+  const size = useSize(frame);
+  const scale = scaleFor(size);
+  const [width, height] = [size.width / scale, size.height / scale];
+  const places = placesIn(lanes.length, width, height);
+  const placeOf = (peer: PeerId): Place =>
+    places[lanes.findIndex(({ id }) => id === peer)] ?? { x: 0, y: 0 };
+  const frames = framesAt(picture, since, at);
+  // Among many people there is room for the words of one.
+  const heard = lanes.length > 5 ? frames.slice(0, 1) : frames;
+  const colours = coloursOf(lanes.map(({ key }) => key));
+  return (
+    <section
+      className="circle"
+      data-size={sizeOf(lanes.length, height)}
+      ref={frame}
+      aria-label={texts.circle}
+    >
+      <div className="circle-scaled" style={{ width, height, scale }}>
+        <svg width={width} height={height} aria-hidden>
+          <Ways lanes={lanes} looks={looks} placeOf={placeOf} />
+          {frames
+            .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
+            .map((each) => (
+              <Word
+                key={each.number}
+                frame={each}
+                at={at}
+                isPicked={each.number === picked}
+                from={placeOf(each.from)}
+                to={placeOf(each.to)}
+                onPick={onPick}
+              />
+            ))}
+        </svg>
+        {lanes.map((lane, index) => {
+          const said = heard.find(({ from }) => from === lane.id);
+          return (
+            <Peer
+              key={lane.id}
+              lane={lane}
+              look={looks[index]}
+              colour={colours.get(lane.key) ?? 0}
+              place={places[index] ?? { x: 0, y: 0 }}
+              width={width}
+              says={said === undefined ? null : texts.frameLabel(said.content, nameOf)}
+              topic={said === undefined ? null : topicOf(said.content)}
+              nameOf={nameOf}
+              onPress={() => onPeer(lane.id)}
+            />
+          );
+        })}
+      </div>
+    </section>
+  );
+}
+
+/** On a large screen everything is larger: the back row of a class can read it. */
+function scaleFor({ height, width }: { readonly width: number; readonly height: number }): number {
+  return Math.min(2, Math.max(1, Math.min(width / 420, height / 300)));
+}
+
+/** What is on its way, or has just arrived; the newest first. */
+function framesAt({ frames }: Picture, since: number, at: number): readonly Frame[] {
+  const seen: Frame[] = [];
+  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as Frame;
+    if (frame.sentAt < Math.max(since, at - LONGEST_MS)) break;
+    if (!frame.isQuiet && (frame.end === null || frame.end.at > at - LINGER_MS)) seen.push(frame);
+  }
+  return seen;
+}
+
+/** A line between any two that can hear each other. */
+function Ways(props: {
+  readonly lanes: readonly Lane[];
+  readonly looks: readonly (Look | undefined)[];
+  readonly placeOf: (peer: PeerId) => Place;
+}) {
+  const { lanes, looks, placeOf } = props;
+  const up = lanes.flatMap(({ id }, index) => {
+    const look = looks[index];
+    return look === undefined || look.doing === 'gone' ? [] : [{ id, side: look.side }];
+  });
+  return up.flatMap((one, index) =>
+    up
+      .slice(index + 1)
+      .filter(({ side }) => side === one.side)
+      .map((other) => {
+        const [a, b] = [placeOf(one.id), placeOf(other.id)];
+        return <line key={`${one.id} ${other.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
+      }),
+  );
+}
+
+/** A frame as a dot on its way. */
+function Word(props: {
+  readonly frame: Frame;
+  readonly at: number;
+  readonly isPicked: boolean;
+  readonly from: Place;
+  readonly to: Place;
+  readonly onPick: (frame: number) => void;
+}) {
+  const { at, frame, from, isPicked, onPick, to } = props;
+  const way = wayOf(frame, at);
+  const isLost = frame.end?.fate === 'lost' && frame.end.at <= at;
+  const transform = `translate(${from.x + way * (to.x - from.x)} ${from.y + way * (to.y - from.y)})`;
+  return (
+    <g
+      className="word"
+      data-topic={topicOf(frame.content)}
+      data-picked={isPicked}
+      transform={transform}
+      onClick={() => onPick(frame.number)}
+    >
+      <circle className="word-reach" r="24" />
+      {isLost ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="8" />}
+    </g>
+  );
+}
+
+function Peer(props: {
+  readonly lane: Lane;
+  readonly look: Look | undefined;
+  readonly colour: number;
+  readonly place: Place;
+  readonly width: number;
+  readonly says: string | null;
+  readonly topic: string | null;
+  readonly nameOf: NameOf;
+  readonly onPress: () => void;
+}) {
+  const { colour, lane, look, nameOf, onPress, place, says, topic, width } = props;
+  const doing = look?.doing ?? 'gone';
+  const leader = look?.standing?.leader ?? null;
+  const side =
+    Math.abs(place.x - width / 2) < 20 ? 'middle' : place.x < width / 2 ? 'left' : 'right';
+  return (
+    <div className="circle-peer" data-doing={doing} style={{ left: place.x, top: place.y }}>
+      <button type="button" data-beyond={(look?.side ?? 0) > 0} onClick={onPress}>
+        <Avatar name={lane.name} colour={colour} size="large" />
+        <strong>
+          {lane.name} <span className="lane-number">{lane.id}</span>
+        </strong>
+        <span className="circle-doing">
+          {texts.doing(doing, leader === null ? null : nameOf(leader))}
+        </span>
+        {look !== undefined && <Messages look={look} />}
+      </button>
+      {says !== null && doing !== 'gone' && (
+        <q className="circle-says" data-side={side} data-topic={topic}>
+          {says}
+        </q>
+      )}
+    </div>
+  );
+}
+
+/** The last messages on somebody's screen, in their order. */
+function Messages({ look }: { readonly look: Look }) {
+  const { log, waiting } = look;
+  const numbered = cellsOf(log).flatMap(({ content, seq }) => {
+    if (content.kind !== 'message') return [];
+    const { id, text } = content.message;
+    return [{ id, place: String(seq), state: stateIn(log, seq), text }];
+  });
+  const others = waiting.map(({ id, place, text }) => {
+    return { id, place: texts.place(place), state: 'waiting', text };
+  });
+  return [...numbered, ...others].slice(-2).map(({ id, place, state, text }) => (
+    <span key={id} className="cell" data-state={state}>
+      <b>{place}</b> {texts.inList(text)}
+    </span>
+  ));
+}

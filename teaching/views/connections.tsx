@@ -1,0 +1,156 @@
+/** The ways between the peers, each direction for itself: how fast it is, and how much the receiver suspects the sender. */
+import './connections.css';
+import { useState } from 'react';
+import type { PeerId } from '../../shared/model.ts';
+import type { Hearing, WayState } from '../../shared/trace/events.ts';
+import {
+  type Hearings,
+  type Lane,
+  type Picture,
+  firstFrom,
+  lookAt,
+} from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+
+/** At this level a peer is taken for gone, unless a group has chosen another. */
+const SUSPECT_AT = 8;
+/** So much of the past is in a chart: ten seconds. */
+const SAMPLES = 40;
+/** With more peers the ways of one of them are shown. */
+const ALL_UP_TO = 3;
+
+const STATES: readonly WayState[] = ['whole', 'slow', 'lossy', 'cut'];
+
+/** Does something to the way from one peer to another. */
+export type Treat = (from: PeerId, to: PeerId, how: WayState) => void;
+
+export function Links(props: {
+  readonly picture: Picture;
+  readonly at: number;
+  readonly nameOf: NameOf;
+  /** Null where people can only look. */
+  readonly treat: Treat | null;
+}) {
+  const { at, nameOf, picture, treat } = props;
+  const { lanes } = picture;
+  const [chosen, setChosen] = useState<PeerId | null>(null);
+  const peer = chosen ?? (lanes.length > ALL_UP_TO ? (lanes[0]?.id ?? null) : null);
+  const ways = lanes.flatMap((to) =>
+    lanes
+      .filter((from) => from !== to && to.isWatched)
+      .filter((from) => peer === null || from.id === peer || to.id === peer)
+      .map((from) => ({ from, to })),
+  );
+  if (ways.length === 0) return <p>{texts.links.empty}</p>;
+  return (
+    <>
+      {lanes.length > ALL_UP_TO && (
+        <select
+          className="links-of"
+          aria-label={texts.links.of}
+          value={peer ?? ''}
+          onChange={({ target }) => setChosen(Number(target.value))}
+        >
+          {lanes.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {texts.links.ofOne(name)}
+            </option>
+          ))}
+        </select>
+      )}
+      <table className="links">
+        <thead>
+          <tr>
+            <th scope="col">{texts.links.way}</th>
+            <th scope="col">{texts.links.suspicion}</th>
+            <th scope="col">{texts.links.roundTrip}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {ways.map(({ from, to }) => (
+            <Way
+              key={`${from.id} ${to.id}`}
+              names={texts.arrow(nameOf(from.id), nameOf(to.id))}
+              samples={samplesOf(to, from.id, at)}
+              how={stateOf(picture, from.id, to.id, at)}
+              onTreat={treat === null ? null : (how) => treat(from.id, to.id, how)}
+            />
+          ))}
+        </tbody>
+      </table>
+      <p className="links-hint">{texts.links.hint}</p>
+    </>
+  );
+}
+
+function Way(props: {
+  readonly names: string;
+  readonly samples: readonly Hearing[];
+  readonly how: WayState;
+  readonly onTreat: ((how: WayState) => void) | null;
+}) {
+  const { how, names, onTreat, samples } = props;
+  const now = samples.at(-1);
+  const isHeard = now?.isConnected === true;
+  const isSuspect = isHeard && now.phi >= SUSPECT_AT;
+  return (
+    <tr data-heard={isHeard && !isSuspect}>
+      <th scope="row">
+        {names}
+        {onTreat !== null && (
+          <select
+            aria-label={texts.links.treat(names)}
+            value={how}
+            onChange={({ target }) => onTreat(target.value as WayState)}
+          >
+            {STATES.map((state) => (
+              <option key={state} value={state}>
+                {texts.links.states[state]}
+              </option>
+            ))}
+          </select>
+        )}
+      </th>
+      <td>
+        <Suspicion levels={samples.map(({ isConnected, phi }) => (isConnected ? phi : 0))} />
+      </td>
+      <td>{isSuspect ? texts.links.silent : isHeard ? speedOf(now) : texts.links.apart}</td>
+    </tr>
+  );
+}
+
+function speedOf({ rttMs }: Hearing): string {
+  return rttMs === null ? '…' : texts.links.speed(rttMs);
+}
+
+/** The last ten seconds; the dashed line is the level at which a peer is taken for gone. */
+function Suspicion({ levels }: { readonly levels: readonly number[] }) {
+  const [width, height, top] = [80, 24, 5];
+  const yOf = (phi: number): number =>
+    height - 1 - (Math.min(phi, SUSPECT_AT * 1.2) / SUSPECT_AT) * (height - 1 - top);
+  const first = SAMPLES - levels.length;
+  const points = levels.map((phi, at) => `${((first + at) / (SAMPLES - 1)) * width},${yOf(phi)}`);
+  const now = levels.at(-1) ?? 0;
+  return (
+    <svg width={width} height={height} role="img" aria-label={texts.links.level(now, SUSPECT_AT)}>
+      <line x2={width} y1={top} y2={top} />
+      <polyline points={points.join(' ')} />
+    </svg>
+  );
+}
+
+/** How a peer heard another one until this time; nothing for one that is not up. */
+function samplesOf(lane: Lane, of: PeerId, at: number): readonly Hearing[] {
+  const { hearings } = lane;
+  const doing = lookAt(lane, at)?.doing ?? 'gone';
+  if (doing === 'gone' || doing === 'frozen') return [];
+  const end = firstFrom(hearings, (each: Hearings) => each.at > at);
+  return hearings
+    .slice(Math.max(0, end - SAMPLES), end)
+    .flatMap(({ others }) => others.filter((other) => other.of === of));
+}
+
+function stateOf({ treatments }: Picture, from: PeerId, to: PeerId, at: number): WayState {
+  const last = treatments.findLast((each) => each.at <= at && each.from === from && each.to === to);
+  return last?.how ?? 'whole';
+}

@@ -1,0 +1,98 @@
+/** The frames of a window of time, as arrows between the lanes. */
+import { type Frame, firstFrom } from '../../../shared/trace/timeline.ts';
+import { shortened } from '../../../shared/markup/truncate.ts';
+import { texts } from '../../i18n/index.ts';
+import { Arrow } from './arrow.tsx';
+import { isShown } from './filter.ts';
+import { isForMany } from './frame-style.ts';
+import { LONGEST_MS, type Scene, type Window } from './scene.ts';
+
+/** From a lane to the end of an arrow. */
+const GAP = 9;
+
+export function Arrows({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
+  const { picture, since, labels, axis, filter, room } = scene;
+  const { frames } = picture;
+  const arrows = [];
+  labels.begin(axis, room);
+  const first = firstFrom(
+    frames,
+    ({ sentAt }) => sentAt >= Math.max(since, window.from - LONGEST_MS),
+  );
+  for (let i = first; i < frames.length; i++) {
+    const frame = frames[i] as Frame;
+    if (frame.sentAt > window.to) break;
+    if (!isShown(frame, filter)) continue;
+    if (frame.end !== null && frame.end.at < window.from) continue;
+    arrows.push(arrowOf(frame, scene));
+  }
+  return arrows;
+}
+
+function arrowOf(frame: Frame, scene: Scene) {
+  const { at, now, yOf, xOf, picked, onPick, onPull } = scene;
+  const { number, sentAt, from, to, content } = frame;
+  const end = frame.end !== null && frame.end.at <= at ? frame.end : null;
+  const [start, target] = [xOf(from), xOf(to)];
+  const side = Math.sign(target - start) * GAP;
+  const whole = target - start - 2 * side;
+  const y1 = yOf(sentAt);
+  const y2 = end === null ? now : yOf(end.at);
+  const line = {
+    x1: start + side,
+    y1,
+    x2: start + side + wayOf(frame, at) * whole,
+    y2: end?.fate === 'lost' ? Math.max(y2, y1 + 12) : y2,
+  };
+  return (
+    <Arrow
+      key={number}
+      {...line}
+      {...wordsOf(frame, scene, line, Math.abs(whole))}
+      number={number}
+      content={content}
+      fate={end?.fate ?? 'under-way'}
+      isPicked={number === picked}
+      onPick={onPick}
+      onPull={onPull}
+    />
+  );
+}
+
+/** How much of its way a frame has behind it. */
+export function wayOf({ sentAt, due, end }: Frame, at: number): number {
+  if (end?.fate === 'arrived' && end.at <= at) return 1;
+  if (due === null) return 0.45;
+  const until = Math.min(at, end?.at ?? at);
+  const takes = (end?.fate === 'arrived' ? end.at : due) - sentAt;
+  return Math.min(0.94, Math.max(0.02, (until - sentAt) / takes));
+}
+
+type Line = Parameters<Scene['labels']['placeOf']>[1];
+
+/**
+ * Words stand between two neighbours. Where a peer tells many the same, that is beside the receivers, because there
+ * the arrows are apart; else beside the sender.
+ */
+function wordsOf(
+  { number, content, isQuiet }: Frame,
+  { letter, nameOf, labels, room, zoom }: Scene,
+  line: Line,
+  whole: number,
+): { readonly words: string; readonly wordsAt: number } {
+  const letters = Math.floor((Math.min(room, whole) - 20) / letter);
+  const text = texts.frameLabel(content, nameOf);
+  if (isQuiet || letters < 4 || zoom < 1) return { words: '', wordsAt: 0.5 };
+  const words = shortened(text, letters);
+  const halfWidth = (words.length * letter) / 2;
+  const edge = (halfWidth + 8) / whole;
+  const middle = Math.min(0.5, room / 2 / whole);
+  const atEnd = isForMany(content);
+  const bounds = atEnd ? ([1 - middle, 1 - edge] as const) : ([middle, edge] as const);
+  // A frame that is under way gets the place that suits it when it has arrived.
+  const drawn = Math.abs(line.x2 - line.x1) || 1;
+  const arrived = { ...line, x2: line.x1 + Math.sign(line.x2 - line.x1) * whole };
+  const part = labels.placeOf(number, arrived, halfWidth, bounds);
+  const isThere = (part * whole + halfWidth) / drawn <= 1.02;
+  return { words: isThere ? words : '', wordsAt: (part * whole) / drawn };
+}

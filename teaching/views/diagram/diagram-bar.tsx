@@ -1,0 +1,72 @@
+/** What the colours of the arrows mean, which of them are drawn, and how large. */
+import './diagram-bar.css';
+import { ZoomIn, ZoomOut } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Lane } from '../../../shared/trace/timeline.ts';
+import { IconButton } from '../../playground/icon-button.tsx';
+import { texts } from '../../i18n/index.ts';
+import { ZOOMS } from './axis.ts';
+import { TOPICS, type Topic } from './frame-style.ts';
+import { Switch } from '../switch.tsx';
+import type { DiagramChoice } from './use-diagram.ts';
+
+export function DiagramBar(props: {
+  readonly lanes: readonly Lane[];
+  readonly choice: DiagramChoice;
+  /** What stands before the colours. */
+  readonly children?: ReactNode;
+}) {
+  const { filter, isText, setFilter, setIsText, zoom, zoomBy } = props.choice;
+  const turn = (topic: Topic): void => {
+    const hidden = new Set(filter.hidden);
+    if (!hidden.delete(topic)) hidden.add(topic);
+    setFilter({ ...filter, hidden });
+  };
+  return (
+    <div className="diagram-bar" role="toolbar" aria-label={texts.shown}>
+      {props.children}
+      {TOPICS.map((topic) => (
+        <button
+          key={topic}
+          type="button"
+          className="topic"
+          data-topic={topic}
+          aria-pressed={!filter.hidden.has(topic)}
+          title={texts.topicHints[topic]}
+          onClick={() => turn(topic)}
+        >
+          <i aria-hidden /> {texts.topics[topic]}
+        </button>
+      ))}
+      <select
+        aria-label={texts.messagesOf}
+        value={filter.peer ?? ''}
+        onChange={({ target }) =>
+          setFilter({ ...filter, peer: target.value === '' ? null : Number(target.value) })
+        }
+      >
+        <option value="">{texts.ofAll}</option>
+        {props.lanes.map(({ id, name }) => (
+          <option key={id} value={id}>
+            {texts.ofOne(name)}
+          </option>
+        ))}
+      </select>
+      <Switch label={texts.asText} isOn={isText} onChange={setIsText} />
+      <IconButton
+        label={texts.zoomOut}
+        icon={ZoomOut}
+        isDisabled={zoom === ZOOMS[0]}
+        shortcut="-"
+        onPress={() => zoomBy(-1)}
+      />
+      <IconButton
+        label={texts.zoomIn}
+        icon={ZoomIn}
+        isDisabled={zoom === ZOOMS.at(-1)}
+        shortcut="+"
+        onPress={() => zoomBy(1)}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+/** How a frame is drawn by what it is about. */
+import type { FrameContent } from '../../../shared/trace/events.ts';
+import { isFirstWord } from '../../../shared/trace/timeline.ts';
+
+/** What a frame is about: each has a colour. */
+export const TOPICS = ['election', 'order', 'stored', 'final', 'life'] as const;
+
+export type Topic = (typeof TOPICS)[number];
+
+export function topicOf(content: FrameContent): Topic {
+  switch (content.kind) {
+    case 'heartbeat':
+    case 'addresses':
+      return 'life';
+    case 'election':
+    case 'answer':
+    case 'support':
+    case 'refuse':
+    case 'prepare':
+    case 'promise':
+    case 'reject':
+    case 'coordinator':
+      return 'election';
+    case 'ack':
+    case 'behind':
+    case 'fetch':
+    case 'offer':
+    case 'want':
+      return 'stored';
+    case 'accept':
+      if (isFirstWord(content)) return 'election';
+      return content.cells.length === 0 ? 'final' : 'order';
+    default:
+      return 'order';
+  }
+}
+
+/** One peer sends the same to many: their words stand at the receivers, where the arrows part. */
+export function isForMany({ kind }: FrameContent): boolean {
+  return ['accept', 'coordinator', 'election', 'prepare', 'tentative', 'heartbeat'].includes(kind);
+}

@@ -1,0 +1,69 @@
+/** What somebody types for a peer is said whole, whatever happens to the page meanwhile. */
+import { cleanup, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { type Look, UNSEEN } from '../../../shared/trace/peer-snapshot.ts';
+import { type Hand, LaneHead } from './lane-head.tsx';
+
+afterEach(cleanup);
+
+const lane = {
+  id: 1,
+  key: 'a',
+  name: 'Ada',
+  isWatched: true,
+  looks: [],
+  spans: [],
+  hearings: [],
+};
+
+/** The head of Ada's lane; each event of the group draws it anew. */
+function showHead() {
+  const said: string[] = [];
+  const hand: Hand = {
+    deedsOn: () => [],
+    say: (_, text) => void said.push(text),
+    proposal: () => 'hello',
+  };
+  const draw = (doing: Look['doing'], at: number) => (
+    <LaneHead
+      lane={lane}
+      look={{ ...UNSEEN, doing, at }}
+      colour={0}
+      nameOf={String}
+      size="large"
+      hand={hand}
+    />
+  );
+  const { rerender } = render(draw('follows', 0));
+  let at = 0;
+  return { said, happen: (doing: Look['doing'] = 'follows') => rerender(draw(doing, ++at)) };
+}
+
+const say = () => screen.getByRole('button', { name: 'Say something as Ada' });
+
+test('a sentence is said whole while events come in', async () => {
+  const { happen, said } = showHead();
+  await userEvent.click(say());
+  for (const letter of 'who brings bread?') {
+    await userEvent.keyboard(letter);
+    happen();
+  }
+  await userEvent.keyboard('{Enter}');
+  expect(said).toEqual(['who brings bread?']);
+});
+
+test('a sentence that was begun is still there later, and until its peer is back', async () => {
+  const { happen, said } = showHead();
+  await userEvent.click(say());
+  await userEvent.keyboard('see you');
+  await userEvent.click(document.body);
+  expect(screen.queryByRole('textbox')).toBeNull();
+  await userEvent.click(say());
+  happen('gone');
+  await userEvent.keyboard('{ArrowRight} at six{Enter}');
+  expect(said).toEqual([]);
+  happen('follows');
+  await userEvent.keyboard('{Enter}');
+  expect(said).toEqual(['see you at six']);
+});

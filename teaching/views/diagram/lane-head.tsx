@@ -1,0 +1,114 @@
+/** The head of a lane: the peer's name, how it stands, and buttons for what can be done to it. */
+import './lane-head.css';
+import { type LucideIcon, MessageSquare } from 'lucide-react';
+import { memo } from 'react';
+import { Avatar } from '../../../renderer/ui/avatar.tsx';
+import type { Look } from '../../../shared/trace/peer-snapshot.ts';
+import type { Lane } from '../../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../../i18n/index.ts';
+import { SayForm } from '../message-form.tsx';
+import { useDraft } from '../use-draft.ts';
+
+/** Something that can be done to a peer. */
+export interface Deed {
+  readonly word: string;
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly isOn?: boolean;
+  readonly perform: () => void;
+}
+
+/** What people may do to the peers of a picture. */
+export interface Hand {
+  /** To a peer that looks like this. */
+  readonly deedsOn: (lane: Lane, look: Look | undefined) => readonly Deed[];
+  readonly say: (lane: Lane, text: string) => void;
+  /** What somebody could say next. */
+  readonly proposal: () => string;
+}
+
+interface Props {
+  readonly lane: Lane;
+  readonly look: Look | undefined;
+  readonly colour: number;
+  readonly nameOf: NameOf;
+  readonly size: 'large' | 'small' | 'tiny' | 'crowded';
+  /** Null where people can only look. */
+  readonly hand: Hand | null;
+}
+
+/** What fits above a lane of this width, in pixels. */
+export function sizeFor(room: number): Props['size'] {
+  if (room > 128) return room > 195 ? 'large' : 'small';
+  return room >= 96 ? 'tiny' : 'crowded';
+}
+
+export const LaneHead = memo(function LaneHead(props: Props) {
+  const { lane, look, colour, nameOf, size, hand } = props;
+  const draft = useDraft(() => hand?.proposal() ?? '');
+  const doing = look?.doing ?? 'gone';
+  const leader = look?.standing?.leader ?? null;
+  return (
+    <div className="lane-head" data-size={size} data-doing={doing}>
+      <div className="lane-who">
+        {(size === 'large' || size === 'small') && (
+          <Avatar name={lane.name} colour={colour} size="large" />
+        )}
+        <div>
+          <strong>{lane.name}</strong>{' '}
+          <span className="lane-number" title={texts.peer(lane.id)}>
+            {lane.id}
+          </span>
+          <span className="lane-doing">
+            {texts.doing(doing, leader === null ? null : nameOf(leader))}
+          </span>
+        </div>
+      </div>
+      {hand !== null && (
+        <div className="lane-acts">
+          {canSpeak(look) && (
+            <DeedButton
+              word={texts.acts.say}
+              label={texts.say(lane.name)}
+              icon={MessageSquare}
+              hasWord={size === 'large'}
+              perform={draft.begin}
+            />
+          )}
+          {hand.deedsOn(lane, look).map((deed) => (
+            <DeedButton key={deed.word} {...deed} hasWord={size === 'large'} />
+          ))}
+        </div>
+      )}
+      {hand !== null && draft.text !== null && (
+        <SayForm
+          name={lane.name}
+          draft={draft}
+          canSend={canSpeak(look)}
+          onSay={(text) => hand.say(lane, text)}
+        />
+      )}
+    </div>
+  );
+});
+
+/** Who is gone or frozen says nothing. */
+export function canSpeak(look: Look | undefined): boolean {
+  return look !== undefined && look.doing !== 'gone' && look.doing !== 'frozen';
+}
+
+function DeedButton(props: Deed & { readonly hasWord: boolean }) {
+  const { word, label, icon: Icon, isOn = false, perform, hasWord } = props;
+  return (
+    <button
+      type="button"
+      className="lane-act"
+      title={label}
+      aria-label={label}
+      data-on={isOn}
+      onClick={perform}
+    >
+      {hasWord ? word : <Icon />}
+    </button>
+  );
+}

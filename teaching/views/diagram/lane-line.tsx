@@ -1,0 +1,36 @@
+/** A peer's line: what it does, and whether it is cut off, from moment to moment. */
+import type { Lane } from '../../../shared/trace/timeline.ts';
+import { firstFrom } from '../../../shared/trace/timeline.ts';
+import type { Scene, Window } from './scene.ts';
+
+interface Props {
+  readonly scene: Scene;
+  readonly window: Window;
+  readonly lane: Lane;
+}
+
+export function LaneLine({ scene, window, lane }: Props) {
+  const { spans } = lane;
+  const { yOf, xOf, room, since } = scene;
+  const x = xOf(lane.id);
+  const first = Math.max(0, firstFrom(spans, (span) => span.from > window.from) - 1);
+  const pieces = [];
+  for (let i = first; i < spans.length; i++) {
+    const span = spans[i];
+    if (span === undefined || span.from > window.to) break;
+    const from = Math.max(window.from, span.from);
+    // The line begins above the first moment: the peer was there before.
+    const y1 = from <= since ? 0 : yOf(from);
+    const y2 = yOf(Math.min(window.to, spans[i + 1]?.from ?? window.to));
+    if (y2 <= y1) continue;
+    pieces.push(
+      <g key={span.from}>
+        {span.side > 0 && (
+          <rect className="beyond" x={x - room / 2} y={y1} width={room} height={y2 - y1} />
+        )}
+        <line className="lane" data-doing={span.doing} x1={x} x2={x} y1={y1} y2={y2} />
+      </g>,
+    );
+  }
+  return pieces;
+}

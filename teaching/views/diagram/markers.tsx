@@ -1,0 +1,81 @@
+/** Dots on the lanes where something happened to a peer itself. */
+import { firstFrom } from '../../../shared/trace/timeline.ts';
+import type { Happening } from '../../../shared/trace/narrative.ts';
+import { shortened } from '../../../shared/markup/truncate.ts';
+import { texts } from '../../i18n/index.ts';
+import type { Scene, Window } from './scene.ts';
+
+/** How much wider bold letters are. */
+const BOLD = 1.13;
+/** With less room beside a lane, its words stand on the other side, pixels. */
+const BESIDE = 60;
+
+export function Marks({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
+  const { letter, picture, right, xOf, yOf, since, room, zoom } = scene;
+  const { story, lanes } = picture;
+  const marks = [];
+  const first = firstFrom(story, (each) => each.at >= Math.max(window.from, since));
+  for (let i = first; i < story.length; i++) {
+    const happening = story[i] as Happening;
+    if (happening.at > window.to) break;
+    const mark = markOf(happening);
+    if (mark === null) continue;
+    const x = xOf(mark.peer);
+    // Words of the first lane stand outside, where no arrows are.
+    const isOutside = mark.peer === lanes[0]?.id && x > BESIDE;
+    const isLeft = isOutside || right - x < BESIDE;
+    const space = isOutside ? x - 16 : room - 20;
+    marks.push(
+      <g
+        key={i}
+        className="mark"
+        data-kind={mark.kind}
+        transform={`translate(${x} ${yOf(happening.at)})`}
+      >
+        {mark.kind === 'ended' ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="5" />}
+        {zoom >= 0.5 && (
+          <text x={isLeft ? -13 : 13} y="4" textAnchor={isLeft ? 'end' : 'start'}>
+            {shortened(mark.text, Math.floor(space / (letter * BOLD)))}
+          </text>
+        )}
+      </g>,
+    );
+  }
+  return marks;
+}
+
+interface Mark {
+  readonly peer: number;
+  readonly kind: 'plain' | 'good' | 'ended';
+  readonly text: string;
+}
+
+/** What is marked on a lane. */
+function markOf(happening: Happening): Mark | null {
+  const { marks } = texts;
+  switch (happening.kind) {
+    case 'wrote':
+      return { peer: happening.peer, kind: 'plain', text: marks.wrote(happening.text) };
+    case 'numbered':
+      return { peer: happening.peer, kind: 'good', text: marks.numbered(happening.messages) };
+    case 'final':
+      return { peer: happening.peer, kind: 'good', text: marks.final(happening.messages) };
+    case 'ended': {
+      const text = happening.how === 'crashed' ? marks.ended : marks.left;
+      return { peer: happening.peer, kind: 'ended', text };
+    }
+    case 'joined':
+    case 'began':
+    case 'froze':
+    case 'thawed':
+      return { peer: happening.peer, kind: 'plain', text: marks[happening.kind] };
+    case 'led':
+      return { peer: happening.peer, kind: 'good', text: marks.led };
+    case 'led-for-now':
+      return { peer: happening.peer, kind: 'plain', text: marks.ledForNow };
+    case 'withdrew':
+      return { peer: happening.peer, kind: 'plain', text: marks.withdrew(happening.messages) };
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,91 @@
+/** Each election with its cause, who took part, how long it took, and what became of the messages that waited. */
+import './elections.css';
+import { type ReactNode, useMemo } from 'react';
+import { type Election, electionsIn } from '../../shared/trace/elections.ts';
+import type { Journey } from '../../shared/trace/journeys.ts';
+import { type Picture, lastStop } from '../../shared/trace/timeline.ts';
+import { asOf } from '../../shared/trace/narrative.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+
+/** What is older is reached by going back. */
+const SHOWN = 40;
+
+export function Elections(props: {
+  readonly picture: Picture;
+  readonly since: number;
+  readonly at: number;
+  readonly nameOf: NameOf;
+  readonly onGo: (at: number) => void;
+}) {
+  const { picture, since, at, nameOf, onGo } = props;
+  const stop = lastStop(picture, at);
+  const elections = useMemo(
+    () =>
+      electionsIn({ story: picture.story, journeys: picture.journeys.all }, stop)
+        .filter((election) => election.at >= since)
+        .slice(-SHOWN)
+        .toReversed(),
+    [picture, since, stop],
+  );
+  if (elections.length === 0) return <p>{texts.elections.empty}</p>;
+  return (
+    <ol className="elections">
+      {elections.map((election) => (
+        <li key={election.at}>
+          <button
+            type="button"
+            title={texts.goThere(texts.seconds(election.from - since))}
+            onClick={() => onGo(election.from)}
+          >
+            <strong>{texts.elections.result(nameOf(election.winner), election.established)}</strong>
+            <span>{texts.elections.took(election.at - election.from)}</span>
+          </button>
+          <Course election={election} at={at} nameOf={nameOf} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Course(props: {
+  readonly election: Election;
+  readonly at: number;
+  readonly nameOf: NameOf;
+}) {
+  const { at, election, nameOf } = props;
+  const { cause, heldBack, promisedBy, stood, waited } = election;
+  const words = texts.elections;
+  const people = (ids: readonly number[]): string => texts.people(ids, nameOf);
+  return (
+    <dl>
+      <Line name={words.why}>
+        {cause === null ? words.noCause : texts.tell(asOf(cause, election.at), nameOf)}
+      </Line>
+      {stood.length > 0 && <Line name={words.stood}>{people(stood)}</Line>}
+      {heldBack.length > 0 && <Line name={words.heldBack}>{people(heldBack)}</Line>}
+      {promisedBy.length > 0 && <Line name={words.promised}>{people(promisedBy)}</Line>}
+      {waited.length > 0 && (
+        <Line name={words.waited}>
+          {waited.map((journey) => (
+            <span key={journey.id}>{fateOf(journey, election, at)}</span>
+          ))}
+        </Line>
+      )}
+    </dl>
+  );
+}
+
+function Line(props: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <>
+      <dt>{props.name}</dt>
+      <dd>{props.children}</dd>
+    </>
+  );
+}
+
+function fateOf({ seq, steps, text }: Journey, election: Election, at: number): string {
+  const final = steps.find(({ kind }) => kind === 'final');
+  if (final === undefined || final.at > at) return texts.elections.open(text);
+  return texts.elections.final(text, seq ?? 0, final.at - election.at);
+}

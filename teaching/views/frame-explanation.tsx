@@ -1,0 +1,36 @@
+/** Explains one frame in a sentence, and what can be done about it. */
+import './caption.css';
+import type { ReactNode } from 'react';
+import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+
+export function Explained(props: {
+  readonly frame: Frame;
+  readonly nameOf: NameOf;
+  readonly children?: ReactNode;
+}) {
+  const { frame, nameOf, children } = props;
+  const [from, to] = [nameOf(frame.from), nameOf(frame.to)];
+  return (
+    <div className="caption">
+      <p>
+        <strong>{texts.arrow(from, to)}</strong> <q>{texts.frameLabel(frame.content, nameOf)}</q>{' '}
+        {texts.frameMeaning(frame.content, from, to)}
+      </p>
+      {children}
+    </div>
+  );
+}
+
+/** The frame that arrived last, of those that say something. */
+export function lastArrived({ frames }: Picture, since: number, at: number): Frame | undefined {
+  let last: Frame | undefined;
+  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as Frame;
+    if (frame.sentAt < since || (last !== undefined && frame.sentAt < at - 1_000)) break;
+    const { end, isQuiet } = frame;
+    if (isQuiet || end === null || end.at > at) continue;
+    if (last === undefined || end.at > (last.end?.at ?? 0)) last = frame;
+  }
+  return last;
+}

@@ -1,0 +1,81 @@
+/** The newest frames as a table: the diagram for people who don't see it, and for worksheets. */
+import './frames-as-text.css';
+import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+import { type Filter, isShown } from './diagram/filter.ts';
+import { topicOf } from './diagram/frame-style.ts';
+
+/** What is older is reached by going back in time. */
+const ROWS = 200;
+
+interface Props {
+  readonly picture: Picture;
+  readonly version: number;
+  readonly since: number;
+  readonly at: number;
+  readonly filter: Filter;
+  readonly nameOf: NameOf;
+}
+
+export function FramesAsText({ picture, since, at, filter, nameOf }: Props) {
+  const { columns, fates } = texts;
+  return (
+    <section
+      className="frames-as-text"
+      aria-label={texts.fullDiagramAsText}
+      // The keyboard scrolls it: a scroll area has to be reachable.
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+      tabIndex={0}
+    >
+      <p>{texts.frameCounts(...countsOf(picture, since, at))}</p>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{columns.time}</th>
+            <th scope="col">{columns.from}</th>
+            <th scope="col">{columns.to}</th>
+            <th scope="col">{columns.says}</th>
+            <th scope="col">{columns.fate}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {newest(picture, since, at, filter).map((frame) => {
+            const { number, sentAt, from, to, content, end } = frame;
+            const fate = end !== null && end.at <= at ? end.fate : 'under-way';
+            return (
+              <tr key={number}>
+                <td>{texts.seconds(sentAt - since)}</td>
+                <td>{nameOf(from)}</td>
+                <td>{nameOf(to)}</td>
+                <td>{texts.frameLabel(content, nameOf)}</td>
+                <td>{fates[fate]}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+/** The newest first. */
+function newest({ frames }: Picture, since: number, at: number, filter: Filter): Frame[] {
+  const rows: Frame[] = [];
+  for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
+    const frame = frames[i] as Frame;
+    if (frame.sentAt < since || rows.length === ROWS) break;
+    if (isShown(frame, filter)) rows.push(frame);
+  }
+  return rows;
+}
+
+/** Frames that say something new: about who leads, and about messages. */
+function countsOf({ frames }: Picture, since: number, at: number): readonly [number, number] {
+  const [first, last] = [
+    firstFrom(frames, ({ sentAt }) => sentAt >= since),
+    firstFrom(frames, ({ sentAt }) => sentAt > at),
+  ];
+  const seen = frames.slice(first, last).filter(({ isQuiet }) => !isQuiet);
+  const elections = seen.filter(({ content }) => topicOf(content) === 'election').length;
+  return [elections, seen.length - elections];
+}

@@ -1,0 +1,54 @@
+/** The way of one message from its author to being final, with the time between the steps. */
+import './journeys.css';
+import type { MessageId } from '../../shared/model.ts';
+import type { Journey } from '../../shared/trace/journeys.ts';
+import { fitLength } from '../../shared/markup/truncate.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+
+/** The newest ones can be chosen. */
+const CHOICE = 30;
+
+export function Journeys(props: {
+  readonly journeys: readonly Journey[];
+  readonly at: number;
+  readonly nameOf: NameOf;
+  /** Null for the newest. */
+  readonly chosen: MessageId | null;
+  readonly onChoose: (id: MessageId) => void;
+}) {
+  const { at, chosen, nameOf, onChoose } = props;
+  const begun = props.journeys.filter(({ steps }) => (steps[0]?.at ?? Infinity) <= at);
+  const wanted = begun.find(({ id }) => id === chosen);
+  const newest = begun.slice(-CHOICE).toReversed();
+  const journey = wanted ?? newest[0];
+  const { ways } = texts;
+  if (journey === undefined) return <p>{chosen === null ? ways.empty : ways.missed}</p>;
+  const choice = newest.includes(journey) ? newest : [...newest, journey];
+  return (
+    <div className="journey">
+      {chosen !== null && wanted === undefined && <p>{ways.missed}</p>}
+      <select
+        aria-label={ways.choose}
+        value={journey.id}
+        onChange={({ target }) => onChoose(target.value)}
+      >
+        {choice.map(({ id, seq, text }) => (
+          <option key={id} value={id}>
+            {seq === null ? '' : `#${seq} `}
+            {fitLength(texts.inList(text), 60)}
+          </option>
+        ))}
+      </select>
+      <ol>
+        {journey.steps
+          .filter((step) => step.at <= at)
+          .map((step, index) => (
+            <li key={`${step.kind} ${step.peer} ${step.at}`}>
+              <time>{index > 0 && ways.later(step.at - (journey.steps[0]?.at ?? 0))}</time>
+              {ways.steps[step.kind](nameOf(step.peer))}
+            </li>
+          ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+/** The log of each peer as a column, as on a phone: the same number stands in the same line, the newest last. */
+import './log-columns.css';
+import { type CSSProperties, useLayoutEffect, useRef } from 'react';
+import { type Look, cellsBetween, stateIn } from '../../shared/trace/peer-snapshot.ts';
+import type { Lane } from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+import { EPOCH_COLOURS, lastSeq } from './logs.tsx';
+
+/** What is older is reached by going back. */
+const SHOWN = 30;
+
+interface Props {
+  readonly lanes: readonly Lane[];
+  /** How they look, in the same order. */
+  readonly looks: readonly (Look | undefined)[];
+  readonly nameOf: NameOf;
+}
+
+export function LogColumns({ lanes, looks, nameOf }: Props) {
+  const end = useRef<HTMLTableRowElement>(null);
+  const last = Math.max(0, ...looks.map(lastSeq));
+  const first = Math.max(1, last - SHOWN + 1);
+  const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const waiting = Math.max(0, ...looks.map((look) => look?.waiting.length ?? 0));
+  useLayoutEffect(() => {
+    end.current?.scrollIntoView({ block: 'nearest' });
+  }, [last, waiting]);
+  return (
+    <table className="log-columns" data-many={lanes.length > 5} aria-label={texts.logs}>
+      <thead>
+        <tr>
+          {lanes.map(({ id, name }) => (
+            <th key={id} scope="col">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {numbers.map((seq) => (
+          <tr key={seq}>
+            {looks.map((look, index) => (
+              <Numbered key={lanes[index]?.id} look={look} seq={seq} nameOf={nameOf} />
+            ))}
+          </tr>
+        ))}
+        {Array.from({ length: waiting }, (_, place) => (
+          <tr key={`waiting ${place}`}>
+            {looks.map((look, index) => (
+              <Waiting key={lanes[index]?.id} look={look} place={place} />
+            ))}
+          </tr>
+        ))}
+        <tr ref={end} />
+      </tbody>
+    </table>
+  );
+}
+
+function Numbered(props: {
+  readonly look: Look | undefined;
+  readonly seq: number;
+  readonly nameOf: NameOf;
+}) {
+  const { look, nameOf, seq } = props;
+  const [cell] = look === undefined ? [] : cellsBetween(look.log, seq - 1, seq);
+  if (look === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
+  const { content, epoch } = cell;
+  const state = stateIn(look.log, seq);
+  return (
+    <td>
+      <span
+        className="cell"
+        data-state={state}
+        data-kind={content.kind}
+        style={{ '--epoch': `var(--epoch-${epoch[0] % EPOCH_COLOURS})` } as CSSProperties}
+      >
+        <b>{seq}</b> {texts.cellContent(content, nameOf(epoch[1]))}
+        <span className="sr-only">, {texts.legend[state]}</span>
+      </span>
+    </td>
+  );
+}
+
+function Waiting({ look, place }: { readonly look: Look | undefined; readonly place: number }) {
+  const words = look?.waiting[place];
+  if (words === undefined) return <td aria-label={texts.nothing} />;
+  return (
+    <td>
+      <span className="cell" data-state="waiting">
+        <b>{texts.place(words.place)}</b> {texts.inList(words.text)}
+        <span className="sr-only">, {texts.legend.waiting}</span>
+      </span>
+    </td>
+  );
+}

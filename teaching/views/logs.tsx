@@ -1,0 +1,125 @@
+/**
+ * The log of each peer as a row of cells: the same number stands in the same column, each epoch has its colour, and what
+ * is final has a firm edge. So a difference is seen at a glance.
+ */
+import './logs.css';
+import { type CSSProperties, memo, useRef } from 'react';
+import type { Cell } from '../../shared/trace/events.ts';
+import { type Look, cellsOf, stateIn } from '../../shared/trace/peer-snapshot.ts';
+import type { Lane } from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+import { useSize } from './use-size.ts';
+
+const CELL = 132;
+const NAME = 76;
+/** At both sides. */
+const PADDING = 48;
+export const EPOCH_COLOURS = 6;
+/** Messages of one peer that wait for a number: more than any screen has room for. */
+const WAITING_SHOWN = 40;
+
+interface Props {
+  readonly lanes: readonly Lane[];
+  /** How they look, in the same order. */
+  readonly looks: readonly (Look | undefined)[];
+  readonly nameOf: NameOf;
+}
+
+export const Logs = memo(function Logs({ lanes, looks, nameOf }: Props) {
+  const frame = useRef<HTMLDivElement>(null);
+  const { width } = useSize(frame);
+  const last = Math.max(0, ...looks.map(lastSeq));
+  const waiting = Math.max(0, ...looks.map((look) => look?.waiting.length ?? 0));
+  const room = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
+  const first = Math.max(1, last - room + Math.min(waiting, room - 1) + 1);
+  const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  return (
+    <section className="logs" data-many={lanes.length > 6} ref={frame} aria-label={texts.logs}>
+      <table>
+        <tbody>
+          {lanes.map((lane, index) => (
+            <Row key={lane.id} lane={lane} look={looks[index]} numbers={numbers} nameOf={nameOf} />
+          ))}
+        </tbody>
+      </table>
+      <Legend />
+    </section>
+  );
+});
+
+/** The number of the last entry. */
+export function lastSeq(look: Look | undefined): number {
+  return look?.log.cells[look.log.length - 1]?.seq ?? 0;
+}
+
+function Row(props: {
+  readonly lane: Lane;
+  readonly look: Look | undefined;
+  readonly numbers: readonly number[];
+  readonly nameOf: NameOf;
+}) {
+  const { lane, look, numbers, nameOf } = props;
+  if (look === undefined) return null;
+  const { log, waiting, doing } = look;
+  const cells = cellsOf(log);
+  const before = (cells[0]?.seq ?? 1) - 1;
+  return (
+    <tr data-gone={doing === 'gone'}>
+      <th scope="row">{lane.name}</th>
+      {numbers.map((seq) => {
+        const cell = cells[seq - before - 1];
+        if (cell === undefined) return <td key={seq} aria-label={texts.nothing} />;
+        return <LogCell key={seq} cell={cell} state={stateIn(log, seq)} nameOf={nameOf} />;
+      })}
+      {waiting.slice(0, WAITING_SHOWN).map(({ id, text, place }) => (
+        <td key={id}>
+          <span className="cell" data-state="waiting" title={texts.legend.waiting}>
+            <b>{texts.place(place)}</b> {texts.inList(text)}
+          </span>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function LogCell(props: {
+  readonly cell: Cell;
+  readonly state: ReturnType<typeof stateIn>;
+  readonly nameOf: NameOf;
+}) {
+  const { cell, state, nameOf } = props;
+  const { content, seq, epoch } = cell;
+  const text = texts.cellContent(content, nameOf(epoch[1]));
+  return (
+    <td>
+      <span
+        className="cell"
+        data-state={state}
+        data-kind={content.kind}
+        style={{ '--epoch': `var(--epoch-${epoch[0] % EPOCH_COLOURS})` } as CSSProperties}
+        title={`#${seq} ${text}: ${texts.legend[state]}. ${texts.epoch(epoch, nameOf)}`}
+      >
+        <i className="cell-epoch" aria-hidden>
+          {texts.inEpoch(epoch[0])}
+        </i>
+        <b>{seq}</b> {text}
+        <span className="sr-only">, {texts.legend[state]}</span>
+      </span>
+    </td>
+  );
+}
+
+function Legend() {
+  return (
+    <p className="logs-legend" aria-hidden>
+      {(['final', 'stored', 'queued', 'waiting'] as const).map((state) => (
+        <span key={state}>
+          <i className="cell" data-state={state} /> {texts.legend[state]}
+        </span>
+      ))}
+      <span>
+        <i className="cell-epoch">{texts.inEpoch(2)}</i> {texts.legend.epoch}
+      </span>
+    </p>
+  );
+}

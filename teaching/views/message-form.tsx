@@ -1,0 +1,58 @@
+/** What somebody says next: there is always a proposal, so Enter is enough. */
+import { useLayoutEffect, useRef } from 'react';
+import { texts } from '../i18n/index.ts';
+import type { Draft } from './use-draft.ts';
+
+export function SayForm(props: {
+  readonly name: string;
+  readonly draft: Draft;
+  /** False while the peer is gone or frozen: the text stays until it is back. */
+  readonly canSend: boolean;
+  readonly onSay: (text: string) => void;
+}) {
+  const { canSend, draft, name, onSay } = props;
+  const form = useRef<HTMLFormElement>(null);
+  const input = useRef<HTMLInputElement>(null);
+  // Only at first: the page is drawn anew with each event, and a letter replaces what is selected.
+  useLayoutEffect(() => {
+    input.current?.focus();
+    input.current?.select();
+  }, []);
+  const text = draft.text ?? '';
+  return (
+    <form
+      ref={form}
+      className="say-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!canSend || text.trim() === '') return;
+        onSay(text.trim());
+        draft.end();
+      }}
+      onKeyDown={(event) => {
+        if (event.key === 'Escape') draft.end();
+      }}
+      onBlur={(event) => {
+        if (!form.current?.contains(event.relatedTarget)) draft.leave();
+      }}
+    >
+      <input
+        className="field-input"
+        aria-label={texts.say(name)}
+        ref={input}
+        maxLength={200}
+        value={text}
+        onChange={(event) => draft.setText(event.target.value)}
+      />
+      <button
+        type="submit"
+        className="button button-primary"
+        disabled={!canSend}
+        // Safari gives a pressed button no focus: the form would close before the click.
+        onMouseDown={(event) => event.preventDefault()}
+      >
+        {texts.send}
+      </button>
+    </form>
+  );
+}

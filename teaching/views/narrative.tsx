@@ -1,0 +1,55 @@
+/** What happened, in plain sentences. A click goes to that moment. */
+import './narrative.css';
+import { memo, useLayoutEffect, useRef } from 'react';
+import { firstFrom } from '../../shared/trace/timeline.ts';
+import { type Happening, asOf } from '../../shared/trace/narrative.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+import { useSize } from './use-size.ts';
+
+/** Sentences that are on the page; what is older is reached by going back. */
+const SHOWN = 80;
+
+interface Props {
+  readonly story: readonly Happening[];
+  readonly since: number;
+  /** The last time at which the story went on: it is the same until the next. */
+  readonly at: number;
+  readonly nameOf: NameOf;
+  readonly onGo: (at: number) => void;
+}
+
+export const Story = memo(function Story({ story, since, at, nameOf, onGo }: Props) {
+  const end = useRef<HTMLLIElement>(null);
+  const list = useRef<HTMLOListElement>(null);
+  const { height } = useSize(list);
+  const first = firstFrom(story, (each) => each.at >= since);
+  const last = firstFrom(story, (each) => each.at > at);
+  const from = Math.max(first, last - SHOWN);
+  useLayoutEffect(() => {
+    // Chromium 156 answers with a promise, and an effect may return nothing but its end.
+    end.current?.scrollIntoView({ block: 'nearest' });
+  }, [last, height]);
+  return (
+    <section className="story" aria-label={texts.story}>
+      {last <= first && <p className="story-empty">{texts.storyEmpty}</p>}
+      <ol ref={list} aria-live="polite">
+        {story.slice(from, last).map((happening, index) => (
+          <li
+            key={from + index}
+            ref={from + index === last - 1 ? end : undefined}
+            data-newest={from + index === last - 1}
+          >
+            <button
+              type="button"
+              title={texts.goThere(texts.seconds(happening.at - since))}
+              onClick={() => onGo(happening.at)}
+            >
+              <time>{texts.seconds(happening.at - since)}</time>
+              <span>{texts.tell(asOf(happening, at), nameOf)}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+});

@@ -1,0 +1,63 @@
+/** What a picture says beside the diagram: the story, the elections, the way of each message, and the links. */
+import './side-tabs.css';
+import { Tabs } from '@base-ui/react/tabs';
+import { useEffect, useState } from 'react';
+import type { MessageId } from '../../shared/model.ts';
+import { type Picture, lastStop } from '../../shared/trace/timeline.ts';
+import { type NameOf, texts } from '../i18n/index.ts';
+import { Elections } from './elections.tsx';
+import { Journeys } from './journeys.tsx';
+import { type Treat, Links } from './connections.tsx';
+import { Story } from './narrative.tsx';
+
+const TABS = ['story', 'elections', 'ways', 'links'] as const;
+
+export function SideTabs(props: {
+  readonly picture: Picture;
+  readonly since: number;
+  readonly at: number;
+  readonly nameOf: NameOf;
+  readonly onGo: (at: number) => void;
+  readonly treat?: Treat;
+  /** A message whose way somebody wants to see. */
+  readonly message?: MessageId | null;
+}) {
+  const { at, message = null, nameOf, onGo, picture, since, treat = null } = props;
+  const [tab, setTab] = useState<(typeof TABS)[number]>('story');
+  const [chosen, setChosen] = useState<MessageId | null>(null);
+  useEffect(() => {
+    if (message === null) return;
+    setChosen(message);
+    setTab('ways');
+  }, [message]);
+  const seen = { picture, since, at, nameOf, onGo };
+  return (
+    <Tabs.Root className="side-tabs" value={tab} onValueChange={setTab}>
+      <Tabs.List className="side-tabs-list" aria-label={texts.side} activateOnFocus>
+        {TABS.map((each) => (
+          <Tabs.Tab key={each} className="side-tab" value={each}>
+            {texts.tabs[each]}
+          </Tabs.Tab>
+        ))}
+      </Tabs.List>
+      <Tabs.Panel className="side-panel" value="story">
+        <Story {...seen} story={picture.story} at={lastStop(picture, at)} />
+      </Tabs.Panel>
+      <Tabs.Panel className="side-panel side-panel-padded" value="elections">
+        <Elections {...seen} />
+      </Tabs.Panel>
+      <Tabs.Panel className="side-panel side-panel-padded" value="ways">
+        <Journeys
+          journeys={picture.journeys.all}
+          at={at}
+          nameOf={nameOf}
+          chosen={chosen}
+          onChoose={setChosen}
+        />
+      </Tabs.Panel>
+      <Tabs.Panel className="side-panel side-panel-padded" value="links">
+        <Links picture={picture} at={at} nameOf={nameOf} treat={treat} />
+      </Tabs.Panel>
+    </Tabs.Root>
+  );
+}

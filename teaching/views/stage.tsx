@@ -1,0 +1,63 @@
+/** The middle of the page: the diagram with the heads of its lanes, and what stands below it. */
+import type { ReactNode } from 'react';
+import { coloursOf } from '../../renderer/store/colours.ts';
+import type { Look } from '../../shared/trace/peer-snapshot.ts';
+import type { Picture } from '../../shared/trace/timeline.ts';
+import type { NameOf } from '../i18n/index.ts';
+import { DiagramBar } from './diagram/diagram-bar.tsx';
+import { FramesAsText } from './frames-as-text.tsx';
+import { type Hand, LaneHead, sizeFor } from './diagram/lane-head.tsx';
+import { SpaceTime } from './diagram/space-time.tsx';
+import type { DiagramChoice } from './diagram/use-diagram.ts';
+
+export function Stage(props: {
+  readonly picture: Picture;
+  readonly version: number;
+  readonly since: number;
+  readonly at: number;
+  readonly picked: number | null;
+  readonly nameOf: NameOf;
+  readonly choice: DiagramChoice;
+  /** How all peers look now. */
+  readonly looks: readonly (Look | undefined)[];
+  /** Null where people can only look. */
+  readonly hand: Hand | null;
+  readonly onPick: (frame: number) => void;
+  /** A frame was dragged off its way. */
+  readonly onPull: (frame: number) => void;
+  /** What stands before the bar of the diagram. */
+  readonly before?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { before, children, choice, hand, looks, onPick, onPull, picked, ...seen } = props;
+  const { filter, isText, zoom } = choice;
+  const { nameOf, picture } = seen;
+  const colours = coloursOf(picture.lanes.map(({ key }) => key));
+  return (
+    <main className="stage">
+      <DiagramBar lanes={picture.lanes} choice={choice}>
+        {before}
+      </DiagramBar>
+      <SpaceTime
+        {...seen}
+        filter={filter}
+        zoom={zoom}
+        picked={picked}
+        onPick={onPick}
+        onPull={onPull}
+        head={(lane, index, room) => (
+          <LaneHead
+            lane={lane}
+            look={looks[index]}
+            colour={colours.get(lane.key) ?? 0}
+            nameOf={nameOf}
+            size={sizeFor(room)}
+            hand={hand}
+          />
+        )}
+      />
+      {isText && <FramesAsText {...seen} filter={filter} />}
+      {children}
+    </main>
+  );
+}

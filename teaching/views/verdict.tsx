@@ -1,0 +1,17 @@
+/** Whether the group keeps what the protocol promises, by the checkers of the tests, with the counts. */
+import { memo } from 'react';
+import type { Judgement } from '../../shared/trace/events.ts';
+import { texts } from '../i18n/index.ts';
+
+/** Nothing where nobody judges: the peers of a real group tell their checkers nothing. */
+export const Verdict = memo(function Verdict(props: { readonly judgement: Judgement | undefined }) {
+  if (props.judgement === undefined) return null;
+  const { broken, final, open } = props.judgement;
+  const { verdict } = texts;
+  return (
+    <p className="verdict" role="status" data-well={broken === null} title={broken ?? undefined}>
+      <strong>{broken === null ? `✓ ${verdict.well}` : `✗ ${verdict.broken}`}</strong> ·{' '}
+      {verdict.counts(final, open)}
+    </p>
+  );
+});

@@ -1,0 +1,124 @@
+/** Fills the page for invitations with the one that stands behind `#` in its address. Nobody else gets to know it. */
+import { favouriteOf } from '../../../renderer/store/colours.ts';
+import { initialsOf } from '../../../renderer/text/initials.ts';
+import { reachOf } from '../../../renderer/text/reach.ts';
+import { must } from '../../../shared/assert.ts';
+import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
+import { oneLine } from '../../../shared/sanitize-line.ts';
+import { err, ok } from '../../../shared/result.ts';
+
+export function showInvitation(isOnPhone: boolean): void {
+  // Another invitation may be opened in the same tab.
+  addEventListener('hashchange', () => location.reload());
+  const other = find('#other-language');
+  other.setAttribute('href', `${other.getAttribute('href')}${location.hash}`);
+  const invite = findInvite(location.hash, (link) =>
+    link.seeds.length === 0 ? err('nobody to join through') : ok(link),
+  );
+  if (!invite.ok) {
+    document.documentElement.dataset['invitation'] = 'damaged';
+    find('#invited').hidden = true;
+    find('#damaged').hidden = false;
+    return;
+  }
+  showFace(invite.value);
+  showWhomToAsk(oneLine(invite.value.by));
+  find('#only-near').hidden = reachOf(invite.value.seeds) !== 'network';
+  const title = find('#invited-title');
+  const { both = '', by = '', group = '' } = title.dataset;
+  title.textContent = titleFor(invite.value, { title: title.innerText, both, by, group });
+  if (isOnPhone) offerToSend();
+  else offerToOpen(invite.value.link);
+}
+
+/** The group looks as it will in the list of the app. */
+function showFace({ group, name }: InviteLink): void {
+  const bytes = atob(group.replaceAll('-', '+').replaceAll('_', '/'));
+  const id = Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
+  const face = find('#face');
+  face.textContent = initialsOf(oneLine(name), 2);
+  face.style.setProperty('--face', `var(--face-${favouriteOf(id)})`);
+  face.hidden = face.textContent === '';
+}
+
+function showWhomToAsk(by: string): void {
+  for (const line of document.querySelectorAll<HTMLElement>('.unsure')) {
+    line.textContent = (line.dataset['words'] ?? '').replace('{by}', () => by);
+    line.hidden = by === '';
+  }
+}
+
+/** Who invites to what, as far as the link says. Both names are by other people, and may be any text. */
+export function titleFor(
+  link: Pick<InviteLink, 'by' | 'name'>,
+  words: {
+    readonly title: string;
+    readonly by: string;
+    readonly group: string;
+    readonly both: string;
+  },
+): string {
+  const names = { by: oneLine(link.by), group: oneLine(link.name) };
+  const withBy = names.group === '' ? words.by : words.both;
+  const withoutBy = names.group === '' ? words.title : words.group;
+  const sentence = names.by === '' ? withoutBy : withBy;
+  return sentence.replaceAll(/\{(by|group)\}/g, (_, who: keyof typeof names) => names[who]);
+}
+
+function offerToOpen(link: string): void {
+  find('#open').setAttribute('href', link);
+  const copied = find('#copied');
+  find('#copy').addEventListener('click', () => {
+    void copy(link).then((isDone) => {
+      copied.textContent = copied.dataset[isDone ? 'done' : 'failed'] ?? '';
+      if (!isDone) showLink(link);
+    });
+  });
+  // At its first start, Lockstep looks for an invitation on the clipboard.
+  const words = find('#open-words');
+  for (const download of document.querySelectorAll('.download')) {
+    download.addEventListener('click', () => {
+      void copy(link).then((isDone) => {
+        if (isDone) words.textContent = words.dataset['carried'] ?? '';
+      });
+    });
+  }
+}
+
+/** For a browser that does not copy. */
+function showLink(link: string): void {
+  const field = find('#link');
+  field.textContent = link;
+  field.hidden = false;
+  getSelection()?.selectAllChildren(field);
+}
+
+function offerToSend(): void {
+  find('#steps').hidden = true;
+  find('#on-phone').hidden = false;
+  const sent = find('#sent');
+  const url = location.href;
+  find('#send').addEventListener('click', () => {
+    if ('share' in navigator) {
+      // Somebody may think better of it.
+      void navigator.share({ url }).catch(() => undefined);
+      return;
+    }
+    void copy(url).then((isDone) => {
+      sent.textContent = isDone ? (sent.dataset['done'] ?? '') : url;
+    });
+  });
+}
+
+async function copy(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function find(selector: string): HTMLElement {
+  return must(document.querySelector<HTMLElement>(selector), `${selector} in the page`);
+}

@@ -1,0 +1,75 @@
+/** The file for each system. The browser brings the one that fits to the front, and shows what to do with it. */
+import type { Build } from '../build.ts';
+import { releaseFile, SYSTEMS } from '../release-files.ts';
+import type { Texts } from '../i18n/en.ts';
+
+export function Downloads({ build, texts }: { readonly build: Build; readonly texts: Texts }) {
+  const { releases, version } = build;
+  const { files, sources, unsure, whichMacs } = texts.downloads;
+  if (releases === null) {
+    return (
+      <div className="downloads-none">
+        <p>{sources}</p>
+        <pre>npm start</pre>
+      </div>
+    );
+  }
+  return (
+    <ul className="downloads">
+      {SYSTEMS.map((system) => (
+        <li key={system} data-system={system}>
+          <a className="download" href={releaseFile(releases, version, system)}>
+            <span className="download-short">{files[system].short}</span>
+            <span className="download-long">{files[system].long}</span>
+          </a>
+          {system === 'mac' && <p className="download-needs">{whichMacs}</p>}
+          <div className="download-note">
+            <p>{files[system].note}</p>
+            {(system === 'windows' || system === 'mac') && (
+              <FirstStart {...texts.downloads.asks[system]} unsure={unsure} />
+            )}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+type Asks = Texts['downloads']['asks']['windows'];
+
+/** The questions that a system asks about an app without a paid signature, and what to press. */
+function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: string }) {
+  return (
+    <div className="first-start">
+      <p>
+        <strong>{title}</strong> {why}
+      </p>
+      <ol>
+        {steps.map((step) => (
+          <Step key={step.words} {...step} />
+        ))}
+      </ol>
+      {/* The browser shows it if an invitation says who has made it. */}
+      <p className="unsure" data-words={unsure} hidden />
+    </div>
+  );
+}
+
+/** The style sheet writes the words of the sketch, so that nobody selects or finds them like those of the page. */
+function Step({ dialog, other, press, words }: Asks['steps'][number]) {
+  const [before, after] = words.split('{press}');
+  return (
+    <li>
+      <div className="sketch" aria-hidden>
+        <span className="sketch-title" data-words={dialog} />
+        <span className="sketch-press" data-words={press} />
+        {other !== '' && <span data-words={other} />}
+      </div>
+      <p>
+        {before}
+        <strong>{press}</strong>
+        {after}
+      </p>
+    </li>
+  );
+}

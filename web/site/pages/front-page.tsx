@@ -1,0 +1,68 @@
+/** What Lockstep is, for somebody who has never heard of it. */
+import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'lucide-react';
+import type { Build } from '../build.ts';
+import type { Texts } from '../i18n/en.ts';
+import { Downloads } from './downloads.tsx';
+import { PageFrame, type Place, topFrom } from './page-frame.tsx';
+import { WindowPicture } from './window-picture.tsx';
+
+/** In the order of the reasons. */
+const ICONS: readonly LucideIcon[] = [Lock, MonitorCheck, MessageCircle, UserRound];
+
+export function FrontPage(props: {
+  readonly build: Build;
+  readonly place: Place;
+  readonly texts: Texts;
+}) {
+  const { build, place, texts } = props;
+  const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
+  return (
+    <PageFrame {...{ build, place, texts, title }}>
+      <main>
+        <section className="hero">
+          <h1>{title}</h1>
+          <p className="lead">{words}</p>
+          <p className="only-phone">{texts.downloads.phone}</p>
+          <Downloads build={build} texts={texts} />
+          {build.releases !== null && (
+            <p className="about">
+              {texts.downloads.free} {build.version}.{' '}
+              <a href={build.releases}>{texts.downloads.all}</a>
+            </p>
+          )}
+        </section>
+        <WindowPicture place={place} texts={texts} />
+        <ul className="reasons">
+          {reasons.map(([reason, why], index) => {
+            const Icon = ICONS[index] ?? Lock;
+            return (
+              <li key={reason}>
+                <Icon size={24} aria-hidden />
+                <h2>{reason}</h2>
+                <p>{why}</p>
+              </li>
+            );
+          })}
+        </ul>
+        <section className="friends">
+          <h2>{friends}</h2>
+          <ol className="steps steps-beside">
+            {steps.map(([step, how]) => (
+              <li key={step}>
+                <h3>{step}</h3>
+                <p>{how}</p>
+              </li>
+            ))}
+          </ol>
+        </section>
+        <section className="curious">
+          <h2>{texts.playground}</h2>
+          <p>{curious}</p>
+          <a className="button" href={`${topFrom(place)}teaching/playground/`}>
+            {toPlayground}
+          </a>
+        </section>
+      </main>
+    </PageFrame>
+  );
+}

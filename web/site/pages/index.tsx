@@ -1,0 +1,29 @@
+/** All pages of the site, in both languages, as HTML. */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
+import type { Build } from '../build.ts';
+import { english } from '../i18n/en.ts';
+import { german } from '../i18n/de.ts';
+import { FrontPage } from './front-page.tsx';
+import { InvitationPage } from './invitation-page.tsx';
+
+const PAGES = [
+  ['', FrontPage],
+  [INVITATION_PAGE, InvitationPage],
+] as const;
+
+/** By the folder that each lies in: `` and `de/`, `join/` and `de/join/`. */
+export function pagesOf(build: Build): ReadonlyMap<string, string> {
+  const pages = new Map<string, string>();
+  for (const [path, Page] of PAGES) {
+    const twin = `de/${path}`;
+    for (const [place, texts] of [
+      [{ path, twin }, english],
+      [{ path: twin, twin: path }, german],
+    ] as const) {
+      const page = renderToStaticMarkup(<Page {...{ build, place, texts }} />);
+      pages.set(place.path, `<!doctype html>${page}`);
+    }
+  }
+  return pages;
+}

@@ -1,0 +1,77 @@
+/**
+ * Where an invitation leads somebody who may have nothing yet. The page itself is the same for everybody: what stands behind
+ * `#` in its address is read in the browser alone. Without JavaScript it tells how to paste the message.
+ */
+import type { Build } from '../build.ts';
+import type { Texts } from '../i18n/en.ts';
+import { Downloads } from './downloads.tsx';
+import { PageFrame, type Place } from './page-frame.tsx';
+import { WindowPicture } from './window-picture.tsx';
+
+export function InvitationPage(props: {
+  readonly build: Build;
+  readonly place: Place;
+  readonly texts: Texts;
+}) {
+  const { build, place, texts } = props;
+  const t = texts.invitation;
+  return (
+    <PageFrame {...{ build, place, texts, title: t.title }}>
+      <main className="invitation">
+        <div id="invited">
+          <span id="face" className="face" aria-hidden hidden />
+          {/* The browser fills in the names that the link says. */}
+          <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
+            {t.title}
+          </h1>
+          <p className="lead">{t.words}</p>
+          <p id="only-near" className="warning" hidden>
+            {t.onlyNear}
+          </p>
+        </div>
+        <div id="damaged" role="alert" hidden>
+          <h1>{t.damaged}</h1>
+          <p className="lead">{t.damagedWords}</p>
+        </div>
+        <section id="on-phone" className="card" hidden>
+          <h2>{t.phone}</h2>
+          <p>{t.phoneWords}</p>
+          <button id="send" type="button" className="button button-primary">
+            {t.sendButton}
+          </button>
+          <p id="sent" role="status" data-done={t.sent} />
+        </section>
+        <ol id="steps" className="steps card">
+          <li>
+            <h2>{t.get}</h2>
+            <Downloads build={build} texts={texts} />
+          </li>
+          <li className="with-script">
+            <h2>{t.open}</h2>
+            <p id="open-words" role="status" data-carried={t.carried}>
+              {t.openWords}
+            </p>
+            <a id="open" className="button" href="lockstep://join">
+              {t.openButton}
+            </a>
+            <p>{t.whenIn}</p>
+            <details className="help">
+              <summary>{t.paste}</summary>
+              <p>{t.pasteWords}</p>
+              <button id="copy" type="button" className="button">
+                {t.copyButton}
+              </button>
+              <p id="copied" role="status" data-done={t.copied} data-failed={t.notCopied} />
+              <p id="link" hidden />
+            </details>
+          </li>
+          <li className="without-script">
+            <h2>{t.open}</h2>
+            <p>{t.byHand}</p>
+          </li>
+        </ol>
+        <WindowPicture place={place} texts={texts} />
+      </main>
+    </PageFrame>
+  );
+}

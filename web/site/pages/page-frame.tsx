@@ -1,0 +1,79 @@
+/** What all pages have around them: the head with its rules for the browser, the name, and the way to the other language. */
+import type { ReactNode } from 'react';
+import type { Texts } from '../i18n/en.ts';
+import type { Build } from '../build.ts';
+import { sourcesBeside } from '../release-files.ts';
+
+/** Where a page lies. */
+export interface Place {
+  /** From the top of the site, like `de/join/`. */
+  readonly path: string;
+  /** The same page in the other language. */
+  readonly twin: string;
+}
+
+export function PageFrame(props: {
+  readonly build: Build;
+  readonly place: Place;
+  readonly texts: Texts;
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  const { build, place, texts, title } = props;
+  const toTop = topFrom(place);
+  const sources = sourcesBeside(build.releases);
+  const home = texts.language === 'de' ? `${toTop}de/` : toTop;
+  return (
+    <html lang={texts.language}>
+      <head>
+        <meta charSet="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta httpEquiv="Content-Security-Policy" content={build.policy} />
+        <meta name="referrer" content="no-referrer" />
+        <title>{`${title} · Lockstep`}</title>
+        <meta name="description" content={texts.description} />
+        {/* What other chats show of a link to this page. */}
+        <meta property="og:title" content={title} />
+        <meta property="og:description" content={texts.description} />
+        <meta property="og:site_name" content="Lockstep" />
+        {build.site !== null && <meta property="og:image" content={`${build.site}/icon.png`} />}
+        <link rel="icon" href={`${toTop}icon.png`} />
+        <link
+          rel="alternate"
+          hrefLang={texts.language === 'de' ? 'en' : 'de'}
+          href={toTop + place.twin}
+        />
+        <style dangerouslySetInnerHTML={{ __html: build.style }} />
+        <script dangerouslySetInnerHTML={{ __html: build.script }} />
+      </head>
+      <body>
+        <header className="top">
+          <a className="top-name" href={home}>
+            <img src={`${toTop}icon.png`} width="32" height="32" alt="" />
+            Lockstep
+          </a>
+          <nav className="top-links">
+            <a className="only-wide" href={`${toTop}teaching/playground/`}>
+              {texts.toProtocol}
+            </a>
+            {sources !== null && <a href={sources}>{texts.source}</a>}
+            {/* Without a question, the English page leads people who prefer German there. */}
+            <a
+              id="other-language"
+              lang={texts.language === 'de' ? 'en' : 'de'}
+              href={`${toTop}${place.twin}${texts.language === 'de' ? '?en' : ''}`}
+            >
+              {texts.other}
+            </a>
+          </nav>
+        </header>
+        {props.children}
+      </body>
+    </html>
+  );
+}
+
+/** The relative address of the site's top folder. */
+export function topFrom({ path }: Place): string {
+  return '../'.repeat(path.split('/').length - 1) || './';
+}

@@ -1,0 +1,21 @@
+/** The window of the app, light or dark as the visitor's system is. */
+import type { Texts } from '../i18n/en.ts';
+import { type Place, topFrom } from './page-frame.tsx';
+
+export function WindowPicture({ place, texts }: { readonly place: Place; readonly texts: Texts }) {
+  const toTop = topFrom(place);
+  return (
+    <figure className="window">
+      <figcaption>{texts.front.example}</figcaption>
+      <picture>
+        <source media="(prefers-color-scheme: dark)" srcSet={`${toTop}pictures/dark.webp`} />
+        <img
+          src={`${toTop}pictures/light.webp`}
+          alt={texts.front.picture}
+          width="1440"
+          height="900"
+        />
+      </picture>
+    </figure>
+  );
+}
