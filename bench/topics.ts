@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createIdentity } from '../main/peer/keys/identity.ts';
-import { RecordWriter, type Wish } from '../main/peer/record/record-writer.ts';
+import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
 import { ViewDatabase } from '../main/peer/view/view-database.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { Entry } from '../shared/protocol/types.ts';
@@ -43,17 +43,20 @@ function build(folder: string): void {
     hash: new Uint8Array(32),
   } as const;
   for (let from = 0; from < messages; from += BATCH) {
-    const wishes = Array.from({ length: Math.min(BATCH, messages - from) }, (_, i): Wish[] => {
-      const [sentAt, topic = ''] = [Date.now(), topics[(from + i) % topics.length]];
-      return [
-        { sentAt, type: FILING, content: encodeFiling({ topic }) },
-        {
-          sentAt,
-          type: TEXT,
-          content: Buffer.from(`This is message number ${from + i} of a long conversation`),
-        },
-      ];
-    });
+    const wishes = Array.from(
+      { length: Math.min(BATCH, messages - from) },
+      (_, i): RecordRequest[] => {
+        const [sentAt, topic = ''] = [Date.now(), topics[(from + i) % topics.length]];
+        return [
+          { sentAt, type: FILING, content: encodeFiling({ topic }) },
+          {
+            sentAt,
+            type: TEXT,
+            content: Buffer.from(`This is message number ${from + i} of a long conversation`),
+          },
+        ];
+      },
+    );
     const records = writer.write(wishes.flat());
     const entries = records.map(({ after, body, id, sentAt }, i): Entry => ({
       ...common,

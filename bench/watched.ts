@@ -12,7 +12,7 @@ import { Cluster } from '../e2e/processes/cluster.ts';
 import { record } from '../main/app/inspector/trace-recording.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { openPeer, type Peer } from '../main/peer/node/peer.ts';
-import type { PeerWitness } from '../main/peer/node/runtime/tracer.ts';
+import type { PeerTraceListener } from '../main/peer/node/runtime/tracer.ts';
 import { buildIfStale } from '../scripts/build.mjs';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { spreadOf, textOf } from './measure.ts';
@@ -37,7 +37,7 @@ async function send(peer: Peer, total: number, inFlight: number): Promise<number
   const topUp = (): void => {
     while (sent < total && sent - final < inFlight) {
       sent += 1;
-      peer.speech.send(textOf(sent), null);
+      peer.messages.send(textOf(sent), null);
     }
   };
   await new Promise<void>((resolve) => {
@@ -58,7 +58,7 @@ function look(peer: Peer): () => void {
   const scene = {
     watched: [ID],
     lateMs: () => 0,
-    begin: (witness: PeerWitness) => peer.watch(witness),
+    begin: (witness: PeerTraceListener) => peer.watch(witness),
   };
   const recording = record(
     { ...scene, rest: stop, end: () => Promise.resolve(stop()) },
@@ -102,7 +102,7 @@ const opened = await openPeer(
 if (!opened.ok) throw new Error(opened.error.message);
 const peer = opened.value;
 try {
-  const invite = await peer.belonging.makeInvite({ until: 0, uses: 0 });
+  const invite = await peer.membership.makeInvite({ until: 0, uses: 0 });
   const link = invite.ok ? (invite.value.link ?? '') : '';
   for (const id of [101, 102]) {
     const other = await cluster.startPeer(id, [], { joinBy: ['--invite', link] });

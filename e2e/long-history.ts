@@ -15,7 +15,7 @@ import { type Identity, identityWith, random, sha256 } from '../main/peer/keys/i
 import { useTicket } from '../main/peer/keys/invite.ts';
 import { stored, ticketBy } from '../main/peer/keys/testing/groups.ts';
 import { chainHash } from '../main/peer/record/verification.ts';
-import { RecordWriter, type Wish } from '../main/peer/record/record-writer.ts';
+import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
 import { DATABASE_FILE } from '../main/platform/sqlite/data-files.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../main/peer/storage/sqlite-log-store.ts';
@@ -112,7 +112,7 @@ export async function makeAppData(data: string, messages: number, port: number):
 }
 
 async function saveFirst(store: LogStore, first: Entry): Promise<void> {
-  await store.saveFacts({
+  await store.saveMetadata({
     selfId: 1,
     privateKey: new Uint8Array(32).fill(1),
     name: 'Ada',
@@ -150,7 +150,7 @@ function* history(messages: number): Generator<Entry[]> {
     const author = founder.publicKey;
     return chained({ kind, id: recordId(sentAt, random(32)), author, after: null, sentAt, body });
   };
-  const written = (who: number, wishes: readonly Wish[]): Entry[] => {
+  const written = (who: number, wishes: readonly RecordRequest[]): Entry[] => {
     const author = authors[who]?.publicKey ?? '';
     return (writers[who]?.write(wishes) ?? []).map(({ after, body, id, sentAt }) =>
       chained({ kind: 'message', id, author, after, sentAt, body }),
@@ -160,7 +160,7 @@ function* history(messages: number): Generator<Entry[]> {
     return { id: i + 1, key, name: PEOPLE[i] ?? '', address: `127.0.0.1:${6001 + i}` };
   });
   const ticket = ticketBy(founder);
-  const admissions = authors.slice(1).map(({ publicKey }): Wish => {
+  const admissions = authors.slice(1).map(({ publicKey }): RecordRequest => {
     const content = encodeAdmission(useTicket(ticket, publicKey));
     return { sentAt: BEGUN_AT, type: ADMISSION, content };
   });

@@ -8,7 +8,7 @@ import type { Writable } from 'node:stream';
 import { version } from '../package.json';
 import { checkPlace } from './cli/terminal/diagnostics.ts';
 import { parentInput, pipeInput, Terminal } from './cli/input.ts';
-import { MachineInterface } from './cli/json/json-interface.ts';
+import { JsonInterface } from './cli/json/json-interface.ts';
 import { boundHeap } from './cli/heap-limits.ts';
 import { Output } from './cli/output.ts';
 import { Session } from './cli/session.ts';
@@ -102,7 +102,7 @@ async function main(argv: readonly string[]): Promise<number> {
     else terminal.print(line);
   };
   const shown = options.json
-    ? new MachineInterface(output, actions, options.verify)
+    ? new JsonInterface(output, actions, options.verify)
     : new TerminalInterface(options.quiet ? withoutTalk(print) : print, actions);
   const code = await session.run(shown);
   (commands as Server | null)?.close();
@@ -145,7 +145,7 @@ async function ask(question: 'status' | 'invite', { data, json }: CommandLine): 
 
 /** A link for one person and a day; null while the peer can't make one. */
 async function inviteForOne(peer: Peer): Promise<string | null> {
-  const made = await peer.belonging.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
+  const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
   return made.ok ? made.value.link : null;
 }
 

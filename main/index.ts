@@ -3,7 +3,7 @@
  * rest in `boot`. Nothing here waits at the top level: in a package that would keep Electron from
  * ever becoming ready.
  */
-import { within } from './peer/with-timeout.ts';
+import { withTimeout } from './peer/with-timeout.ts';
 import { Neighbours } from './peer/groups/discovery.ts';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -18,13 +18,13 @@ import {
   powerSaveBlocker,
   type BrowserWindow,
 } from 'electron';
-import { Announcer } from './peer/groups/notifier.ts';
+import { Notifier } from './peer/groups/notifier.ts';
 import { goesOnClosed, isDischarging, startsAtLogin, Wakefulness } from './app/system/always-on.ts';
 import { hasInvite, readCommandLine, type CommandLine } from './app/command-line.ts';
 import { endOnBugs } from './app/diagnostics/crash.ts';
 import { prefillFrom, takeFirstStep } from './app/startup-action.ts';
 import { answerCommands } from './cli/control-socket.ts';
-import { NewerFile, openGroups, type Groups } from './peer/groups/settings-store.ts';
+import { NewerFile, openSettingsStore, type SettingsStore } from './peer/groups/settings-store.ts';
 import { askWhere } from './app/files/export-dialog.ts';
 import { createComputer } from './app/system-requests.ts';
 import { keepDumps } from './app/diagnostics/crash-dumps.ts';
@@ -51,12 +51,12 @@ import {
   registerPageScheme,
   servePage,
 } from './app/security/hardening.ts';
-import { Home } from './peer/groups/group-manager.ts';
-import { Viewer } from './peer/groups/window/window-session.ts';
+import { GroupManager } from './peer/groups/group-manager.ts';
+import { WindowSession } from './peer/groups/window/window-session.ts';
 import { delaySleep } from './app/system/sleep-inhibitor.ts';
 import { leaveForSleep } from './app/system/sleep.ts';
 import { Sights } from './app/inspector/inspector-windows.ts';
-import { Sleeper } from './peer/groups/suspendable-peer.ts';
+import { SuspendablePeer } from './peer/groups/suspendable-peer.ts';
 import { checkSpelling } from './app/window/spell-check.ts';
 import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
 import { TrayIcon } from './app/system/tray.ts';
@@ -67,7 +67,7 @@ import { isInviteLink } from '../shared/invites/link.ts';
 import type { PageEvent, PageLook, Settings } from '../shared/ipc/contract.ts';
 import { speak, t } from '../shared/i18n/texts.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
-import { GIGABYTE, Room } from './peer/files/disk-quota.ts';
+import { GIGABYTE, DiskQuota } from './peer/files/disk-quota.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import { SharedTimer } from './peer/network/shared-timer.ts';
 import { createLogger, type Logger } from './platform/logger.ts';
@@ -112,7 +112,7 @@ start(line);
 /** Takes the data folder, or hands over to the app that has it. */
 function start(line: CommandLine): void {
   const root = line.data === null ? dataFolder(app.getPath('userData')) : resolve(line.data);
-  let groups: Groups;
+  let groups: SettingsStore;
   try {
     makePrivateFolder(root);
     app.setPath('userData', root);
@@ -125,7 +125,7 @@ function start(line: CommandLine): void {
     }
     ({ log, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
     keepDumps(dirname(logFile));
-    groups = openGroups(root, log);
+    groups = openSettingsStore(root, log);
   } catch (error) {
     const { makeWritable, newer, title, update } = t.failures.data;
     const [reason, remedy] =
@@ -150,7 +150,7 @@ function start(line: CommandLine): void {
 /** Opens peers with what the command line sets for all of them. */
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
-  around: { readonly nearby: Neighbours; readonly room: Room },
+  around: { readonly nearby: Neighbours; readonly room: DiskQuota },
 ): typeof openPeer {
   const asked = {
     ...(bootstrap.length > 0 && { bootstrap }),
@@ -161,7 +161,7 @@ function openerFor(
 }
 
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, groups: Groups): void {
+function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = groups.settings().theme;
   speak(groups.settings().language, app.getLocale(), systemRegion());
@@ -237,7 +237,7 @@ interface HomeWindow {
 }
 
 /** Opens the groups of this user, and finds others in the same network. */
-function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
+function openHome(line: CommandLine, groups: SettingsStore, window: HomeWindow) {
   if (groups.groups().length > 0) prepareThread();
   const views = new Views(log);
   const notifications = new Notifications((group, message) => {
@@ -245,7 +245,7 @@ function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
     if (message === null) viewer.select(group);
     else void viewer.showMessage(group, message);
   }, log);
-  const announcer = new Announcer({
+  const announcer = new Notifier({
     settings: () => groups.settings(),
     isFocused: window.isFocused,
     isSelected: (group) => viewer.selected === group,
@@ -261,13 +261,13 @@ function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
     invited: (link, name) => void viewer.enterNearby(link, name),
     changed: () => home.changed(),
   });
-  const room = new Room(() => groups.settings().fileRoom * GIGABYTE);
-  const sleeper = new Sleeper(openerFor(line, { nearby: neighbours, room }));
+  const room = new DiskQuota(() => groups.settings().fileRoom * GIGABYTE);
+  const sleeper = new SuspendablePeer(openerFor(line, { nearby: neighbours, room }));
   const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   const { openNode } = sleeper;
-  const home = new Home({ openNode, views, groups, log, announcer, site, forgetInvite });
+  const home = new GroupManager({ openNode, views, groups, log, announcer, site, forgetInvite });
   const updates = openUpdates(() => home.changed());
-  const viewer = new Viewer({
+  const viewer = new WindowSession({
     ...{ home, groups, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),
@@ -278,7 +278,7 @@ function openHome(line: CommandLine, groups: Groups, window: HomeWindow) {
   neighbours.renew();
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = takeFirstStep({ home, viewer, groups, readClipboard }, line);
-  viewer.wait(within(firstStep, patienceMs));
+  viewer.wait(withTimeout(firstStep, patienceMs));
   return { home, neighbours, notifications, rest, room, updates, viewer, views };
 }
 
@@ -317,7 +317,7 @@ function showProgress(window: BrowserWindow, share: number | null): void {
 }
 
 /** Windows that show the protocol at work. */
-function sightsOf(home: Home, root: string, { lab }: CommandLine): Sights {
+function sightsOf(home: GroupManager, root: string, { lab }: CommandLine): Sights {
   const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
   const labFolder = join(root, 'lab');
   const icon = developmentIcon();
@@ -345,7 +345,7 @@ function guardPage({ spelling }: Settings, findFile: FindFile): void {
 }
 
 /** The icon in the tray, as soon as the system answers that it has a place for it. */
-function openTray(groups: Groups, open: () => void): TrayIcon {
+function openTray(groups: SettingsStore, open: () => void): TrayIcon {
   const tray = new TrayIcon({
     pictures: join(dirname(dist), 'build'),
     isWanted: () => goesOnClosed(groups.settings()),
@@ -357,7 +357,7 @@ function openTray(groups: Groups, open: () => void): TrayIcon {
 }
 
 /** Keeps the computer awake, if somebody wants the app to be always on. */
-function keepAwake(groups: Groups): Wakefulness {
+function keepAwake(groups: SettingsStore): Wakefulness {
   const wakefulness = new Wakefulness({
     blocker: powerSaveBlocker,
     isWanted: () => groups.settings().alwaysOn === true,

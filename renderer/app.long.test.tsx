@@ -3,7 +3,7 @@ import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-libra
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TEXT_BYTES_MAX } from '../shared/model.ts';
-import type { Said } from '../shared/record/payload.ts';
+import type { Payload } from '../shared/record/payload.ts';
 import { err, ok } from '../shared/result.ts';
 import { t } from '../shared/i18n/texts.ts';
 import { dayOf } from './text/dates.ts';
@@ -332,7 +332,7 @@ describe('the conversation', () => {
 
   test('without a quorum a line says who has joined, above their first message', async () => {
     const admits = (id: number) =>
-      waitingMessage('', { said: { kind: 'admission', who: keyOf(id) } as Said });
+      waitingMessage('', { said: { kind: 'admission', who: keyOf(id) } as Payload });
     const waiting = [
       admits(2),
       waitingMessage('Hello', { author: keyOf(2) }),

@@ -4,7 +4,7 @@
  * The protocol core has its own richer types (protocol/types.ts); this file is what leaves the node.
  */
 import type { Features } from './features.ts';
-import type { Said } from './record/payload.ts';
+import type { Payload } from './record/payload.ts';
 import type { Result } from './result.ts';
 
 /** A peer's number in its group, 1 … 2^31-1. A higher id has priority in elections. */
@@ -121,7 +121,7 @@ export interface WaitingMessage {
   readonly author: PersonKey;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
-  readonly said: Said;
+  readonly said: Payload;
   /** Place given by a provisional leader, from 1; null while it has none. */
   readonly n: number | null;
   /** The topic that it was written in; the app adds it for its window. */

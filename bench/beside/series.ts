@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
-import { within } from '../../main/peer/with-timeout.ts';
+import { withTimeout } from '../../main/peer/with-timeout.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
 import { spreadOf, textOf } from '../measure.ts';
 import type { Contender, Send, Trio } from './contender.ts';
@@ -48,7 +48,7 @@ export async function compareWith(
       const trio = await start();
       const measured = measure(trio, messages).then((figures) => turns.push(figures));
       try {
-        await within(measured, TURN_MS);
+        await withTimeout(measured, TURN_MS);
       } finally {
         await trio.close();
       }

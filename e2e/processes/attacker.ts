@@ -291,8 +291,8 @@ export function identityOf(folder: string): Identity {
   const db = openLog(folder);
   const stored = db.load({ entries: 1, bytes: 1 });
   db.close();
-  if (!stored.ok || stored.value.facts === null) throw new Error(folder);
-  return identityWith(stored.value.facts.privateKey);
+  if (!stored.ok || stored.value.metadata === null) throw new Error(folder);
+  return identityWith(stored.value.metadata.privateKey);
 }
 
 /** The message with this text in the log of a peer that is down. */

@@ -101,7 +101,7 @@ test('a later app says what it can read, which tells people with an older app no
     const record = await older.until('the record', () => older.final.find(isRecord));
     expect(record).toMatchObject({ kind: 'message', text: null });
     await says(older, 'hello');
-    await later.speech.sendMessage('good morning');
+    await later.messages.sendMessage('good morning');
     await older.until('the answer', () => older.texts().includes('good morning'));
     expect(older.texts()).toEqual(['hello', 'good morning']);
     // Without a quorum the older app would show a line for it.

@@ -7,7 +7,7 @@ import { FrameDecoder } from '../../main/peer/network/connection/frame-codec.ts'
 import { FRAME, knockFrame } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import type { RefusalCode } from '../../main/peer/network/connections.ts';
-import { createTlsCarrier } from '../../main/platform/network/tls-transport.ts';
+import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { PeerProcess } from './peer-process.ts';
 import { plain, trial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';
@@ -37,7 +37,7 @@ test('who takes the address of a member who is away, and once had a link, does n
     const { port } = await away.event('ready');
     await away.kill();
     const calls: number[][] = [];
-    const carrier = createTlsCarrier();
+    const carrier = createTlsTransport();
     const accepted = ({ binding, stream }: Channel): void => {
       const decoder = new FrameDecoder(FRAME_BYTES_MAX);
       const kinds: number[] = [];

@@ -5,8 +5,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { Gate } from '../../main/peer/network/connection-limiter.ts';
-import { createTlsCarrier } from '../../main/platform/network/tls-transport.ts';
+import { ConnectionLimiter } from '../../main/peer/network/connection-limiter.ts';
+import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { loopback, type Wiring } from './wiring.ts';
 
 /** What becomes of a piece that was heard; by default it passes as it is. */
@@ -67,8 +67,8 @@ export class Impostor {
   /** What was said in the clear. */
   readonly words: Buffer[] = [];
   target = 0;
-  readonly #carrier = createTlsCarrier();
-  readonly #gate = new Gate(() => performance.now());
+  readonly #carrier = createTlsTransport();
+  readonly #gate = new ConnectionLimiter(() => performance.now());
   #port = 0;
 
   static async open(): Promise<Impostor> {

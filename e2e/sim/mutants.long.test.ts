@@ -1,7 +1,7 @@
 /** The scripts of the protocol can fail: on a core that was broken on purpose its script does. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { variants } from '../../shared/sim/mutants/index.ts';
+import { mutants } from '../../shared/sim/mutants/index.ts';
 import { applyEdits, scriptFailure } from './mutants.ts';
 
 const protocol = new URL('../../shared/protocol/', import.meta.url);
@@ -11,7 +11,7 @@ test('without an edit a script does not fail', async () => {
 });
 
 describe('every variant', () => {
-  test.each(variants)('$name still has the place that it breaks', ({ edits }) => {
+  test.each(mutants)('$name still has the place that it breaks', ({ edits }) => {
     for (const file of new Set(edits.map((edit) => edit.file))) {
       const source = readFileSync(new URL(file, protocol), 'utf8');
       expect(applyEdits(file, source, edits)).not.toBe(source);
@@ -19,10 +19,10 @@ describe('every variant', () => {
   });
 
   test('has a name of its own', () => {
-    expect(new Set(variants.map(({ name }) => name)).size).toBe(variants.length);
+    expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
   });
 
-  const scripted = variants.flatMap(({ name, edits, script }) =>
+  const scripted = mutants.flatMap(({ name, edits, script }) =>
     script === null ? [] : [{ name, edits, script }],
   );
   test.each(scripted)('$name makes its script fail', async ({ edits, script }) => {
@@ -33,7 +33,7 @@ describe('every variant', () => {
 test('every rule of the specification is taken out by some variant', () => {
   const specification = readFileSync(new URL('README.md', protocol), 'utf8');
   const rules = [...specification.matchAll(/^\| ([SVE]\d{1,2}) \|/gm)].map(([, tag]) => tag);
-  const broken = variants.flatMap(({ breaks }) => breaks.match(/\b[SVE]\d{1,2}\b/g) ?? []);
+  const broken = mutants.flatMap(({ breaks }) => breaks.match(/\b[SVE]\d{1,2}\b/g) ?? []);
   expect(rules.length).toBeGreaterThan(20);
   expect(rules.filter((tag) => !broken.includes(tag ?? ''))).toEqual([]);
 });

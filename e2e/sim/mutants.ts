@@ -10,7 +10,7 @@ import { rerender } from '../../shared/protocol/testing/script.ts';
 import type { CoreUnderTest } from '../../shared/sim/core-under-test.ts';
 import { type SimOptions, drawOptions, withLiar } from '../../shared/sim/options.ts';
 import type { Outcome } from '../../shared/sim/simulator.ts';
-import type { Edit, Variant } from '../../shared/sim/mutants/index.ts';
+import type { Edit, Mutant } from '../../shared/sim/mutants/index.ts';
 
 const protocol = fileURLToPath(new URL('../../shared/protocol', import.meta.url));
 
@@ -106,14 +106,14 @@ export interface Caught {
   readonly failure: NonNullable<Outcome['failure']>;
 }
 
-function optionsOf({ weights, amnesia = false, liars }: Variant, seed: number): SimOptions {
+function optionsOf({ weights, amnesia = false, liars }: Mutant, seed: number): SimOptions {
   const drawn = drawOptions(seed, 1_000);
   const options = { ...drawn, amnesia, weights: { ...drawn.weights, ...weights } };
   return liars === true ? withLiar(options) : options;
 }
 
 /** Runs schedules of a variant until one fails; null if none of `max` does. */
-export async function hunt(variant: Variant, max: number, firstSeed = 1): Promise<Caught | null> {
+export async function hunt(variant: Mutant, max: number, firstSeed = 1): Promise<Caught | null> {
   const run = await editedRun(variant.edits);
   for (let i = 0; i < max; i++) {
     const seed = firstSeed + i;

@@ -3,10 +3,10 @@
  * --variants` prints how many it took.
  */
 import { expect, test } from 'vitest';
-import { variants } from '../../shared/sim/mutants/index.ts';
+import { mutants } from '../../shared/sim/mutants/index.ts';
 import { hunt } from './mutants.ts';
 
-const hunted = variants.flatMap((each) =>
+const hunted = mutants.flatMap((each) =>
   each.within === null ? [] : [[each.name, each.within, each] as const],
 );
 

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { mayStop } from '../../main/peer/node/runtime/refusals.ts';
+import { isTrustedToRefuse } from '../../main/peer/node/runtime/refusals.ts';
 import { foundGroup } from '../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
 import type { Fact } from '../../shared/trace/events.ts';
@@ -20,7 +20,7 @@ import {
   withLiar,
 } from '../../shared/sim/options.ts';
 import { type RunSettings, type Outcome, runSchedule } from '../../shared/sim/simulator.ts';
-import { variants } from '../../shared/sim/mutants/index.ts';
+import { mutants } from '../../shared/sim/mutants/index.ts';
 import { recorded } from '../../shared/sim/workload.ts';
 import { buildIfStale } from '../../scripts/build.mjs';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from '../../scripts/lib/options.mjs';
@@ -52,7 +52,7 @@ const USAGE = `npm run sim -- [options]
 const core: CoreUnderTest = {
   create: (start) => new Replica(start),
   found: foundGroup,
-  mayStop,
+  mayStop: isTrustedToRefuse,
 };
 
 /** A run as a file: enough to repeat it without its seed. */
@@ -233,7 +233,7 @@ function sumUp(first: number, { startedAt, coverage, done, events, failed }: Tal
 async function runVariants(): Promise<number> {
   let hunted = 0;
   let missed = 0;
-  for (const variant of variants) {
+  for (const variant of mutants) {
     const { name, script, within } = variant;
     if (within === null) {
       console.log(`${name.padEnd(42)} by its script alone: ${script}`);

@@ -25,10 +25,14 @@ import type { News } from '../peer/groups/notifier.ts';
 import { readCommandLine } from './command-line.ts';
 import { takeFirstStep } from './startup-action.ts';
 import { setAside } from '../peer/groups/group-folders.ts';
-import { openGroups, type GroupRecord, type Groups } from '../peer/groups/settings-store.ts';
-import type { Home } from '../peer/groups/group-manager.ts';
+import {
+  openSettingsStore,
+  type GroupRecord,
+  type SettingsStore,
+} from '../peer/groups/settings-store.ts';
+import type { GroupManager } from '../peer/groups/group-manager.ts';
 import { atHome, lookAt } from '../peer/groups/testing/group-fixture.ts';
-import type { Viewer } from '../peer/groups/window/window-session.ts';
+import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
 import { encodeFiling } from '../../shared/record/topic.ts';
 
@@ -52,7 +56,7 @@ const record: GroupRecord = {
 };
 
 let root: string;
-let groups: Groups;
+let groups: SettingsStore;
 let sent: PageEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
@@ -63,12 +67,12 @@ let news: News[];
 let corrections: Correction[];
 /** What the groups are called that have let this user in. */
 let entered: string[];
-let home: Home;
-let viewer: Viewer;
+let home: GroupManager;
+let viewer: WindowSession;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
-  groups = openGroups(root, log);
+  groups = openSettingsStore(root, log);
   sent = [];
   forgotten = [];
   news = [];
@@ -517,7 +521,7 @@ describe('joining', () => {
   /** The app ends, and starts again. */
   async function restart(): Promise<void> {
     await home.leave();
-    groups = openGroups(root, log);
+    groups = openSettingsStore(root, log);
     begin();
     await showFirst();
   }
@@ -532,7 +536,7 @@ describe('joining', () => {
     expect(node.options).toMatchObject({ host, name, port: 0, seeds: [form.seed], code: 'K7QF' });
     node.tell(ready);
     await untilShown({ kind: 'open' });
-    expect(openGroups(root, log).joins()).toEqual([]);
+    expect(openSettingsStore(root, log).joins()).toEqual([]);
     await restart();
     expect(viewer.view().groups).toHaveLength(1);
   });
@@ -858,12 +862,12 @@ describe('an open group', () => {
     const sending = viewer.sendMessage({ group: ref, text: 'hello', re: null });
     viewer.saveDraft({ group: ref, text: '' });
     groups.flush();
-    expect(openGroups(root, log).draft(ref)).toBe('hello');
+    expect(openSettingsStore(root, log).draft(ref)).toBe('hello');
     expect((await viewer.getSnapshot({ group: ref }))?.draft).toBe('');
     settle(ok('01900000-0000-7000-8000-000000000009'));
     await sending;
     groups.flush();
-    expect(openGroups(root, log).draft(ref)).toBe('');
+    expect(openSettingsStore(root, log).draft(ref)).toBe('');
   });
 
   test('a fatal error ends it in the words of the node, once', async () => {

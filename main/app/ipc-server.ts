@@ -23,12 +23,12 @@ import {
   VIEWER_REQUESTS,
 } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import type { Participant } from '../peer/groups/user-commands.ts';
+import type { UserCommands } from '../peer/groups/user-commands.ts';
 import type { Logger } from '../platform/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 
 /** A group; while it is open, its participant answers, too. */
-type AnsweringGroup = GroupAnswers & { readonly participant: Participant | null };
+type AnsweringGroup = GroupAnswers & { readonly participant: UserCommands | null };
 
 /** The objects that answer the page. Requests about a group go to that group. */
 export interface Answerers {
@@ -73,7 +73,7 @@ function answer(name: RequestName, args: object, by: Answerers): unknown {
   const { participant } = group;
   if (participant === null) return REQUESTS[name].unanswered(t.errors.notOpen);
   if (isIn(SPEECH_REQUESTS, name)) {
-    return participant.ask(({ speech }) => Reflect.apply(speech[name], speech, [others]));
+    return participant.ask(({ messages: speech }) => Reflect.apply(speech[name], speech, [others]));
   }
   if (isIn(LIST_REQUESTS, name)) {
     return participant.ask(({ lists }) => Reflect.apply(lists[name], lists, [others]));
@@ -82,7 +82,9 @@ function answer(name: RequestName, args: object, by: Answerers): unknown {
     return participant.ask(({ topics }) => Reflect.apply(topics[name], topics, [others]));
   }
   if (isIn(BELONGING_REQUESTS, name)) {
-    return participant.ask(({ belonging }) => Reflect.apply(belonging[name], belonging, [others]));
+    return participant.ask(({ membership: belonging }) =>
+      Reflect.apply(belonging[name], belonging, [others]),
+    );
   }
   if (isIn(FILE_REQUESTS, name)) {
     return Reflect.apply(participant.files[name], participant.files, [others]);

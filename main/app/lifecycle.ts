@@ -16,11 +16,11 @@ import { isInviteLink } from '../../shared/invites/link.ts';
 import { oneLine } from '../../shared/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { closingQuestion } from '../peer/groups/window/quit-warning.ts';
-import type { Groups } from '../peer/groups/settings-store.ts';
+import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { Neighbours } from '../peer/groups/discovery.ts';
-import type { Home } from '../peer/groups/group-manager.ts';
-import type { Viewer } from '../peer/groups/window/window-session.ts';
-import { within } from '../peer/with-timeout.ts';
+import type { GroupManager } from '../peer/groups/group-manager.ts';
+import type { WindowSession } from '../peer/groups/window/window-session.ts';
+import { withTimeout } from '../peer/with-timeout.ts';
 import type { Views } from '../peer/view/views.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
@@ -34,9 +34,9 @@ const handOverMs = 3_000;
 
 /** What the closing of the window needs. */
 export interface Closing {
-  readonly home: Home;
-  readonly viewer: Viewer;
-  readonly groups: Groups;
+  readonly home: GroupManager;
+  readonly viewer: WindowSession;
+  readonly groups: SettingsStore;
   readonly views: Pick<Views, 'close'>;
   readonly tray: Pick<TrayIcon, 'renew'>;
   readonly neighbours: Pick<Neighbours, 'hideAll'>;
@@ -124,7 +124,7 @@ function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): Abo
 /** Asks about messages and files that nobody else has yet, if there are any. The end of the session is no time for questions. */
 async function mayEnd(
   window: BrowserWindow,
-  home: Home,
+  home: GroupManager,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   const question = closingQuestion(home.onlyHere);
@@ -190,7 +190,7 @@ async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<vo
   await Promise.all([home.leave(), lastWords(window), explained]);
   groups.flush();
   // Electron can crash when it ends while a thread still runs.
-  await within(views.close(), lastWordsMs);
+  await withTimeout(views.close(), lastWordsMs);
   window.destroy();
   // A new version may start before this one has ended.
   app.releaseSingleInstanceLock();
@@ -212,11 +212,11 @@ async function lastWords(window: BrowserWindow): Promise<void> {
       Promise.allSettled(detail).then(() => 0);
     }`)
     .catch(() => undefined);
-  await within(answered, handOverMs);
+  await withTimeout(answered, handOverMs);
 }
 
 /** Whoever waits for a group wants to know each time that the app goes on with it. */
-async function explainStay(groups: Groups): Promise<void> {
+async function explainStay(groups: SettingsStore): Promise<void> {
   if (groups.joins().length > 0) await say(t.joining.goesOn);
   else await explain(groups, t.notifications.goesOn);
 }
@@ -225,7 +225,7 @@ async function explainStay(groups: Groups): Promise<void> {
  * Explains once what closing the window means: people who know other chats expect to be reachable all the time. It
  * counts as explained when the system has shown the notification. Not every system can show one.
  */
-async function explain(groups: Groups, words: Words): Promise<void> {
+async function explain(groups: SettingsStore, words: Words): Promise<void> {
   if (!groups.closingExplained()) await say(words, () => groups.noteClosingExplained());
 }
 
@@ -249,7 +249,7 @@ async function say(words: Words, onShown?: () => void): Promise<void> {
 }
 
 /** A second start and links of the system reach this window. */
-export function followLinks(window: BrowserWindow, viewer: Viewer): void {
+export function followLinks(window: BrowserWindow, viewer: WindowSession): void {
   app.on('second-instance', (_event, _words, _folder, data) => {
     focusWindow(window);
     const link = linkIn(data);

@@ -8,29 +8,29 @@ import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
 import { readCommandLine } from './command-line.ts';
 import { prefillFrom, takeFirstStep } from './startup-action.ts';
-import { openGroups, type Groups } from '../peer/groups/settings-store.ts';
-import type { Home } from '../peer/groups/group-manager.ts';
+import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
+import type { GroupManager } from '../peer/groups/group-manager.ts';
 import { FIRST_PORT, nextFreePort } from '../platform/network/free-port.ts';
 import { atHome } from '../peer/groups/testing/group-fixture.ts';
 import { FakeNode, ready } from '../peer/groups/testing/fake-node.ts';
-import type { Viewer } from '../peer/groups/window/window-session.ts';
+import type { WindowSession } from '../peer/groups/window/window-session.ts';
 
 const log = createLogger({ level: 'silent' });
 const link = 'lockstep://join/x';
 const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 
 let root: string;
-let groups: Groups;
+let groups: SettingsStore;
 let node: FakeNode;
-let home: Home;
-let viewer: Viewer;
+let home: GroupManager;
+let viewer: WindowSession;
 /** What is on the clipboard, and how often the app has looked. */
 let copied: string;
 let timesRead: number;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
-  groups = openGroups(root, log);
+  groups = openSettingsStore(root, log);
   node = new FakeNode();
   copied = '';
   timesRead = 0;
@@ -161,7 +161,7 @@ describe('an invitation on the clipboard', () => {
   /** The app ends, and starts again. */
   async function startAgain(): Promise<void> {
     await home.leave();
-    groups = openGroups(root, log);
+    groups = openSettingsStore(root, log);
     await start();
   }
 

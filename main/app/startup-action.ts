@@ -10,9 +10,9 @@ import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
 import { actsByItself, type CommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
-import type { Groups } from '../peer/groups/settings-store.ts';
-import type { Home } from '../peer/groups/group-manager.ts';
-import type { Viewer } from '../peer/groups/window/window-session.ts';
+import type { SettingsStore } from '../peer/groups/settings-store.ts';
+import type { GroupManager } from '../peer/groups/group-manager.ts';
+import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { accountName, type Prefill } from '../peer/groups/window/onboarding-defaults.ts';
 
 /** The values that the command line gives to the form. */
@@ -28,9 +28,9 @@ export function prefillFrom(line: CommandLine): Prefill {
 
 /** What the first step needs. */
 export interface FirstStepOptions {
-  readonly home: Home;
-  readonly viewer: Viewer;
-  readonly groups: Groups;
+  readonly home: GroupManager;
+  readonly viewer: WindowSession;
+  readonly groups: SettingsStore;
   /** The text on the clipboard. */
   readonly readClipboard: () => Promise<string>;
 }
@@ -76,7 +76,7 @@ async function copiedInvite({ readClipboard }: FirstStepOptions): Promise<Prefil
 }
 
 /** Starts or joins a group as the command line says, without the form. */
-async function enter(viewer: Viewer, line: CommandLine): Promise<Result<null, FormError>> {
+async function enter(viewer: WindowSession, line: CommandLine): Promise<Result<null, FormError>> {
   const proposal = await viewer.propose();
   // Nobody can be asked here.
   const proposed = { ...proposal, name: proposal.name || accountName() };

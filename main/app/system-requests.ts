@@ -9,20 +9,20 @@ import { type Answers, type COMPUTER_REQUESTS, REQUESTS } from '../../shared/ipc
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { exportTo } from './files/export-dialog.ts';
-import type { Room } from '../peer/files/disk-quota.ts';
+import type { DiskQuota } from '../peer/files/disk-quota.ts';
 import { createSentFiles } from './files/attachment-requests.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
-import type { Groups } from '../peer/groups/settings-store.ts';
-import type { Home } from '../peer/groups/group-manager.ts';
-import type { Viewer } from '../peer/groups/window/window-session.ts';
+import type { SettingsStore } from '../peer/groups/settings-store.ts';
+import type { GroupManager } from '../peer/groups/group-manager.ts';
+import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import type { Sights } from './inspector/inspector-windows.ts';
 
 /** The parts of the app on which requests about this computer act. */
 export interface ComputerOptions {
-  readonly home: Pick<Home, 'get'>;
-  readonly viewer: Pick<Viewer, 'showInvite'>;
-  readonly groups: Groups;
-  readonly room: Pick<Room, 'bytes' | 'isFull'>;
+  readonly home: Pick<GroupManager, 'get'>;
+  readonly viewer: Pick<WindowSession, 'showInvite'>;
+  readonly groups: SettingsStore;
+  readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly sights: Pick<Sights, 'inspect' | 'openLab'>;
   /** Applies the settings that have changed to the system. */
   readonly applySettings: (settings: Settings, before: Settings) => void;

@@ -7,14 +7,14 @@ import { fileNameOf } from '../../shared/files/names.ts';
 import { FILE_BYTES_MAX, PIECE_BYTES } from '../../shared/files/pieces.ts';
 import { probe } from '../../shared/files/probe.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
-import { markAsForeign } from '../platform/fs/quarantine.ts';
-import { piecesOf, type WholeFile } from '../peer/files/complete-file.ts';
+import { quarantine } from '../platform/fs/quarantine.ts';
+import { piecesOf, type CompleteFile } from '../peer/files/complete-file.ts';
 import { badCommand } from '../peer/node/commands/outbox.ts';
 import type { Peer } from '../peer/node/peer.ts';
-import type { Context } from '../peer/node/commands/message-commands.ts';
+import type { MessageContext } from '../peer/node/commands/message-commands.ts';
 
 /** What is said with a file. */
-interface SaidWithFile extends Context {
+interface SaidWithFile extends MessageContext {
   readonly text: string;
   /** A photo or a video keeps what tells where it was taken. */
   readonly isUnchanged?: boolean;
@@ -79,7 +79,7 @@ async function sendCopy(
   const digest = await intake.end();
   const name = fileNameOf(basename(path));
   const file = { digest, size, ...copied, name, preview: new Uint8Array(0) };
-  return peer.speech.sendFile(file, said, ref);
+  return peer.messages.sendFile(file, said, ref);
 }
 
 async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {
@@ -109,9 +109,9 @@ export async function saveFileTo(
   const file = await open(path, 'wx').catch((error: unknown) => String(error));
   if (typeof file === 'string') return file;
   try {
-    const read: WholeFile['read'] = (from, length) => peer.files.read(message, from, length);
+    const read: CompleteFile['read'] = (from, length) => peer.files.read(message, from, length);
     for await (const piece of piecesOf({ size: state.size, read })) await file.appendFile(piece);
-    await markAsForeign(path);
+    await quarantine(path);
     return null;
   } catch (error) {
     await rm(path, { force: true });

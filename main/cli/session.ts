@@ -7,7 +7,7 @@ import type { MessageId, NodeError, NodeEvent, Seq } from '../../shared/model.ts
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { CommandLine } from './options.ts';
 import type { Logger } from '../platform/logger.ts';
-import { decisionOf, type GoingOn } from '../peer/node/membership/fork.ts';
+import { forkDecisionOf, type ForkRequest } from '../peer/node/membership/fork.ts';
 import { type Leaving, openPeer, type Peer, type PeerOptions } from '../peer/node/peer.ts';
 import type { Input } from './input.ts';
 import { noteFile } from './heap-limits.ts';
@@ -59,7 +59,7 @@ export class Session {
   #exitCode = 0;
   #ending = false;
   /** How the group goes on, as soon as the peer is closed. */
-  #goingOn: GoingOn | null = null;
+  #goingOn: ForkRequest | null = null;
   /** The data were an old copy: the peer closes, and has another id when it is opened again. */
   #hasNewId = false;
   /** A group that has gone on without this peer. */
@@ -106,7 +106,7 @@ export class Session {
   }
 
   /** Opens the peer, which may first change its group; the error says why there is none. */
-  async #open(goOn?: GoingOn): Promise<NodeError | null> {
+  async #open(goOn?: ForkRequest): Promise<NodeError | null> {
     const {
       logLevel: _level,
       json: _json,
@@ -137,9 +137,9 @@ export class Session {
    * The group goes on without those who never come back; or, with `along`, this peer follows a group that has gone on
    * without it. False if there is none.
    */
-  goOn(how: GoingOn['kind']): boolean {
+  goOn(how: ForkRequest['kind']): boolean {
     if (this.#ending || this.#goingOn !== null || this.#peer === null) return true;
-    this.#goingOn = decisionOf(how, this.#offered);
+    this.#goingOn = forkDecisionOf(how, this.#offered);
     // Not a mere close: what was said is stored first.
     if (this.#goingOn !== null) void this.#peer.leave();
     return this.#goingOn !== null;

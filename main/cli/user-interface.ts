@@ -5,7 +5,7 @@
 import type { NodeError, NodeEvent } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Telling } from '../../shared/trace/events.ts';
-import type { GoingOn } from '../peer/node/membership/fork.ts';
+import type { ForkRequest } from '../peer/node/membership/fork.ts';
 import type { Leaving, Peer } from '../peer/node/peer.ts';
 
 /** Events that an interface shows; final entries come one by one through `showFinal`. */
@@ -38,5 +38,5 @@ export interface SessionActions {
   /**
    * The group goes on without those who never come back; or this peer comes along with one that has. False if none has.
    */
-  readonly goOn: (how: GoingOn['kind']) => boolean;
+  readonly goOn: (how: ForkRequest['kind']) => boolean;
 }

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { patiently } from '../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from '../platform/fs/retry-busy.ts';
 
 /** Throws what the system says, or what the pieces throw. */
 export async function saveAs(
@@ -18,7 +18,7 @@ export async function saveAs(
     for await (const piece of pieces) await file.appendFile(piece);
     await file.sync();
     await file.close();
-    await patiently(() => rename(draft, path));
+    await retryWhileBusy(() => rename(draft, path));
   } catch (error) {
     await file.close();
     await rm(draft, { force: true });

@@ -13,7 +13,7 @@ import {
 } from '../../shared/model.ts';
 import { namesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { GroupState } from '../../shared/record/group-state.ts';
+import { GroupProfile } from '../../shared/record/group-state.ts';
 import { isAct } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { Topics } from '../../shared/record/topics.ts';
@@ -84,7 +84,7 @@ export async function sourceOfLog({
 
 /** Who is in a group, and what everybody is called, by the final entries. */
 class People {
-  readonly #state: GroupState;
+  readonly #state: GroupProfile;
   readonly #roster: Roster;
   readonly #topics: Topics;
   readonly #members = new Map<string, MemberView>();
@@ -92,7 +92,7 @@ class People {
   constructor({ origin, roots }: Group) {
     const signatures = new Signatures(origin);
     const isProven = (message: Message): boolean => signatures.isProven(message);
-    this.#state = new GroupState(isProven);
+    this.#state = new GroupProfile(isProven);
     this.#topics = new Topics(isProven);
     const checks = { isProven, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, branchesOf(roots));

@@ -9,7 +9,7 @@ import { type LabAct, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
 import type { Fact, Judgement, Telling } from '../../shared/trace/events.ts';
 import { LineCutter } from '../cli/line-splitter.ts';
-import { commonNow } from '../peer/clock.ts';
+import { monotonicNow } from '../peer/clock.ts';
 import { type FinalWord, Judge, type Teller, type Word } from './checker.ts';
 import { LabNetwork } from './network.ts';
 import { type Command, Scenarios } from './scenarios.ts';
@@ -120,7 +120,7 @@ export class Lab {
     // The last lab may have ended with a crash of the app.
     await this.#deleteAll();
     this.#network = await LabNetwork.open(LAB_IDS);
-    this.#tell({ at: commonNow(), kind: 'judged', ...this.#judged });
+    this.#tell({ at: monotonicNow(), kind: 'judged', ...this.#judged });
     const [first = 1, ...others] = LAB_IDS.slice(0, FOUNDERS);
     this.#members.add(first);
     await this.#startPeer(first, ['--port', '0']);
@@ -187,17 +187,17 @@ export class Lab {
         if (running.isKilled || !signal(running.process, 'SIGKILL')) break;
         // At once: on a busy computer the others hear of it before this program does.
         running.isKilled = true;
-        this.#tell({ at: commonNow(), peer, kind: 'ends', how: 'crashed' });
+        this.#tell({ at: monotonicNow(), peer, kind: 'ends', how: 'crashed' });
         break;
       case 'pause':
         if (running.isPaused || !signal(running.process, 'SIGSTOP')) break;
         running.isPaused = true;
-        this.#tell({ at: commonNow(), peer, kind: 'freezes' });
+        this.#tell({ at: monotonicNow(), peer, kind: 'freezes' });
         break;
       case 'resume':
         if (!running.isPaused) break;
         running.isPaused = false;
-        this.#tell({ at: commonNow(), peer, kind: 'thaws' });
+        this.#tell({ at: monotonicNow(), peer, kind: 'thaws' });
         signal(running.process, 'SIGCONT');
         break;
       default:
@@ -260,7 +260,7 @@ export class Lab {
     this.#running.delete(id);
     this.#scenarios.gone(id);
     if (this.#isEnding) return;
-    if (!isTold) this.#tell({ at: commonNow(), peer: id, kind: 'ends', how: 'crashed' });
+    if (!isTold) this.#tell({ at: monotonicNow(), peer: id, kind: 'ends', how: 'crashed' });
     void this.#network?.down(id);
   }
 
@@ -334,7 +334,7 @@ export class Lab {
     const judged = { final, open, broken: this.#judged.broken ?? faults[0] ?? null };
     if (JSON.stringify(judged) !== JSON.stringify(this.#judged)) {
       this.#judged = judged;
-      this.#tell({ at: commonNow(), kind: 'judged', ...judged });
+      this.#tell({ at: monotonicNow(), kind: 'judged', ...judged });
     }
     this.#fillGap();
   }
@@ -363,7 +363,7 @@ export class Lab {
     if (how === 'whole') this.#treated.delete(`${from} ${to}`);
     else this.#treated.set(`${from} ${to}`, act);
     this.#network?.treat(from, to, how);
-    this.#tell({ at: commonNow(), kind: 'treats', from, to, how });
+    this.#tell({ at: monotonicNow(), kind: 'treats', from, to, how });
   }
 
   #split(beyond: ReadonlySet<PeerId>): void {
@@ -372,7 +372,7 @@ export class Lab {
     const ids = [...this.#members].toSorted((a, b) => a - b);
     const sides = [ids.filter((id) => !beyond.has(id)), ids.filter((id) => beyond.has(id))];
     this.#tell({
-      at: commonNow(),
+      at: monotonicNow(),
       kind: 'splits',
       sides: sides.filter(({ length }) => length > 0),
     });

@@ -7,7 +7,7 @@
  * Milliseconds since 1970 that never go back while a process runs. By them peers on one computer can be compared. Peers
  * everywhere begin a second at about the same moment, so the heartbeats of quiet groups meet, and wake a computer once.
  */
-export function commonNow(): number {
+export function monotonicNow(): number {
   return performance.timeOrigin + performance.now();
 }
 
@@ -39,7 +39,7 @@ export class Alarm {
         this.#timer = null;
         this.#ring();
       },
-      Math.max(0, Math.ceil(at - commonNow())),
+      Math.max(0, Math.ceil(at - monotonicNow())),
     );
   }
 

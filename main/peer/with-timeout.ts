@@ -1,7 +1,7 @@
 /** Waiting with an end: for what others have to do, and may never do. */
 
 /** Waits for `work`, but no longer than `ms`; a failure of it is the caller's bug and passes on. */
-export async function within(work: Promise<unknown>, ms: number): Promise<void> {
+export async function withTimeout(work: Promise<unknown>, ms: number): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<void>((resolve) => {
     timer = setTimeout(resolve, ms);

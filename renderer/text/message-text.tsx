@@ -15,7 +15,7 @@ import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode, TextTag } from '../../shared/markup/text-node.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { Code } from './code.tsx';
-import { whenNeeded } from '../../shared/lazy.ts';
+import { lazy } from '../../shared/lazy.ts';
 
 /** A text with more than this is folded: about half a window. Length in UTF-16 units. */
 const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;
@@ -27,7 +27,7 @@ const LEFT = { length: 1_000, lines: 12 } as const;
 const CUT_WORD = /\s\S{0,40}$/;
 
 /** A few emoji and nothing else: they are shown large. Written as text, because the flag is newer than our target. */
-const fewEmoji = whenNeeded(() => new RegExp('^(?:\\p{RGI_Emoji}\\s*){1,5}$', 'v'));
+const fewEmoji = lazy(() => new RegExp('^(?:\\p{RGI_Emoji}\\s*){1,5}$', 'v'));
 
 /** That pattern lists thousands of emoji and takes long to make. Most texts show at once that they don't need it. */
 function isFewEmoji(text: string): boolean {

@@ -1,6 +1,6 @@
 /** What the catalogues build their sentences with: plurals, lists and numbers in the manner of a language. Pure. */
 import { inRegion } from './region.ts';
-import { whenNeeded } from '../lazy.ts';
+import { lazy } from '../lazy.ts';
 
 /** Units of a file's size, the largest first. */
 const UNITS = [
@@ -15,10 +15,10 @@ type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: st
 
 /** The first number costs 20 ms, which a start should not wait for. So each tool is made when it is first needed. */
 export function grammarOf(locale: string) {
-  const rules = whenNeeded(() => new Intl.PluralRules(locale));
-  const ands = whenNeeded(() => new Intl.ListFormat(locale, { type: 'conjunction' }));
-  const ors = whenNeeded(() => new Intl.ListFormat(locale, { type: 'disjunction' }));
-  const orders = whenNeeded(() => new Intl.Collator(locale, { numeric: true }));
+  const rules = lazy(() => new Intl.PluralRules(locale));
+  const ands = lazy(() => new Intl.ListFormat(locale, { type: 'conjunction' }));
+  const ors = lazy(() => new Intl.ListFormat(locale, { type: 'disjunction' }));
+  const orders = lazy(() => new Intl.Collator(locale, { numeric: true }));
   /** 12,400 */
   const count = (value: number): string => numbersIn(inRegion(locale)).format(value);
   return {

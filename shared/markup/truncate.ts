@@ -3,9 +3,9 @@
  * a flag or a family is there as a whole or not at all. Pure.
  */
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { whenNeeded } from '../lazy.ts';
+import { lazy } from '../lazy.ts';
 
-const segmenter = whenNeeded(() => new Intl.Segmenter());
+const segmenter = lazy(() => new Intl.Segmenter());
 
 /** The letters of a text as a reader sees them. */
 export function lettersOf(text: string): Intl.Segments {

@@ -225,7 +225,7 @@ export function describeRole({ role }: Pick<Inspection, 'role'>): string {
  * what waits (`2:m1` has provisional place 2), and the lists in effect (two while a change is not final).
  */
 export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId): string {
-  const { promised, last, mark, lists } = inspection;
+  const { promised, last, commitIndex: mark, lists } = inspection;
   const newest = lists.at(-1);
   const inEffect = newest !== undefined && newest.seq <= mark ? [newest] : lists.slice(-2);
   const above =

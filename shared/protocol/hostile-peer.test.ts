@@ -115,12 +115,12 @@ test('a leader makes nothing final because somebody says that it is', () => {
   stage.cut(3, 2);
   stage.send(3, 'a', 4);
   stage.run(5);
-  const { last, mark, entryAt } = stage.replica(3).inspect();
+  const { last, commitIndex: mark, entryAt } = stage.replica(3).inspect();
   expect(last.seq).toBe(mark + 1);
   const markHash = (entryAt(last.seq) as Entry).hash;
   const message = heartbeatOf({ leader: 3, epoch: last.epoch, last, mark: last.seq, markHash });
   stage.input(stage.host(3), { kind: 'message', from: 2, message });
-  expect(stage.replica(3).inspect().mark).toBe(mark);
+  expect(stage.replica(3).inspect().commitIndex).toBe(mark);
 });
 
 /** Somebody with an old invite is linked with these peers. */

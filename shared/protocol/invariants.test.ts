@@ -31,7 +31,7 @@ function inspection(
     durablePromised: last.epoch,
     leading: null,
     last,
-    mark: 2,
+    commitIndex: 2,
     entryAt: (seq) => entries[seq - 1],
     tailFrom: 1,
     pending: pending.map(({ id }) => id),
@@ -86,7 +86,7 @@ const open = [3, 4].map((seq) => ({ seq, voters: [memberOf(1)] }));
 test.each<[string, Inspection]>([
   ['I1', inspection(log, [], { promised: epoch(0, 9), durablePromised: EPOCH_ZERO })],
   ['I2', inspection(log, [], { durablePromised: epoch(7, 1) })],
-  ['I3', inspection(log, [], { mark: 5 })],
+  ['I3', inspection(log, [], { commitIndex: 5 })],
   ['I5', inspection(behind(['leader'], epoch(0, 9)), [], { promised: epoch(9, 9) })],
   ['I5', inspection(log.toSpliced(2, 1))],
   ['I6', inspection(log, [], following(5))],
@@ -107,7 +107,7 @@ test.each<[string, Inspection]>([
 
 test.each<[string, Partial<Inspection>]>([
   ['I2', { promised: epoch(1, 1), durablePromised: epoch(1, 1) }],
-  ['I3', { mark: 1 }],
+  ['I3', { commitIndex: 1 }],
 ])('%s is noticed across a step', (name, after) => {
   const high = { promised: epoch(2, 1), durablePromised: epoch(2, 1) };
   const before = snapshotOf(inspection(log, [], high));

@@ -25,7 +25,7 @@ export interface Snapshot {
 
 /** What {@link checkDelta} needs later. */
 export function snapshotOf(replica: Inspection): Snapshot {
-  const { promised, durablePromised, mark } = replica;
+  const { promised, durablePromised, commitIndex: mark } = replica;
   return { promised, durablePromised, mark, final: replica.entryAt(mark) };
 }
 
@@ -36,7 +36,7 @@ export function checkState(replica: Inspection, chainHash: ChainHash): string | 
 
 /** The first invariant that the step from `before` to `after` of one process broke; null when none. */
 export function checkDelta(before: Snapshot, after: Inspection): string | null {
-  const { promised, durablePromised, mark } = after;
+  const { promised, durablePromised, commitIndex: mark } = after;
   if (compareEpochs(promised, before.promised) < 0) {
     return `I2: the promise fell from ${describeEpoch(before.promised)} to ${describeEpoch(promised)}`;
   }
@@ -52,7 +52,13 @@ export function checkDelta(before: Snapshot, after: Inspection): string | null {
   return null;
 }
 
-function checkPlaces({ promised, durablePromised, last, mark, role }: Inspection): string | null {
+function checkPlaces({
+  promised,
+  durablePromised,
+  last,
+  commitIndex: mark,
+  role,
+}: Inspection): string | null {
   if (compareEpochs(promised, last.epoch) < 0) {
     return `I1: promised ${describeEpoch(promised)}, but the log ends at ${describePosition(last)}`;
   }
@@ -71,7 +77,7 @@ function checkPlaces({ promised, durablePromised, last, mark, role }: Inspection
   return leaderSeq > last.seq ? `I15: the leader entry ${leaderSeq} is missing` : null;
 }
 
-function checkLists({ lists, role, mark }: Inspection): string | null {
+function checkLists({ lists, role, commitIndex: mark }: Inspection): string | null {
   for (const { seq, voters } of lists) {
     if (voters.length === 0) return `I14: the list at ${seq} is empty`;
     for (let i = 1; i < voters.length; i++) {

@@ -12,7 +12,7 @@ import type { State } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
 
 /** What is collected for the host until it takes it. */
-export interface Outbox {
+export interface OutputBuffer {
   ops: WriteOp[];
   urgent: boolean;
   sends: { to: PeerId; message: ProtocolMessage }[];
@@ -51,7 +51,7 @@ export interface Writes {
 }
 
 /** An outbox with nothing in it. */
-export function emptyOutbox(): Outbox {
+export function emptyOutput(): OutputBuffer {
   return {
     ops: [],
     urgent: false,
@@ -70,14 +70,14 @@ export function emptyOutbox(): Outbox {
 }
 
 /** The host takes what was collected since the last time. */
-export function takeOutbox(s: State): Outbox {
-  const out = s.out as Outbox;
-  (s as { out: State['out'] }).out = emptyOutbox();
+export function takeOutput(s: State): OutputBuffer {
+  const out = s.out as OutputBuffer;
+  (s as { out: State['out'] }).out = emptyOutput();
   return out;
 }
 
 /** Gives the next number to the write that the host takes now; null if there is nothing to write. */
-export function numberWrite(s: State, { ops, urgent }: Outbox): Write | null {
+export function numberWrite(s: State, { ops, urgent }: OutputBuffer): Write | null {
   if (ops.length === 0) return null;
   const writes = s.writes as Writes;
   writes.last += 1;
@@ -106,7 +106,7 @@ export function doWhatWaited(s: State, perform: (s: State, action: AfterWrite) =
 
 /** Queues a change for the disk. It is urgent unless nothing will ever wait for it. */
 export function write(s: State, op: WriteOp, urgent = true): void {
-  const out = s.out as Outbox;
+  const out = s.out as OutputBuffer;
   out.ops.push(op);
   if (urgent) out.urgent = true;
 }
@@ -119,7 +119,7 @@ export function afterWrites(s: State, action: AfterWrite): void {
 
 /** Sends at once, if a link is up. If the link breaks and swallows the frame, the protocol makes up for it. */
 export function send(s: State, to: PeerId, message: ProtocolMessage): void {
-  if (s.peers.get(to)?.linked === true) (s.out as Outbox).sends.push({ to, message });
+  if (s.peers.get(to)?.linked === true) (s.out as OutputBuffer).sends.push({ to, message });
 }
 
 /** Sends once everything queued so far is on disk. */
@@ -138,13 +138,13 @@ export function takeBackAcks(s: State, after: Seq): void {
 
 /** Sends to every peer with a link. */
 export function broadcast(s: State, message: ProtocolMessage): void {
-  const { sends } = s.out as Outbox;
+  const { sends } = s.out as OutputBuffer;
   for (const peer of s.peers.values()) if (peer.linked) sends.push({ to: peer.id, message });
 }
 
 /** Sends a message towards the leader, in one frame with others of the same batch. */
 export function sendSubmit(s: State, to: PeerId, message: Message): void {
-  const out = s.out as Outbox;
+  const out = s.out as OutputBuffer;
   const last = out.sends.at(-1);
   const open = last?.to === to && last.message.kind === 'submit' ? last.message : null;
   const { batchBytes, batchEntries } = s.config;
@@ -165,7 +165,7 @@ export function sendSubmit(s: State, to: PeerId, message: Message): void {
  * once for a link: then nothing is sent.
  */
 export function broadcastPlace(s: State, run: Run, n: number, message: Message): boolean {
-  const out = s.out as Outbox;
+  const out = s.out as OutputBuffer;
   out.tentativeBytes += message.body.length;
   if (out.tentativeBytes > s.config.windowBytes) return false;
   const { tentative } = out;
@@ -183,7 +183,7 @@ export function broadcastPlace(s: State, run: Run, n: number, message: Message):
 
 /** Asks the disk for something. The answer comes as an input with the same number. */
 export function read(s: State, question: Read): void {
-  (s.out as Outbox).reads.push(question);
+  (s.out as OutputBuffer).reads.push(question);
 }
 
 /** A fresh number for a question to a peer or to the disk. */
@@ -194,26 +194,26 @@ export function nextRequest(s: State): number {
 
 /** Closes the link to a peer. */
 export function disconnect(s: State, peer: PeerId, reason: Disconnect['reason']): void {
-  (s.out as Outbox).disconnects.push({ peer, reason });
+  (s.out as OutputBuffer).disconnects.push({ peer, reason });
 }
 
 /** Hands over entries that are final now, in order. */
 export function deliver(s: State, entries: readonly Entry[]): void {
-  const { delivered } = s.out as Outbox;
+  const { delivered } = s.out as OutputBuffer;
   for (const entry of entries) delivered.push(entry);
 }
 
 /** Tells people something. */
 export function emit(s: State, event: CoreEvent): void {
-  (s.out as Outbox).events.push(event);
+  (s.out as OutputBuffer).events.push(event);
 }
 
 /** Something that the status shows has changed. */
 export function noteStatusChange(s: State): void {
-  (s.out as Outbox).statusChanged = true;
+  (s.out as OutputBuffer).statusChanged = true;
 }
 
 /** Somebody is worth dialling who was not before, or at another address. */
 export function noteAddressChange(s: State): void {
-  (s.out as Outbox).addressesChanged = true;
+  (s.out as OutputBuffer).addressesChanged = true;
 }

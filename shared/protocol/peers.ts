@@ -6,7 +6,7 @@ import type { Allowance } from '../token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { FailureDetector } from './election/failure-detector.ts';
 import type { Heartbeat, Run } from './messages.ts';
-import type { LinkedPeer } from './ready.ts';
+import type { ConnectedPeer } from './ready.ts';
 import type { State } from './state.ts';
 import type { Epoch, PeerId, PeerKey, Seq } from './types.ts';
 
@@ -41,7 +41,7 @@ export class PeerState {
   detector: FailureDetector;
   readonly #config: ProtocolConfig;
 
-  constructor(peer: LinkedPeer, config: ProtocolConfig, now: number) {
+  constructor(peer: ConnectedPeer, config: ProtocolConfig, now: number) {
     this.id = peer.id;
     this.key = peer.key;
     this.name = peer.name;
@@ -53,7 +53,7 @@ export class PeerState {
   }
 
   /** A new link to the same id: perhaps another process, in any case nothing is known of its state. */
-  relink(peer: LinkedPeer, now: number): void {
+  relink(peer: ConnectedPeer, now: number): void {
     this.key = peer.key;
     this.name = peer.name;
     this.address = peer.address;

@@ -26,7 +26,7 @@ import type {
 } from './types.ts';
 
 /** What the handshake proved about the peer at the other end of a link. */
-export interface LinkedPeer {
+export interface ConnectedPeer {
   readonly id: PeerId;
   readonly key: PeerKey;
   readonly name: string;
@@ -42,7 +42,7 @@ export type Input =
   /** Time passed; `wall` is the wall clock in milliseconds since 1970, for `sentAt` of own entries only. */
   | { readonly kind: 'tick'; readonly wall: number }
   /** An authenticated link is up; a second one to the same peer replaces the first. */
-  | { readonly kind: 'link-up'; readonly peer: LinkedPeer }
+  | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
   /** The link is gone; `refused`: a redial was refused too, so nothing listens there any more. */
   | { readonly kind: 'link-down'; readonly peer: PeerId; readonly refused: boolean }
   /** Bytes arrived, though perhaps no whole frame: a sign of life. */
@@ -182,7 +182,7 @@ export interface Ready {
 /** What a replica starts from: exactly what its disk holds. */
 export interface DurableState {
   readonly promised: Epoch;
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
   /**
    * The end of the log: at least every entry after `mark`, and as many before it as are cheap to keep.
    * Contiguous, ascending.
@@ -226,7 +226,7 @@ export interface Inspection {
   /** Epoch that this replica leads as established leader, else null. */
   readonly leading: Epoch | null;
   readonly last: Position;
-  readonly mark: Seq;
+  readonly commitIndex: Seq;
   /** The entry at a seq of the in-memory tail. */
   readonly entryAt: (seq: Seq) => Entry | undefined;
   /** First seq of the in-memory tail. */

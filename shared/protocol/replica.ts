@@ -65,12 +65,12 @@ import {
   noteStored,
   numberWrite,
   send,
-  takeOutbox,
+  takeOutput,
 } from './output.ts';
 import type { PeerState } from './peers.ts';
 import { hearOfNumber, notePromiseStored } from './election/promise.ts';
 import { isBusy, isQuiet, noteBusy } from './election/idle.ts';
-import type { Disconnect, Input, Inspection, LinkedPeer, Ready, ReplicaStart } from './ready.ts';
+import type { Disconnect, Input, Inspection, ConnectedPeer, Ready, ReplicaStart } from './ready.ts';
 import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/sequencer.ts';
 import { nextTurn, noteRaise, raisePatience, waitForNews } from './election/candidacy.ts';
 import { State, electoratesInEffect, hearsQuorum, isConnected, isQuorumOfEach } from './state.ts';
@@ -147,7 +147,7 @@ export class Replica {
     if (s.out.statusChanged) noteBusy(s);
     flush(s);
     drainAfter(s);
-    const out = takeOutbox(s);
+    const out = takeOutput(s);
     this.#wakeAt = wakeAt(s);
     return {
       write: numberWrite(s, out),
@@ -168,7 +168,7 @@ export class Replica {
   }
 
   /** Why a peer that has proven who it is must not be linked; null lets it in. */
-  refusalOf(peer: LinkedPeer): Disconnect['reason'] | null {
+  refusalOf(peer: ConnectedPeer): Disconnect['reason'] | null {
     return refusalOf(this.#state, peer);
   }
 
@@ -207,7 +207,7 @@ export class Replica {
       durablePromised: s.durablePromised,
       leading: s.role.kind === 'leading' ? s.role.epoch : null,
       last: { epoch, seq },
-      mark: s.mark,
+      commitIndex: s.mark,
       entryAt: (at) => s.log.at(at),
       tailFrom: s.log.first,
       pending: s.pending.ids(),

@@ -14,7 +14,7 @@ import { Log } from './log.ts';
 import type { Membership } from './membership/membership.ts';
 import type { Electorate, LogView } from './messages.ts';
 import { type Ordering, allowanceForStrangers } from './replication/ordering.ts';
-import { type Outbox, type Writes, emptyOutbox } from './output.ts';
+import { type OutputBuffer, type Writes, emptyOutput } from './output.ts';
 import type { PeerState } from './peers.ts';
 import { Pending } from './replication/pending.ts';
 import { isQuorum } from './quorum.ts';
@@ -144,7 +144,7 @@ export class State {
   };
 
   // output.ts
-  readonly out: Seen<Outbox> = emptyOutbox();
+  readonly out: Seen<OutputBuffer> = emptyOutput();
   readonly writes: Seen<Writes> = { last: 0, lastUrgent: 0, stored: 0, after: [] };
   /** Number of the last question to a peer or to the disk. */
   readonly requests: number = 0;
@@ -160,7 +160,7 @@ export class State {
     this.promised = durable.promised;
     this.durablePromised = durable.promised;
     this.highestNumber = durable.promised.number;
-    this.mark = durable.mark;
+    this.mark = durable.commitIndex;
     this.log = new Log(durable);
     this.pending = new Pending(durable.pending);
     this.lastOwn = durable.lastOwn;

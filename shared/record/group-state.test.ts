@@ -4,7 +4,7 @@ import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
-import { GroupState } from './group-state.ts';
+import { GroupProfile } from './group-state.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
 import { cpuMsOf } from '../testing/cpu-time.ts';
@@ -16,7 +16,7 @@ function saying(n: number, author: number, type: number, text: string): Message 
 }
 
 test('the newest name counts, also before it is final', () => {
-  const state = new GroupState(() => true);
+  const state = new GroupProfile(() => true);
   expect([state.groupName, state.nameOf(ada)]).toEqual(['', null]);
   const [first, second] = [saying(1, 1, MEMBER_NAME, 'Ada'), saying(2, 1, MEMBER_NAME, 'Ada L.')];
   expect(state.noteWaiting(first)).toBe(true);
@@ -35,7 +35,7 @@ test('the newest name counts, also before it is final', () => {
 });
 
 test('a name counts from the list of voters that brought it, or from when it was taken; a person from the first', () => {
-  const state = new GroupState(() => true);
+  const state = new GroupProfile(() => true);
   state.noteVoters(1, [{ key: ada }]);
   expect(state.noteVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
   expect(state.noteVoters(5, [{ key: ben }])).toBe(false);
@@ -46,7 +46,7 @@ test('a name counts from the list of voters that brought it, or from when it was
 });
 
 test('people came with the same number, whether their names or the lists of voters are read first', () => {
-  const state = new GroupState(() => true);
+  const state = new GroupProfile(() => true);
   state.noteFinal(saying(7, 1, MEMBER_NAME, 'Ada'));
   state.noteVoters(1, [{ key: ada }]);
   state.noteVoters(4, [{ key: ada }, { key: ben }]);
@@ -55,13 +55,13 @@ test('people came with the same number, whether their names or the lists of vote
 });
 
 test('nobody can give somebody else a name', () => {
-  const state = new GroupState(({ author }) => author === ben);
+  const state = new GroupProfile(({ author }) => author === ben);
   expect(state.noteFinal(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
   expect(state.nameOf(ada)).toBeNull();
 });
 
 test('somebody has left for good until they say their name again', () => {
-  const state = new GroupState(() => true);
+  const state = new GroupProfile(() => true);
   state.noteFinal(saying(1, 1, DEPARTURE, ''));
   state.noteFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
   expect([...state.departed]).toEqual([ada]);
@@ -70,7 +70,7 @@ test('somebody has left for good until they say their name again', () => {
 });
 
 test('a crowd that leaves for good holds nobody up', async () => {
-  const state = new GroupState(() => true);
+  const state = new GroupProfile(() => true);
   const crowd = Array.from({ length: 10_000 }, (_, n) => saying(n + 1, n + 1, DEPARTURE, ''));
   const cpuMs = await cpuMsOf(() => crowd.map((each) => state.noteFinal(each)));
   expect(state.departed.size).toBe(10_000);
@@ -78,7 +78,7 @@ test('a crowd that leaves for good holds nobody up', async () => {
 });
 
 test('what an app can read is what its own user has said last, also before it is final', () => {
-  const state = new GroupState(({ id }) => id !== messageOf(3, 2).id);
+  const state = new GroupProfile(({ id }) => id !== messageOf(3, 2).id);
   const says = (n: number, author: number, features: number): Message & { seq: number } => {
     const body = unsigned(FEATURES, encodeFeatures(features));
     return { ...messageOf(n, author), seq: n, body };

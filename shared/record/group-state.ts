@@ -8,7 +8,7 @@ import type { Features } from '../features.ts';
 import { type MessageId, type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isAct } from './record.ts';
-import { saidIn } from './payload.ts';
+import { payloadOf } from './payload.ts';
 
 /** A name that somebody has given. */
 interface Naming {
@@ -20,7 +20,7 @@ interface Naming {
 }
 
 /** The state of one group. */
-export class GroupState {
+export class GroupProfile {
   readonly #isProven: (message: Message) => boolean;
   readonly #final = new Map<PersonKey | null, Naming>();
   /** The newest that are not final. */
@@ -108,14 +108,14 @@ export class GroupState {
   }
 
   #noteFeatures(message: Message): boolean {
-    const said = message.body[0] === FEATURES ? saidIn(message.body) : null;
+    const said = message.body[0] === FEATURES ? payloadOf(message.body) : null;
     if (said?.kind !== 'features' || !this.#isProven(message)) return false;
     this.#features.set(message.author, said.features);
     return true;
   }
 
   #noteDeparture(message: Message): boolean {
-    if (message.body[0] !== DEPARTURE || saidIn(message.body).kind !== 'departure') return false;
+    if (message.body[0] !== DEPARTURE || payloadOf(message.body).kind !== 'departure') return false;
     if (this.#departed.has(message.author) || !this.#isProven(message)) return false;
     this.#departed.add(message.author);
     return true;
@@ -128,7 +128,7 @@ export class GroupState {
 
   #namingIn(message: Message): Naming | null {
     if (!isAct(message.body)) return null;
-    const said = saidIn(message.body);
+    const said = payloadOf(message.body);
     const isNaming = said.kind === 'group-name' || said.kind === 'member-name';
     if (!isNaming || !this.#isProven(message)) return null;
     const whom = said.kind === 'group-name' ? null : personOf(message.author);

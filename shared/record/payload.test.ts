@@ -22,7 +22,7 @@ import {
   REFERRING_TEXT,
   TEXT,
 } from './record.ts';
-import { saidIn } from './payload.ts';
+import { payloadOf } from './payload.ts';
 
 const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
 const ID = '01941f29-7c00-7abc-8def-0123456789ab';
@@ -90,7 +90,7 @@ test.each([
   [record(FEATURES, encodeFeatures(2 ** 31 + 2)), { kind: 'features', features: 2 ** 31 + 2 }],
   [record(TEXT | ERASED, new Uint8Array(16)), { kind: 'erased' }],
 ])('reads what a record says (%#)', (bytes, said) => {
-  expect(saidIn(bytes)).toEqual(said);
+  expect(payloadOf(bytes)).toEqual(said);
 });
 
 test.each([
@@ -119,7 +119,7 @@ test.each([
     record(FILE, encodeFile({ file: { ...photo, size: 4 * 1024 ** 3 + 1 }, text: '' })),
   ],
 ])('tells people that they can’t read %s', (_, bytes) => {
-  expect(saidIn(bytes)).toEqual({ kind: 'unknown' });
+  expect(payloadOf(bytes)).toEqual({ kind: 'unknown' });
 });
 
 test.each([
@@ -147,5 +147,5 @@ test.each([
   ],
   ['a name that is too long', record(MEMBER_NAME, utf8('a'.repeat(65)))],
 ])('makes nothing of %s', (_, bytes) => {
-  expect(saidIn(bytes)).toEqual({ kind: 'void' });
+  expect(payloadOf(bytes)).toEqual({ kind: 'void' });
 });

@@ -89,7 +89,7 @@ import {
   type TopicAct,
 } from './topic.ts';
 
-export type Said =
+export type Payload =
   | ({
       readonly kind: 'text';
       /** The author has not signed it: somebody else may have written it in that name. */
@@ -147,8 +147,8 @@ export type IsSigned = (message: Message) => boolean;
  * What a message says. Nobody can delete, name or react in somebody else's name. A text stays in any case, but it says
  * whether its author has signed it.
  */
-export function saidBy(message: Message, isSigned: IsSigned): Said {
-  const said = saidIn(message.body);
+export function saidBy(message: Message, isSigned: IsSigned): Payload {
+  const said = payloadOf(message.body);
   if (said.kind === 'erased' || said.kind === 'unknown' || isSigned(message)) return said;
   return said.kind === 'text' ? { ...said, isUnsigned: true } : VOID;
 }
@@ -160,13 +160,13 @@ export function waitingOf(message: Message, n: number | null, isSigned: IsSigned
 }
 
 /** What the body of a message says, whoever has signed it. */
-export function saidIn(bytes: Uint8Array): Said {
+export function payloadOf(bytes: Uint8Array): Payload {
   const said = saidInRecord(bytes);
   const isRead = said.kind !== 'unknown' && said.kind !== 'erased';
   return isRead || !(isAct(bytes) || isChange(bytes)) ? said : VOID;
 }
 
-function saidInRecord(bytes: Uint8Array): Said {
+function saidInRecord(bytes: Uint8Array): Payload {
   const record = decodeRecord(bytes);
   if (record === null) return UNKNOWN;
   if (isErased(bytes)) return { kind: 'erased' };
@@ -225,7 +225,7 @@ function saidInRecord(bytes: Uint8Array): Said {
   }
 }
 
-function saidOfListOrTopic(type: number, content: Uint8Array): Said {
+function saidOfListOrTopic(type: number, content: Uint8Array): Payload {
   const asAdmin = type === ADMIN_CLOSING || type === ADMIN_MOVE;
   switch (type) {
     case PICK:
@@ -253,7 +253,7 @@ function saidOfListOrTopic(type: number, content: Uint8Array): Said {
 
 /** The topic that a record names for the author's next one; null for all records that are no filings. */
 export function filingIn(body: Uint8Array): TopicId | null {
-  const said = body[0] === FILING ? saidIn(body) : null;
+  const said = body[0] === FILING ? payloadOf(body) : null;
   return said?.kind === 'filing' ? said.topic : null;
 }
 

@@ -24,7 +24,7 @@ import {
   type MadeInvite,
 } from './membership.ts';
 import { ADMISSION, APPOINTMENT, INVITE, needsAdmin, REMOVAL } from './record.ts';
-import { type Said, saidIn } from './payload.ts';
+import { type Payload, payloadOf } from './payload.ts';
 
 /** A member, as the log has it. */
 export interface Entrant {
@@ -124,7 +124,7 @@ class Belonging {
   /** Takes one act of a member; others have no say. */
   apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
     if (!this.isMember(message.author)) return;
-    const said = saidIn(message.body);
+    const said = payloadOf(message.body);
     switch (said.kind) {
       case 'invite':
         return this.#offer(personOf(message.author), said);
@@ -159,7 +159,7 @@ class Belonging {
     this.entrants.set(who, { admission, seq, voucher: message });
   }
 
-  #revoke(by: Message, { invite: key }: Extract<Said, { kind: 'revocation' }>, seq: Seq): void {
+  #revoke(by: Message, { invite: key }: Extract<Payload, { kind: 'revocation' }>, seq: Seq): void {
     const invite = this.invites.get(key);
     if (invite === undefined || invite.isRevoked) return;
     const author = personOf(by.author);
@@ -168,7 +168,7 @@ class Belonging {
     this.shown.set(key, by);
   }
 
-  #remove(by: Message, { who }: Extract<Said, { kind: 'removal' }>, seq: Seq): void {
+  #remove(by: Message, { who }: Extract<Payload, { kind: 'removal' }>, seq: Seq): void {
     if (!this.mayRemove(personOf(by.author), who, seq)) return;
     this.#dismiss(who, seq);
     this.removed.set(who, by);
@@ -265,7 +265,7 @@ export class Roster {
   }
 
   #noteMember({ body, id, seq }: Message & { readonly seq: Seq }): void {
-    const said = saidIn(body);
+    const said = payloadOf(body);
     if (said.kind !== 'admission' && said.kind !== 'removal') return;
     const who = personOf(said.who);
     const [from] = this.#members.get(who) ?? [seq];
@@ -282,7 +282,7 @@ export class Roster {
     const { author, body, seq } = message;
     if (!this.isFinalAdmin(author, seq) || !this.#checks.isProven(message)) return;
     this.#byAdmins.push(seq);
-    const said = saidIn(body);
+    const said = payloadOf(body);
     if (said.kind !== 'hiding') return;
     if (!said.isHidden) this.#hidden.delete(said.message);
     else if (!this.#hidden.has(said.message)) this.#hidden.set(said.message, personOf(author));
@@ -356,7 +356,7 @@ export class Roster {
   wouldRemove({ author, body }: Message): boolean {
     const by = personOf(author);
     if (body[0] !== REMOVAL || !this.#now.admins.has(by)) return false;
-    const said = saidIn(body);
+    const said = payloadOf(body);
     if (said.kind !== 'removal' || !this.isMember(said.who)) return false;
     return this.mayDismiss(by, said.who);
   }
@@ -366,7 +366,7 @@ export class Roster {
    * may have removed each other, and then the first removal counts. False if it removes nobody.
    */
   noteDecided(message: Message): boolean {
-    const said = message.body[0] === REMOVAL ? saidIn(message.body) : null;
+    const said = message.body[0] === REMOVAL ? payloadOf(message.body) : null;
     if (
       said?.kind !== 'removal' ||
       !this.#final.mayRemove(personOf(message.author), said.who, LAST)
@@ -447,7 +447,7 @@ export class Roster {
 
   /** True if a member says in this message that it has let this peer in. */
   isVoucherFor(who: PeerKey, message: Message): boolean {
-    const said = message.body[0] === ADMISSION ? saidIn(message.body) : null;
+    const said = message.body[0] === ADMISSION ? payloadOf(message.body) : null;
     if (said?.kind !== 'admission' || said.who !== who) return false;
     return this.isMember(message.author) && this.#checks.isProven(message);
   }

@@ -151,17 +151,17 @@ function isBeyondLimits(
       return true;
     case 'ack':
       // What is final is no secret, but a leader who was replaced may have other entries there.
-      return message.seq > look.mark || compareEpochs(message.epoch, look.last.epoch) < 0;
+      return message.seq > look.commitIndex || compareEpochs(message.epoch, look.last.epoch) < 0;
     case 'entries':
       return (
-        message.mark > look.mark ||
+        message.mark > look.commitIndex ||
         !message.entries.every((entry) => entry.seq <= finalAt(to) || isIn(look, entry))
       );
     case 'accept':
       return message.epoch.leader === self.id;
     case 'heartbeat': {
       const leads = message.established && message.leader === self.id;
-      return leads || (message.mark > look.mark && look.entryAt(message.mark) !== undefined);
+      return leads || (message.mark > look.commitIndex && look.entryAt(message.mark) !== undefined);
     }
     default:
       return false;
@@ -284,7 +284,7 @@ class Fancy {
     const { look } = this.knowledge;
     const { random } = this;
     // Now and then a history ends, or differs, anywhere in what is final.
-    const from = random.pick([look.mark, look.last.seq]);
+    const from = random.pick([look.commitIndex, look.last.seq]);
     if (random.chance(0.05)) return random.below(from + 1);
     return Math.max(0, from + random.pick(random.chance(0.1) ? FAR : NEAR));
   }

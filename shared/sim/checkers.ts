@@ -369,11 +369,11 @@ export class Checkers {
       violated('promise', `the promise of host ${host.name} went down`);
     }
     host.promised = look.promised;
-    if (look.mark !== host.delivered) {
-      violated('mark', `host ${host.name}: mark ${look.mark}, delivered ${host.delivered}`);
+    if (look.commitIndex !== host.delivered) {
+      violated('mark', `host ${host.name}: mark ${look.commitIndex}, delivered ${host.delivered}`);
     }
-    const delivered = look.entryAt(look.mark);
-    const canonical = this.canonical[look.mark - 1];
+    const delivered = look.entryAt(look.commitIndex);
+    const canonical = this.canonical[look.commitIndex - 1];
     const differs = delivered !== undefined && canonical !== undefined && delivered !== canonical;
     if (differs && host.folder !== 'spoilt') {
       if (!isSame(delivered, canonical)) {

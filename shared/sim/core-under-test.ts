@@ -9,7 +9,7 @@ import type {
   Input,
   Inspection,
   KnownPeer,
-  LinkedPeer,
+  ConnectedPeer,
   Ready,
   ReplicaStart,
 } from '../protocol/ready.ts';
@@ -27,7 +27,7 @@ export interface ReplicaUnderTest {
   /** True if this is something that its sender may say: nothing else has to be looked at. */
   heeds(from: PeerId, message: ProtocolMessage): boolean;
   /** Why a peer that has proven who it is must not be linked; null lets it in. */
-  refusalOf(peer: LinkedPeer): Disconnect['reason'] | null;
+  refusalOf(peer: ConnectedPeer): Disconnect['reason'] | null;
 }
 
 /** What the simulator needs of a core. */

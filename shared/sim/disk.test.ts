@@ -55,7 +55,7 @@ describe('Disk', () => {
   test('loads the open end whole and as much of the final part as asked for', () => {
     const disk = new Disk(HASH);
     disk.apply(write(1, ...promised(entry(1), entry(2), entry(3)), { kind: 'mark', seq: 2 }));
-    const { tail, tailPrev, mark } = disk.load(1);
+    const { tail, tailPrev, commitIndex: mark } = disk.load(1);
     expect({ seqs: tail.map(({ seq }) => seq), before: tailPrev.position.seq, mark }).toEqual({
       seqs: [2, 3],
       before: 1,

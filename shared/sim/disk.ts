@@ -176,7 +176,7 @@ export class Disk {
     const [founding] = this.log;
     return {
       promised: this.promised,
-      mark: this.mark,
+      commitIndex: this.mark,
       tail: this.log.slice(before),
       tailPrev: {
         position: prev === undefined ? POSITION_ZERO : { epoch: prev.epoch, seq: prev.seq },

@@ -4,7 +4,7 @@
  */
 import type { InvariantWatch } from '../protocol/invariants.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
-import type { Disconnect, KnownPeer, LinkedPeer } from '../protocol/ready.ts';
+import type { Disconnect, KnownPeer, ConnectedPeer } from '../protocol/ready.ts';
 import {
   type Epoch,
   EPOCH_ZERO,
@@ -179,7 +179,7 @@ export type RefusalReason =
 /** What arrives at a host. */
 export type Item =
   | ProtocolMessage
-  | { readonly kind: 'link-up'; readonly peer: LinkedPeer }
+  | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
   | {
       readonly kind: 'link-down';
       readonly reason: RefusalReason | null;

@@ -13,7 +13,7 @@ import type {
   CoreEvent,
   Input,
   Inspection,
-  LinkedPeer,
+  ConnectedPeer,
   Ready,
   WriteOp,
 } from '../protocol/ready.ts';
@@ -264,7 +264,7 @@ export abstract class Machines {
     const config = this.configOf(host);
     const durable = host.disk.load(random.below(config.tailEntries + 1));
     this.checkers.onStart(host);
-    host.delivered = durable.mark;
+    host.delivered = durable.commitIndex;
     host.promised = durable.promised;
     host.led = null;
     host.outlook = new Outlook(this.now);
@@ -544,7 +544,7 @@ export abstract class Machines {
     this.act(host);
   }
 
-  protected hello(host: Host): LinkedPeer {
+  protected hello(host: Host): ConnectedPeer {
     return { ...host.self, promised: host.disk.promised, nonce: host.nonce };
   }
 

@@ -6,7 +6,7 @@
  */
 import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
-import type { LinkedPeer } from '../protocol/ready.ts';
+import type { ConnectedPeer } from '../protocol/ready.ts';
 import type { PeerId } from '../protocol/types.ts';
 import type { EventQueue } from './event-queue.ts';
 import {
@@ -61,7 +61,7 @@ export interface NetworkHooks {
   readonly now: () => number;
   /** Called with at least one item; all arrived at once on one direction. */
   readonly receive: (direction: Direction, items: readonly Item[]) => void;
-  readonly hello: (host: Host) => LinkedPeer;
+  readonly hello: (host: Host) => ConnectedPeer;
   /** True if this connection may come up. If not, the hook has told the peer that is refused. */
   readonly admit: (pair: Pair) => boolean;
   /** Nobody by default. */
@@ -441,7 +441,7 @@ export class Network {
     for (const [i, direction] of both.entries()) {
       this.#push(
         direction,
-        { kind: 'link-up', peer: hellos[i] as LinkedPeer },
+        { kind: 'link-up', peer: hellos[i] as ConnectedPeer },
         afterMs[i] as number,
       );
     }

@@ -160,7 +160,7 @@ export class Workload implements OperationSource {
     const linked = others.filter(({ id }) => links.has(id));
     if (linked.length > 0 && random.chance(REFUSALS)) {
       const reason = liar.nextRefusal(random, knowledge);
-      if (random.chance(0.5)) return this.#goOn(host, linked, knowledge.look.mark);
+      if (random.chance(0.5)) return this.#goOn(host, linked, knowledge.look.commitIndex);
       return { kind: 'refuse', host: index, to: random.pick(linked).id, reason };
     }
     const { to, frame } = liar.nextFrame(random, knowledge);

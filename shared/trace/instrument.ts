@@ -26,9 +26,9 @@ export function beginningOf(
   self: Member,
   {
     log,
-    mark,
+    commitIndex: mark,
     pending,
-  }: { readonly log: readonly Entry[] } & Pick<DurableState, 'mark' | 'pending'>,
+  }: { readonly log: readonly Entry[] } & Pick<DurableState, 'commitIndex' | 'pending'>,
   read: ReadText,
 ): PeerFact {
   const { name, key } = self;

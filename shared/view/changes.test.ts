@@ -1,7 +1,7 @@
 /** What becomes of a message by what is said about it later. */
 import { expect, test } from 'vitest';
 import type { WaitingMessage } from '../model.ts';
-import type { Said } from '../record/payload.ts';
+import type { Payload } from '../record/payload.ts';
 import { foldWaiting, type MessageChange, rowAfter, whatAfter } from './changes.ts';
 import type { MessageWhat, Row } from './row.ts';
 import { cpuMsOf } from '../testing/cpu-time.ts';
@@ -92,7 +92,7 @@ test('a crowd that reacts holds nobody up', async () => {
   expect(cpuMs).toBeLessThan(1_000);
 });
 
-function waiting(id: string, said: Said, part: Partial<WaitingMessage> = {}): WaitingMessage {
+function waiting(id: string, said: Payload, part: Partial<WaitingMessage> = {}): WaitingMessage {
   return { id, author: 'ada', sentAt: 7, n: null, said, ...part };
 }
 

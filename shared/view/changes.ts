@@ -11,7 +11,7 @@ import {
   type WaitingMessage,
 } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
-import type { Said } from '../record/payload.ts';
+import type { Payload } from '../record/payload.ts';
 import type { MessageWhat, Row } from './row.ts';
 import { type Gone, type ListChange, listAfter, type ListStep } from './seats.ts';
 
@@ -22,7 +22,7 @@ import { type Gone, type ListChange, listAfter, type ListStep } from './seats.ts
 export type MessageChange =
   | ListChange
   | ({ readonly author: PersonKey } & Extract<
-      Said,
+      Payload,
       { readonly kind: 'deletion' | 'edit' | 'hiding' | 'reaction' | 'link-preview' | 'move' }
     >);
 

@@ -8,7 +8,7 @@ import { decodeVoters } from '../protocol/wire/codec.ts';
 import type { Entry } from '../protocol/types.ts';
 import type { Decisions } from '../record/roster.ts';
 import { needsAdmin } from '../record/record.ts';
-import { filingIn, type IsSigned, type Said, saidBy } from '../record/payload.ts';
+import { filingIn, type IsSigned, type Payload, saidBy } from '../record/payload.ts';
 import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolRun, Row, What } from './row.ts';
@@ -186,7 +186,7 @@ function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
 function foldName(
   state: OwnState,
   entry: Entry,
-  said: Extract<Said, { readonly kind: 'member-name' }>,
+  said: Extract<Payload, { readonly kind: 'member-name' }>,
 ): Step {
   const author = personOf(entry.author);
   const known = state.people[author] ?? STRANGER;

@@ -1,6 +1,6 @@
 /** What took the numbers between two rows: every entry of the log has a number, and only some entries make a row. */
 import type { Entry } from '../protocol/types.ts';
-import { type Said, saidIn } from '../record/payload.ts';
+import { type Payload, payloadOf } from '../record/payload.ts';
 
 /** Entries that are read to explain one gap. The rest of a longer gap counts as `other`. */
 export const GAP_READ_MAX = 200;
@@ -31,9 +31,9 @@ const CAUSES = {
   'member-name': 'member',
   'group-name': 'other',
   features: 'features',
-} as const satisfies Record<Said['kind'], string>;
+} as const satisfies Record<Payload['kind'], string>;
 
-export type GapCause = (typeof CAUSES)[Said['kind']] | 'election' | 'voters';
+export type GapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';
 
 /** How many numbers each cause took, in the order of their first entries. */
 export type Gap = readonly { readonly cause: GapCause; readonly times: number }[];
@@ -50,6 +50,6 @@ export function explainGap(entries: readonly Entry[], length: number): Gap {
 }
 
 function causeOf({ body, kind }: Entry): GapCause {
-  if (kind === 'message') return CAUSES[saidIn(body).kind];
+  if (kind === 'message') return CAUSES[payloadOf(body).kind];
   return kind === 'leader' ? 'election' : 'voters';
 }

@@ -4,7 +4,7 @@
  */
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
-import type { Said } from '../record/payload.ts';
+import type { Payload } from '../record/payload.ts';
 
 /** Which row it is, from 1. */
 export type Place = number;
@@ -39,9 +39,9 @@ export type Row = RowBase & What;
 /** The content of a row: a message, or a change in the group. */
 export type What =
   | MessageWhat
-  | Extract<Said, { readonly kind: 'departure' | 'group-name' | 'removal' }>
+  | Extract<Payload, { readonly kind: 'departure' | 'group-name' | 'removal' }>
   /** The author has taken another name; `was` is empty if nobody here knew one. */
-  | (Extract<Said, { readonly kind: 'member-name' }> & { readonly was: string })
+  | (Extract<Payload, { readonly kind: 'member-name' }> & { readonly was: string })
   /** The author started the group. */
   | { readonly kind: 'founded' }
   /** These came for the first time. */
@@ -51,14 +51,14 @@ export type What =
 
 /** The content of a message that people read. */
 export type MessageWhat =
-  | (Extract<Said, { readonly kind: 'text' }> & {
+  | (Extract<Payload, { readonly kind: 'text' }> & {
       /** The text was another one at first. */
       readonly isEdited?: true;
       readonly reactions?: readonly Reacted[];
       /** Its address is one in the text. */
       readonly linkPreview?: LinkPreview;
     })
-  | Extract<Said, { readonly kind: 'erased' | 'unknown' }>
+  | Extract<Payload, { readonly kind: 'erased' | 'unknown' }>
   /** An admin has hidden it. What it said is not in the row, so nothing can show it. */
   | { readonly kind: 'hidden'; readonly by: PersonKey };
 

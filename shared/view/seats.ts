@@ -4,11 +4,11 @@
  */
 import type { PersonKey } from '../model.ts';
 import type { List, ListOption } from '../record/list.ts';
-import type { Said } from '../record/payload.ts';
+import type { Payload } from '../record/payload.ts';
 
 /** What a member does with a list. */
 export type ListChange = { readonly author: PersonKey } & Extract<
-  Said,
+  Payload,
   { readonly kind: 'pick' | 'option' | 'closing' }
 >;
 

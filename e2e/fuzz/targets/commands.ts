@@ -4,7 +4,7 @@
  */
 import { Writable } from 'node:stream';
 import { LineCutter } from '../../../main/cli/line-splitter.ts';
-import { MachineInterface } from '../../../main/cli/json/json-interface.ts';
+import { JsonInterface } from '../../../main/cli/json/json-interface.ts';
 import { Output } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/node/peer.ts';
 import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
@@ -47,7 +47,7 @@ async function checkLines(chunks: Input): Promise<void> {
     },
   });
   const output = new Output(stdout, () => undefined);
-  const shown = new MachineInterface(output, {
+  const shown = new JsonInterface(output, {
     peer: () => peer,
     quit: () => void quits++,
     goOn: () => false,
@@ -76,7 +76,7 @@ function linesOf(bytes: Buffer): readonly string[] {
 }
 
 /** Accepts every text, and has a short log. */
-function fakePeer(shown: MachineInterface): Peer {
+function fakePeer(shown: JsonInterface): Peer {
   const author = keyOf(1);
   const id = entries[0]?.id ?? '';
   const accept = (text: string, ref: unknown): void =>

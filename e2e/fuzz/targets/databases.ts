@@ -13,7 +13,7 @@ import type { Random } from '../../../shared/random.ts';
 import { BackgroundCheck } from '../../../main/peer/storage/integrity-check.ts';
 import { LogDatabase, storageError } from '../../../main/peer/storage/database.ts';
 import { DATABASE_FILE } from '../../../main/platform/sqlite/data-files.ts';
-import type { Stored } from '../../../main/peer/storage/log-store.ts';
+import type { StoredState } from '../../../main/peer/storage/log-store.ts';
 import { unpackStored } from '../../../main/peer/storage/stored-state.ts';
 import { packIds, unpackEntries } from '../../../main/peer/storage/write-codec.ts';
 import { demand, type Input, type Kind } from '../kind.ts';
@@ -126,7 +126,11 @@ function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): voi
 }
 
 /** A folder whose write-ahead log was cut to nothing is marked as stale, which is no other content. */
-function fieldsOf({ durable, facts, ...rest }: Content): Readonly<Record<string, unknown>> {
+function fieldsOf({
+  durable,
+  metadata: facts,
+  ...rest
+}: Content): Readonly<Record<string, unknown>> {
   return { ...rest, ...durable, facts: facts && { ...facts, stale: null } };
 }
 
@@ -143,7 +147,7 @@ function without({ durable, ...whole }: Content, length: number): Content {
 }
 
 /** What a folder holds, and how many bytes of ids its index finds. */
-type Content = Stored & { readonly entries: readonly Entry[]; readonly found: number };
+type Content = StoredState & { readonly entries: readonly Entry[]; readonly found: number };
 
 /** Everything that a folder with these files holds, or the code with which it is refused. */
 function contentOf(database: Uint8Array, wal: Uint8Array): Content | string {

@@ -21,7 +21,7 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import {
   type GroupRecord,
-  Groups,
+  SettingsStore,
   type Remembered,
 } from '../../../main/peer/groups/settings-store.ts';
 import type { Node, OpenNode } from '../../../main/peer/groups/open-group.ts';
@@ -188,7 +188,7 @@ function changedArguments(random: Random, args: unknown): unknown {
 async function sendRequests(input: Input): Promise<void> {
   const logged: string[] = [];
   const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
-  const groups = new Groups(root, remembered, log);
+  const groups = new SettingsStore(root, remembered, log);
   const { home, viewer } = atHome(openPeer, groups, { log });
   const applySettings = (): void => undefined;
   const askWhere = async (): Promise<null> => null;
@@ -295,7 +295,7 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
   if (!checked.ok) return err(checked.error);
   const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });
   const peer: Node = {
-    speech: {
+    messages: {
       sendMessage: async () => ok(MESSAGE),
       sendFile: async () => ok(MESSAGE),
       sendList: async () => ok(MESSAGE),
@@ -309,7 +309,7 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
       nameSelf: async () => ok('01900000-0000-7000-8000-00000000000c'),
     },
     ...together(async () => ok(MESSAGE)),
-    belonging: quietDoor(() => link),
+    membership: quietDoor(() => link),
     history: {
       entries: async () => [],
       packedEntries: async () => new Uint8Array(0),
@@ -318,9 +318,9 @@ const openPeer: OpenNode<Node> = async (options, onEvent) => {
     files: NO_FILES,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
-    show: () => undefined,
+    sendPresence: () => undefined,
     status: () => status,
-    testWays: async () => [],
+    diagnose: async () => [],
     watch: () => {},
     leave: async () => undefined,
     close: async () => undefined,

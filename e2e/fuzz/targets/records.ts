@@ -49,7 +49,7 @@ import {
   TOPIC,
 } from '../../../shared/record/record.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';
-import { type Said, saidIn } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { sha256 } from '../../../main/peer/keys/identity.ts';
@@ -159,7 +159,7 @@ function listsAndTopics(): readonly Uint8Array[] {
 
 function checkBody([body = NOTHING]: Input): void {
   const decoded = decodeRecord(body);
-  const said = saidIn(body);
+  const said = payloadOf(body);
   const message = messageWith(body);
   demand((decoded === null) === (message === null), 'a record without an id, or an id without one');
   if (decoded === null || message === null) {
@@ -185,7 +185,7 @@ function checkBody([body = NOTHING]: Input): void {
 }
 
 /** What says the same again; null for what has no content of its own. */
-function contentOf(said: Said, type: number): Uint8Array | null {
+function contentOf(said: Payload, type: number): Uint8Array | null {
   switch (said.kind) {
     case 'text':
       if (said.file !== undefined) return encodeFile({ ...said, file: said.file });
@@ -227,7 +227,7 @@ function checkErasing(message: Message): void {
   if (body === null) return;
   const erased = { ...message, body };
   const left = isChange(body) ? 'void' : 'erased';
-  demand(saidIn(body).kind === left, 'what is erased says something');
+  demand(payloadOf(body).kind === left, 'what is erased says something');
   demand(body[0] === ((message.body[0] ?? 0) | ERASED), 'the type is lost');
   demand(messageWith(body)?.id === message.id, 'the id changes with the content');
   const parts = [body, message.body].map((bytes) => lastingPart(sha256, bytes).slice());

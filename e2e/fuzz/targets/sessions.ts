@@ -26,7 +26,7 @@ import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/gr
 import type { Credentials } from '../../../main/peer/network/connection/credentials.ts';
 import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
 import type { Part } from '../../../main/peer/network/relayed-stream.ts';
-import { passFrame, Passing } from '../../../main/peer/network/relay.ts';
+import { passFrame, Relay } from '../../../main/peer/network/relay.ts';
 import { encodePresence } from '../../../shared/protocol/presence.ts';
 import type { Random } from '../../../shared/random.ts';
 import { demand, type Input, type Kind } from '../kind.ts';
@@ -167,7 +167,7 @@ export async function playSession(chunks: Input): Promise<readonly unknown[]> {
   let isProven = false;
   const told: unknown[] = [];
   const endings: Ending[] = [];
-  const passing = new Passing({
+  const passing = new Relay({
     enter: () => ({ leave: () => undefined }),
     accepted: () => demand(false, 'a stream counts before its keys are agreed on'),
     send: () => undefined,

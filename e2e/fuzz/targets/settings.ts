@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import {
   type GroupRecord,
-  type Groups,
+  type SettingsStore,
   NewerFile,
-  openGroups,
+  openSettingsStore,
   type Remembered,
 } from '../../../main/peer/groups/settings-store.ts';
 import { usablePlace } from '../../../main/app/window/placement.ts';
@@ -89,9 +89,9 @@ export function settings(): Kind {
 function checkFile(input: Input): void {
   writeFileSync(file, input[0] ?? '');
   writeFileSync(copy, input[1] ?? '');
-  let groups: Groups;
+  let groups: SettingsStore;
   try {
-    groups = openGroups(root, log);
+    groups = openSettingsStore(root, log);
   } catch (error) {
     if (!(error instanceof NewerFile)) throw error;
     demand(
@@ -114,17 +114,17 @@ function checkFile(input: Input): void {
 }
 
 /** What is added to it is there after the next start, with all the rest. */
-function checkGoesOn(groups: Groups): void {
+function checkGoesOn(groups: SettingsStore): void {
   groups.rememberGroup(record(3, 'three'));
   groups.saveDraft('three', 'more');
   groups.flush();
-  const again = openGroups(root, log);
+  const again = openSettingsStore(root, log);
   demand(isDeepStrictEqual(again.groups(), groups.groups()), 'the groups change by a restart');
   demand(again.draft('three') === 'more', 'a new draft is lost');
 }
 
 /** Every group that the file still has as it was. */
-function checkGroups(left: Partial<Remembered> | null, groups: Groups): void {
+function checkGroups(left: Partial<Remembered> | null, groups: SettingsStore): void {
   const listed = Array.isArray(left?.groups) ? left.groups : [];
   for (const one of whole.groups) {
     const isLeft = listed.some((group) => isDeepStrictEqual(group, one));
@@ -134,7 +134,7 @@ function checkGroups(left: Partial<Remembered> | null, groups: Groups): void {
 }
 
 /** Every draft and setting that the file still has as it was. */
-function checkRest(left: Partial<Remembered>, groups: Groups): void {
+function checkRest(left: Partial<Remembered>, groups: SettingsStore): void {
   for (const [ref, text] of Object.entries(whole.drafts)) {
     const isThere = typeof left.drafts === 'object' && left.drafts?.[ref] === text;
     demand(!isThere || groups.draft(ref) === text, `the draft of ${ref} is forgotten`);

@@ -5,7 +5,7 @@
 import { renameSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import { patientlyNow } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
 import { createLogger, isLogLevel, LOG_LEVELS, type Logger } from '../../platform/logger.ts';
 
 /** A log file that has reached this size is set aside, bytes. Both files together stay below one megabyte. */
@@ -31,7 +31,7 @@ export function boundedFile(file: string, old: string): (line: string) => void {
   let size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
     if (size >= logBytesMax) {
-      unlessImpossible(() => patientlyNow(() => renameSync(file, old)));
+      unlessImpossible(() => retryWhileBusySync(() => renameSync(file, old)));
       size = 0;
     }
     // If the file could not be set aside, it begins anew all the same.

@@ -5,14 +5,14 @@ import type { MessageId } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';
-import type { Home } from '../../peer/groups/group-manager.ts';
-import type { Participant } from '../../peer/groups/user-commands.ts';
+import type { GroupManager } from '../../peer/groups/group-manager.ts';
+import type { UserCommands } from '../../peer/groups/user-commands.ts';
 import { saveFile } from './save-dialog.ts';
 import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';
 
 interface SentFileOptions {
-  readonly home: Pick<Home, 'get'>;
+  readonly home: Pick<GroupManager, 'get'>;
   /** Asks where a file of this name shall be saved; null if nowhere. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
   readonly onSaved: (path: string) => void;
@@ -71,6 +71,6 @@ export function createSentFiles(options: SentFileOptions): SentFileAnswers {
 }
 
 /** What the sender of a message has called its file. */
-async function nameOf(participant: Participant, message: MessageId): Promise<string> {
+async function nameOf(participant: UserCommands, message: MessageId): Promise<string> {
   return (await participant.fileOf(message))?.name ?? t.files.media.file;
 }

@@ -6,10 +6,10 @@
 import { DRAWN_PIXELS_MAX, headOf, kindOf } from '../../../shared/files/sniff.ts';
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import { stillOf } from '../../peer/files/first-frame.ts';
-import type { WholeFile } from '../../peer/files/complete-file.ts';
+import type { CompleteFile } from '../../peer/files/complete-file.ts';
 
 /** The file of a message, if all of it is here. */
-export type FindFile = (group: string, message: string) => WholeFile | null;
+export type FindFile = (group: string, message: string) => CompleteFile | null;
 
 /** The viewer shows larger pictures than the rows, up to this many pixels. */
 const LARGE_PIXELS_MAX = 200_000_000;
@@ -69,7 +69,7 @@ function partIn(
 }
 
 /** Reads on as fast as the page takes it. Each read ends with a piece, because every piece that it touches is checked whole. */
-function bytesOf(file: WholeFile, from: number, to: number): ReadableStream<Uint8Array> {
+function bytesOf(file: CompleteFile, from: number, to: number): ReadableStream<Uint8Array> {
   let at = from;
   return new ReadableStream({
     async pull(controller) {

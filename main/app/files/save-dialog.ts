@@ -7,8 +7,8 @@ import type { NodeError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { saveAs } from '../../export/atomic-write.ts';
-import { markAsForeign } from '../../platform/fs/quarantine.ts';
-import { piecesOf, type WholeFile } from '../../peer/files/complete-file.ts';
+import { quarantine } from '../../platform/fs/quarantine.ts';
+import { piecesOf, type CompleteFile } from '../../peer/files/complete-file.ts';
 
 /** Asks where a file of this name shall be saved; null if nowhere. The system's dialog asks before it replaces one. */
 export async function askWhereFile(window: BrowserWindow, name: string): Promise<string | null> {
@@ -19,10 +19,10 @@ export async function askWhereFile(window: BrowserWindow, name: string): Promise
   return canceled || filePath === '' ? null : filePath;
 }
 
-export async function saveFile(path: string, file: WholeFile): Promise<Result<null, NodeError>> {
+export async function saveFile(path: string, file: CompleteFile): Promise<Result<null, NodeError>> {
   try {
     await saveAs(path, piecesOf(file));
-    await markAsForeign(path);
+    await quarantine(path);
     return ok(null);
   } catch (error) {
     const message = t.export.failed(path, (error as Error).message);

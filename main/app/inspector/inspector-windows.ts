@@ -17,7 +17,7 @@ import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { record, type Scene } from './trace-recording.ts';
 import { confine, pagePreferences, SIGHT_URL } from '../security/hardening.ts';
-import type { Home } from '../../peer/groups/group-manager.ts';
+import type { GroupManager } from '../../peer/groups/group-manager.ts';
 import { background, focusWindow } from '../window/window.ts';
 
 /** Processes report the same moment up to this much apart, milliseconds. */
@@ -31,7 +31,7 @@ interface Sight extends Scene {
 }
 
 export interface SightsOptions {
-  readonly home: Pick<Home, 'get'>;
+  readonly home: Pick<GroupManager, 'get'>;
   readonly startProcess: StartProcess;
   /** Where the peers of a lab store what they do. */
   readonly labFolder: string;

@@ -6,7 +6,7 @@ import type { PeerId } from '../../../shared/model.ts';
 import type { Fact, Telling } from '../../../shared/trace/events.ts';
 import { Gatherer } from '../../../shared/trace/collector.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { commonNow } from '../../peer/clock.ts';
+import { monotonicNow } from '../../peer/clock.ts';
 
 /** What can be looked at. */
 export interface Scene {
@@ -59,7 +59,7 @@ export function record(scene: Scene, tell: (fresh: readonly Fact[]) => void): Re
   const rest = (stop: () => void): void => {
     told = 0;
     stop();
-    const at = commonNow();
+    const at = monotonicNow();
     gatherer.take([
       ...scene.watched.map((peer) => ({ at, peer, kind: 'hushes' }) as const),
       { at, kind: 'notes', text: t.sight.tooMuch },
@@ -74,7 +74,7 @@ export function record(scene: Scene, tell: (fresh: readonly Fact[]) => void): Re
   };
   const timer = setInterval(() => {
     told = 0;
-    gatherer.tellUntil(commonNow() - scene.lateMs());
+    gatherer.tellUntil(monotonicNow() - scene.lateMs());
     if (fresh.length === 0) return;
     if (all.length + fresh.length > FACTS_MAX) {
       fresh.push({ at: fresh.at(-1)?.at ?? 0, kind: 'notes', text: t.sight.full });

@@ -4,7 +4,7 @@
  */
 import type { Logger } from '../../platform/logger.ts';
 import type { Release } from './sleep-inhibitor.ts';
-import type { Sleeper } from '../../peer/groups/suspendable-peer.ts';
+import type { SuspendablePeer } from '../../peer/groups/suspendable-peer.ts';
 
 /** What the system says; Electron's powerMonitor. */
 export interface PowerMonitor {
@@ -23,7 +23,7 @@ const doubtMs = 10_000;
  */
 export function leaveForSleep(
   monitor: PowerMonitor,
-  sleeper: Pick<Sleeper, 'rest' | 'wake'>,
+  sleeper: Pick<SuspendablePeer, 'rest' | 'wake'>,
   delaySleep: () => Release,
   log: Logger,
 ): () => void {

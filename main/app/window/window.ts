@@ -7,7 +7,7 @@ import type { Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { contextMenu } from './context-menu.ts';
-import type { Groups } from '../../peer/groups/settings-store.ts';
+import type { SettingsStore } from '../../peer/groups/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';
 import { leastSize, usablePlace } from './placement.ts';
 import { reloadAfterCrash } from './reload.ts';
@@ -25,7 +25,7 @@ const unreadColour = [0x3b, 0x3b, 0xd9, 0xff];
 
 /** What a window needs. */
 export interface WindowOptions {
-  readonly groups: Groups;
+  readonly groups: SettingsStore;
   /** Path of the bundled preload script. */
   readonly preload: string;
   readonly icon: string | null;
@@ -123,7 +123,7 @@ function unreadIn(title: string): number {
   return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
 }
 
-function rememberPlace(window: BrowserWindow, groups: Groups): void {
+function rememberPlace(window: BrowserWindow, groups: SettingsStore): void {
   const remember = (): void => {
     if (window.isMinimized() || window.isFullScreen()) return;
     groups.savePlace({ ...window.getNormalBounds(), maximized: window.isMaximized() });

@@ -53,7 +53,7 @@ async function running(folder: string, count: number) {
   });
   const { store } = driver;
   closers.push(() => store.close());
-  await store.saveFacts(facts);
+  await store.saveMetadata(facts);
   await store.saveGroup(group, log[0] ?? null);
   driver.write(
     { kind: 'promise', epoch: { number: 9, leader: 9 } },
@@ -79,7 +79,7 @@ function contentOf(folder: string) {
   const { lastSeq } = opened.value;
   const loaded = opened.value.load(wideTail);
   opened.value.close();
-  return { lastSeq, facts: loaded.ok ? loaded.value.facts : null };
+  return { lastSeq, facts: loaded.ok ? loaded.value.metadata : null };
 }
 
 function filesIn(folder: string): readonly string[] {
@@ -121,13 +121,13 @@ test('a pinned database file does not change, whatever is written, and two pins 
   const next = pinRunning(data);
   await append();
   // This write is checkpointed at once otherwise.
-  await store.saveFacts({ ...facts, name: 'Another name' });
+  await store.saveMetadata({ ...facts, name: 'Another name' });
   expect(bytes().equals(pinned)).toBe(true);
   expect(await pin?.release()).toBe(true);
   const second = await next;
   expect(bytes().includes('Another name')).toBe(true);
   expect(await second?.release()).toBe(true);
-  await store.saveFacts({ ...facts, name: 'A third name' });
+  await store.saveMetadata({ ...facts, name: 'A third name' });
   expect(bytes().includes('A third name')).toBe(true);
 });
 

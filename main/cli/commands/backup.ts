@@ -18,7 +18,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'nod
 import { parseCommandLine } from '../options.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { describeStale } from '../../peer/node/stale-folder.ts';
-import { patiently } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
@@ -184,7 +184,7 @@ async function moveUp(staging: string): Promise<void> {
   const target = dirname(staging);
   const isLast = (name: string): number => Number(name === DATABASE_FILE || name === APP_FILES[0]);
   for (const name of (await readdir(staging)).sort((a, b) => isLast(a) - isLast(b))) {
-    await patiently(() => rename(join(staging, name), join(target, name)));
+    await retryWhileBusy(() => rename(join(staging, name), join(target, name)));
   }
   await rmdir(staging);
   await sync(target);

@@ -106,13 +106,13 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   });
   if (!opened.ok) return err(opened.error.message);
   const store = opened.value;
-  const { durable, facts, group } = store.stored;
+  const { durable, metadata: facts, group } = store.stored;
   const roots = group && decodeRoots(group.roots);
   if (durable === null || roots === null) {
     await store.close();
     return err('This peer has not found its group yet.');
   }
-  const { mark: commit, pending, tail } = durable;
+  const { commitIndex: commit, pending, tail } = durable;
   const signatures = new Signatures(groupOf(roots).origin);
   const open = tail.filter(({ kind, seq }) => kind === 'message' && seq > commit);
   const hidings = [...open, ...pending]

@@ -21,7 +21,7 @@ import {
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { JsonBytes } from './json-writer.ts';
-import { MachineInterface, writeFields } from './json-interface.ts';
+import { JsonInterface, writeFields } from './json-interface.ts';
 import type { Output } from '../output.ts';
 
 const message = idOf(1);
@@ -45,7 +45,7 @@ test.each<[string, Message, object]>([
 ])('%s has its documented fields, final or not', (_, said, fields) => {
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line) } as unknown as Output;
-  const machine = new MachineInterface(output, {
+  const machine = new JsonInterface(output, {
     peer: () => null,
     quit: () => undefined,
     goOn: () => false,
@@ -64,7 +64,7 @@ test.each<[string, Message, object]>([
 });
 
 /** An interface on a peer that has Ada's and Ben's messages 1 and 2, and what it has asked of that peer and told. */
-function driven(): { readonly machine: MachineInterface; readonly told: unknown[] } {
+function driven(): { readonly machine: JsonInterface; readonly told: unknown[] } {
   const told: unknown[] = [];
   const say =
     (what: string) =>
@@ -84,7 +84,7 @@ function driven(): { readonly machine: MachineInterface; readonly told: unknown[
   } as unknown as Peer;
   const output = { line: (line: string) => told.push(JSON.parse(line)) } as unknown as Output;
   const session = { peer: () => peer, quit: () => told.push('quit'), goOn: () => false };
-  return { machine: new MachineInterface(output, session), told };
+  return { machine: new JsonInterface(output, session), told };
 }
 
 test('nobody says anything about a message that is not there, or changes those of others', async () => {

@@ -18,7 +18,7 @@ import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { List } from '../../../shared/record/list.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { OPTION, textIn } from '../../../shared/record/record.ts';
-import { filingIn, type Said, saidIn } from '../../../shared/record/payload.ts';
+import { filingIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { Telling } from '../../../shared/trace/events.ts';
 import type { Peer } from '../../peer/node/peer.ts';
@@ -62,7 +62,7 @@ const HISTORY_LIMIT = 500;
 const HISTORY_PART = 256;
 
 /** Speaks JSON lines. */
-export class MachineInterface implements UserInterface {
+export class JsonInterface implements UserInterface {
   readonly #output: Output;
   readonly #session: SessionActions;
   readonly #verifies: boolean;
@@ -206,13 +206,13 @@ export class MachineInterface implements UserInterface {
         void this.#invite(peer, command, ref);
         return;
       case 'invites':
-        this.#tell('invites', { invites: peer.belonging.invites() }, ref);
+        this.#tell('invites', { invites: peer.membership.invites() }, ref);
         return;
       case 'code':
         void this.#makeCode(peer, ref);
         return;
       case 'group-code':
-        this.#tell('group-code', peer.belonging.groupCode(), ref);
+        this.#tell('group-code', peer.membership.groupCode(), ref);
         return;
       case 'revoke':
       case 'remove':
@@ -229,7 +229,7 @@ export class MachineInterface implements UserInterface {
         this.#statuses.print(peer.status());
         return;
       case 'check':
-        void peer.testWays().then((findings) => this.#tell('findings', { findings }, ref));
+        void peer.diagnose().then((findings) => this.#tell('findings', { findings }, ref));
         return;
       case 'history':
         this.#history(command, ref);
@@ -263,7 +263,7 @@ export class MachineInterface implements UserInterface {
     else if (re !== undefined && !isMessageId(re)) {
       this.#refuse('"re" is not the id of a message', ref);
     } else if (named !== undefined && topic === undefined) this.#refuse('"topic" is a text', ref);
-    else if (file === undefined) peer.speech.send(text, ref, { re, topic });
+    else if (file === undefined) peer.messages.send(text, ref, { re, topic });
     else if (typeof file !== 'string') this.#refuse('"file" is not a path', ref);
     else if (typeof strict !== 'boolean') this.#refuse('"strict" is true or false', ref);
     else {
@@ -310,27 +310,27 @@ export class MachineInterface implements UserInterface {
     if (!isMessageId(message)) {
       this.#refuse(`"${String(cmd)}" needs the id of a "message"`, ref);
     } else if (cmd === 'delete') {
-      this.#answer(peer.speech.deleteMessage({ message }, ref), ref);
+      this.#answer(peer.messages.deleteMessage({ message }, ref), ref);
     } else if (cmd === 'edit') {
       if (typeof text !== 'string') this.#refuse('"edit" needs a "text"', ref);
       else if (HALF_CHARACTER.test(text)) this.#refuse('"text" is not well-formed Unicode', ref);
-      else this.#answer(peer.speech.editMessage({ message, text }, ref), ref);
+      else this.#answer(peer.messages.editMessage({ message, text }, ref), ref);
     } else if (cmd === 'preview') {
       const preview = previewIn(command);
       if (preview === null) this.#refuse(PREVIEW_NEEDS, ref);
-      else this.#answer(peer.speech.addLinkPreview({ message, preview }, ref), ref);
+      else this.#answer(peer.messages.addLinkPreview({ message, preview }, ref), ref);
     } else if (cmd === 'hide') {
       if (typeof on !== 'boolean') this.#refuse('"on" is true or false', ref);
-      else this.#answer(peer.speech.hideMessage({ message, isHidden: on }, ref), ref);
+      else this.#answer(peer.messages.hideMessage({ message, isHidden: on }, ref), ref);
     } else if (typeof emoji !== 'string' || typeof on !== 'boolean') {
       this.#refuse('"react" needs an "emoji", and "on" is true or false', ref);
-    } else this.#answer(peer.speech.react({ message, emoji, isOn: on }, ref), ref);
+    } else this.#answer(peer.messages.react({ message, emoji, isOn: on }, ref), ref);
   }
 
   #name(peer: Peer, { cmd, name }: Command, ref: unknown): void {
     if (typeof name !== 'string') this.#refuse(`"${String(cmd)}" needs a "name"`, ref);
-    else if (cmd === 'name-self') this.#answer(peer.speech.nameSelf({ name }, ref), ref);
-    else this.#answer(peer.speech.nameGroup({ name }, ref), ref);
+    else if (cmd === 'name-self') this.#answer(peer.messages.nameSelf({ name }, ref), ref);
+    else this.#answer(peer.messages.nameGroup({ name }, ref), ref);
   }
 
   async #invite(peer: Peer, { hours = 24, uses = 1 }: Command, ref: unknown): Promise<void> {
@@ -341,13 +341,13 @@ export class MachineInterface implements UserInterface {
       return;
     }
     const until = hours === 0 ? 0 : Math.round(Date.now() + hours * HOUR_MS);
-    const made = await peer.belonging.makeInvite({ uses, until });
+    const made = await peer.membership.makeInvite({ uses, until });
     if (made.ok) this.#tell('invite', made.value, ref);
     else this.showError(made.error, ref);
   }
 
   async #makeCode(peer: Peer, ref: unknown): Promise<void> {
-    const made = await peer.belonging.makeCode();
+    const made = await peer.membership.makeCode();
     if (made.ok) this.#tell('code', made.value, ref);
     else this.showError(made.error, ref);
   }
@@ -365,10 +365,10 @@ export class MachineInterface implements UserInterface {
         ref,
       );
     } else if (cmd === 'revoke')
-      this.#answer(peer.belonging.revokeInvite({ invite: key }, ref), ref);
+      this.#answer(peer.membership.revokeInvite({ invite: key }, ref), ref);
     else if (cmd === 'remove') {
-      this.#answer(peer.belonging.removeMember({ who: key, endsInvites }, ref), ref);
-    } else this.#answer(peer.belonging.appoint({ who: key, isAdmin: on }, ref), ref);
+      this.#answer(peer.membership.removeMember({ who: key, endsInvites }, ref), ref);
+    } else this.#answer(peer.membership.appoint({ who: key, isAdmin: on }, ref), ref);
   }
 
   #tell(event: string, fields: object, ref: unknown): void {
@@ -559,7 +559,7 @@ export function writeFields(bytes: JsonBytes, entry: Entry): void {
   bytes.ascii('","text":');
   const text = entry.kind === 'message' ? textIn(entry.body) : null;
   if (text !== null) bytes.string(text);
-  else if (entry.kind === 'message') writeSaid(bytes, saidIn(entry.body));
+  else if (entry.kind === 'message') writeSaid(bytes, payloadOf(entry.body));
   else bytes.ascii('null');
   bytes.ascii(',"sentAt":');
   bytes.integer(entry.sentAt);
@@ -577,7 +577,7 @@ function writeTopic(bytes: JsonBytes, filings: Filings, entry: Entry): void {
 }
 
 /** The text and further fields of a message that is no plain text. */
-function writeSaid(bytes: JsonBytes, said: Said): void {
+function writeSaid(bytes: JsonBytes, said: Payload): void {
   const { text = null, ...others } = fieldsOf(said);
   bytes.raw(safeJson(text));
   for (const [name, value] of Object.entries(others)) {
@@ -605,7 +605,7 @@ function listFields(list: List | undefined): object | undefined {
 }
 
 /** What README.md documents. */
-function fieldsOf(said: Said): { readonly text?: string; readonly [name: string]: unknown } {
+function fieldsOf(said: Payload): { readonly text?: string; readonly [name: string]: unknown } {
   switch (said.kind) {
     case 'text': {
       const { file, list, mentions, re, text } = said;

@@ -12,7 +12,7 @@ import { ok, type Result } from '../../../shared/result.ts';
 import { lineIn, seatedIn } from '../../../shared/view/seats.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
 import { badCommand, refused } from '../../peer/node/commands/outbox.ts';
-import { NO_TOPIC, type WantedTopic } from '../../peer/node/commands/topic-commands.ts';
+import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 
 const text = v.pipe(
@@ -72,7 +72,7 @@ export async function decideTogether(peer: Peer, given: unknown, ref: unknown): 
 }
 
 /** A program names a topic by its id or by its name. */
-export function wantedTopic(peer: Peer, named: string): WantedTopic {
+export function wantedTopic(peer: Peer, named: string): TopicRef {
   return peer.status().topics?.some(({ id }) => id === named) === true ? named : { name: named };
 }
 
@@ -120,7 +120,7 @@ function sendList(
       : { label: one.label, seats: one.seats ?? seats },
   );
   const list = { look, isSingle: single ?? isSingle, options: given };
-  return peer.speech.sendList(
+  return peer.messages.sendList(
     { ...list, text, topic: topic === undefined ? topic : wantedTopic(peer, topic) },
     ref,
   );

@@ -4,7 +4,7 @@ import type { NodeStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { joiningStatus } from '../../peer/node/runtime/status.ts';
-import { MachineInterface } from './json-interface.ts';
+import { JsonInterface } from './json-interface.ts';
 import type { Output } from '../output.ts';
 
 /** An interface whose peer has opened so many topics in one burst. */
@@ -15,7 +15,7 @@ function afterTopics(count: number) {
   const printed: NodeStatus[] = [];
   const output = { line: (line: string) => printed.push(JSON.parse(line)) } as unknown as Output;
   const peer = { status: () => status } as Peer;
-  const machine = new MachineInterface(output, { peer: () => peer, quit() {}, goOn: () => false });
+  const machine = new JsonInterface(output, { peer: () => peer, quit() {}, goOn: () => false });
   const change = (part: Partial<NodeStatus>): void => {
     status = { ...status, ...part };
     machine.show({ kind: 'status', status });

@@ -3,7 +3,7 @@ import { detailsOf, wordsOf } from '../../../shared/diagnostics/finding-text.ts'
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { english } from '../../../shared/i18n/en.ts';
 import { formatAddress, parseAddress } from '../../peer/network/addresses.ts';
-import { examine } from '../../platform/network/port-probe.ts';
+import { probePort } from '../../platform/network/port-probe.ts';
 import { printable } from './status-lines.ts';
 
 /** The way out of these is a button of the app; here it is an option. */
@@ -31,7 +31,7 @@ export async function checkPlace(
   const address = parseAddress(text ?? '');
   if (!address.ok) return { code: 2, words: `check needs HOST:PORT: ${address.error}` };
   const place = formatAddress(address.value);
-  const answer = await examine(address.value);
+  const answer = await probePort(address.value);
   const words =
     answer === 'answers'
       ? `A peer answers at ${place}.`

@@ -8,13 +8,13 @@ import type {
   TopicView,
 } from '../../../shared/model.ts';
 import { type List, type Look, type NewOption, PRESETS } from '../../../shared/record/list.ts';
-import type { Said } from '../../../shared/record/payload.ts';
+import type { Payload } from '../../../shared/record/payload.ts';
 import { topicCalled } from '../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
 import { badCommand, refused } from '../../peer/node/commands/outbox.ts';
-import { NO_TOPIC, type WantedTopic } from '../../peer/node/commands/topic-commands.ts';
+import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { printable } from './status-lines.ts';
 
@@ -43,14 +43,14 @@ type Answer = Result<readonly string[], NodeError>;
 export class TerminalTogether {
   /** Gives a person's name. */
   readonly #called: (who: PersonKey) => string;
-  #topic: WantedTopic | undefined;
+  #topic: TopicRef | undefined;
 
   constructor(called: (who: PersonKey) => string) {
     this.#called = called;
   }
 
   /** Where the user's messages go. */
-  get topic(): WantedTopic | undefined {
+  get topic(): TopicRef | undefined {
     return this.#topic;
   }
 
@@ -69,7 +69,7 @@ export class TerminalTogether {
     return resultLines(list, this.#called).map((line) => `    ${printable(line)}`);
   }
 
-  #sendList({ speech }: Peer, look: Look, argument: string): Promise<SendOutcome> {
+  #sendList({ messages: speech }: Peer, look: Look, argument: string): Promise<SendOutcome> {
     const { hasLabels, isSingle, seats } = PRESETS[look];
     const [text = '', ...labels] = hasLabels
       ? argument.split('|').map((part) => part.trim())
@@ -160,7 +160,7 @@ interface Known {
 /** Describes a record. The terminal prints this after the author's name. */
 export function wordsTogether(
   said: Extract<
-    Said,
+    Payload,
     { readonly kind: 'pick' | 'option' | 'closing' | 'filing' | 'move' | 'topic' }
   >,
   { numberOf, topicName }: Known,

@@ -38,7 +38,7 @@ export async function belong(peer: Peer, command: string, argument: string): Pro
     case '/invite':
       return invite(peer, argument);
     case '/code': {
-      const made = await peer.belonging.makeCode();
+      const made = await peer.membership.makeCode();
       if (!made.ok) return refusal(made.error);
       const { address, code } = made.value;
       return `-- for one person, within ten minutes: --seed ${address} --code ${code}`;
@@ -46,14 +46,14 @@ export async function belong(peer: Peer, command: string, argument: string): Pro
     case '/invites':
       return list(peer);
     case '/compare': {
-      const { digits, words } = peer.belonging.groupCode();
+      const { digits, words } = peer.membership.groupCode();
       return `-- the same on every screen, if nobody is in between: ${digits.join(' ')}, or: ${words.join(' ')}`;
     }
     case '/revoke': {
-      const chosen = peer.belonging.invites()[Number(argument) - 1];
+      const chosen = peer.membership.invites()[Number(argument) - 1];
       if (chosen === undefined) return '!! /revoke takes a number of /invites [BAD_COMMAND]';
       return outcome(
-        await peer.belonging.revokeInvite({ invite: chosen.key }),
+        await peer.membership.revokeInvite({ invite: chosen.key }),
         'that invite lets nobody in any more',
       );
     }
@@ -72,7 +72,7 @@ async function invite(peer: Peer, argument: string): Promise<string> {
   if (!isRight || more !== undefined) {
     return '!! /invite takes how many people (up to 1000) and how many hours (up to 8760) [BAD_COMMAND]';
   }
-  const made = await peer.belonging.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
+  const made = await peer.membership.makeInvite({ uses, until: Date.now() + hours * HOUR_MS });
   if (!made.ok) return refusal(made.error);
   const link = made.value.link ?? '';
   const note = noteOn(link);
@@ -91,7 +91,7 @@ export function noteOn(link: string): string | null {
 
 function list(peer: Peer): string {
   const { members } = peer.status();
-  const lines = peer.belonging.invites().map((one, i) => `-- ${i + 1}. ${describe(one, members)}`);
+  const lines = peer.membership.invites().map((one, i) => `-- ${i + 1}. ${describe(one, members)}`);
   return lines.length === 0 ? '-- nobody has made an invite yet' : lines.join('\n');
 }
 
@@ -128,13 +128,13 @@ async function about(peer: Peer, command: string, asked: string): Promise<string
 async function change(peer: Peer, command: string, who: PeerKey, name: string): Promise<string> {
   if (command === '/remove') {
     return outcome(
-      await peer.belonging.removeMember({ who, endsInvites: true }),
+      await peer.membership.removeMember({ who, endsInvites: true }),
       `${name} does not belong to the group any more; open invites have ended, too`,
     );
   }
   const isAdmin = command === '/admin';
   const words = isAdmin ? `${name} is an admin now` : `${name} is no admin any more`;
-  return outcome(await peer.belonging.appoint({ who, isAdmin }), words);
+  return outcome(await peer.membership.appoint({ who, isAdmin }), words);
 }
 
 function outcome(settled: Result<unknown, NodeError>, words: string): string {

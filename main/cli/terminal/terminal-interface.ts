@@ -20,7 +20,7 @@ import {
 import { assertNever } from '../../../shared/assert.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { LIST, needsAdmin } from '../../../shared/record/record.ts';
-import { filingIn, type Said, saidBy, saidIn } from '../../../shared/record/payload.ts';
+import { filingIn, type Payload, saidBy, payloadOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import { english } from '../../../shared/i18n/en.ts';
 import type { ListResult } from '../../peer/node/commands/list-commands.ts';
@@ -152,7 +152,7 @@ export class TerminalInterface implements UserInterface {
   /** The options of a list that has just come. */
   #printOptions(entry: Entry, peer: Peer): void {
     const said =
-      isList(entry) && peer.history.hiderOf(entry.id) === null ? saidIn(entry.body) : null;
+      isList(entry) && peer.history.hiderOf(entry.id) === null ? payloadOf(entry.body) : null;
     if (said?.kind === 'text' && said.list)
       this.#together.linesOf(said.list).forEach((line) => this.#print(line));
   }
@@ -173,7 +173,7 @@ export class TerminalInterface implements UserInterface {
     const peer = this.#session.peer();
     if (peer === null || line.trim() === '') return;
     if (line.startsWith('/')) this.#command(line.trim());
-    else peer.speech.send(line, undefined, { topic: this.#together.topic });
+    else peer.messages.send(line, undefined, { topic: this.#together.topic });
   }
 
   #command(line: string): void {
@@ -213,10 +213,10 @@ export class TerminalInterface implements UserInterface {
         if (peer !== null) void this.#sayAbout(peer, name, argument);
         return;
       case '/name':
-        if (peer !== null) void this.#tellIfRefused(peer.speech.nameSelf({ name: argument }));
+        if (peer !== null) void this.#tellIfRefused(peer.messages.nameSelf({ name: argument }));
         return;
       case '/group':
-        if (peer !== null) void this.#tellIfRefused(peer.speech.nameGroup({ name: argument }));
+        if (peer !== null) void this.#tellIfRefused(peer.messages.nameGroup({ name: argument }));
         return;
       case '/check':
         if (peer !== null) void this.#check(peer);
@@ -295,7 +295,7 @@ export class TerminalInterface implements UserInterface {
 
   async #check(peer: Peer): Promise<void> {
     this.#print(`-- ${english.ways.testing}`);
-    for (const finding of await peer.testWays()) this.#printAll(findingLines(finding));
+    for (const finding of await peer.diagnose()) this.#printAll(findingLines(finding));
   }
 
   /** Carries out a command about an earlier message. */
@@ -303,7 +303,7 @@ export class TerminalInterface implements UserInterface {
     const [, number = '', words = ''] = /^#?(\d{1,15})(?:\s+([^]+))?$/.exec(argument) ?? [];
     const seq = Number(number);
     const [entry] = seq > 0 ? await peer.history.entries(seq, 1) : [];
-    const isText = entry?.kind === 'message' && saidIn(entry.body).kind === 'text';
+    const isText = entry?.kind === 'message' && payloadOf(entry.body).kind === 'text';
     const isOwn = entry !== undefined && personOf(entry.author) === personOf(peer.status().key);
     const needsWords = !WITHOUT_WORDS.has(name);
     if (!isText || (isForAuthors(name) && !isOwn)) {
@@ -313,7 +313,7 @@ export class TerminalInterface implements UserInterface {
       this.#print(`!! ${name} #${seq} needs something more; /help says what [BAD_COMMAND]`);
     } else if (name === '/reply') {
       await this.#tellIfRefused(
-        peer.speech.sendMessage(words, { re: entry.id, topic: this.#together.topic }),
+        peer.messages.sendMessage(words, { re: entry.id, topic: this.#together.topic }),
       );
     } else await this.#tellIfRefused(sayAbout(peer, name, entry.id, words));
   }
@@ -426,7 +426,7 @@ export class TerminalInterface implements UserInterface {
   }
 
   /** What stands after the author's name. */
-  #wordsOf(said: Said): string {
+  #wordsOf(said: Payload): string {
     switch (said.kind) {
       case 'text': {
         const answers = said.re === undefined ? '' : ` (to ${this.#numberOf(said.re)})`;
@@ -530,13 +530,13 @@ function sayAbout(
 ): Promise<SendOutcome> {
   switch (name) {
     case '/edit':
-      return peer.speech.editMessage({ message, text: words });
+      return peer.messages.editMessage({ message, text: words });
     case '/delete':
-      return peer.speech.deleteMessage({ message });
+      return peer.messages.deleteMessage({ message });
     case '/hide':
     case '/unhide':
-      return peer.speech.hideMessage({ message, isHidden: name === '/hide' });
+      return peer.messages.hideMessage({ message, isHidden: name === '/hide' });
     default:
-      return peer.speech.react({ message, emoji: words, isOn: name === '/react' });
+      return peer.messages.react({ message, emoji: words, isOn: name === '/react' });
   }
 }

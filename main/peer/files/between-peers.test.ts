@@ -12,9 +12,9 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { encodeRecord, FILE } from '../../../shared/record/record.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { Room } from './disk-quota.ts';
+import { DiskQuota } from './disk-quota.ts';
 import { piecesOf } from './complete-file.ts';
-import { Files } from './file-sharing.ts';
+import { FileSharing } from './file-sharing.ts';
 
 vi.mock('node:fs/promises', { spy: true });
 
@@ -25,7 +25,7 @@ let signaturesChecked = 0;
 let frames: { from: number; frame: FileFrame }[] = [];
 /** Frames for which this is true are lost. */
 let isLost: (from: number, frame: FileFrame) => boolean = () => false;
-const online = new Map<number, Files>();
+const online = new Map<number, FileSharing>();
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-sharing-'));
@@ -37,7 +37,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true, maxRetries: 3 });
 });
 
-function filesOf(id: number, room?: Room, life = { isOver: false }): Files {
+function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSharing {
   const sendFrame = (to: number, _: number, content: Uint8Array): void => {
     const copy = Uint8Array.from(content);
     const frame = decodeFileFrame(copy) as FileFrame;
@@ -54,14 +54,14 @@ function filesOf(id: number, room?: Room, life = { isOver: false }): Files {
   };
   const data = join(root, String(id));
   mkdirSync(data, { recursive: true });
-  return new Files({
+  return new FileSharing({
     ...{ core: { replica: { isNewcomer: () => false } }, links: () => links, life },
     ...{ identity: { publicKey: keyOf(id) }, isSigned: () => ++signaturesChecked > 0 },
     ...{ options: { data, room, log: { warn: () => undefined } }, tell: () => undefined },
   } as never);
 }
 
-function link(id: number, files: Files): void {
+function link(id: number, files: FileSharing): void {
   const linked = (one: number) => ({ ...memberOf(one), promised: epoch(0, 0), nonce: 0 });
   for (const [other, theirs] of online) {
     files.linkUp(linked(other));
@@ -71,7 +71,7 @@ function link(id: number, files: Files): void {
 }
 
 /** Starts a peer that has stored these messages, and links it with all who are online. */
-async function start(id: number, stored = log, room?: Room): Promise<Files> {
+async function start(id: number, stored = log, room?: DiskQuota): Promise<FileSharing> {
   const files = filesOf(id, room);
   await files.load([stored]);
   link(id, files);
@@ -105,16 +105,16 @@ async function send(author: number, size: number) {
   return { id: record(author, digest, size).id, bytes, digest, pathAt };
 }
 
-function isWhole(files: Files, id: string): boolean {
+function isWhole(files: FileSharing, id: string): boolean {
   const state = files.stateOf(id);
   return state !== null && state.here === state.size;
 }
 
-async function arrived(files: Files, id: string): Promise<void> {
+async function arrived(files: FileSharing, id: string): Promise<void> {
   await vi.waitFor(() => expect(isWhole(files, id)).toBe(true), patient);
 }
 
-async function saved(files: Files, id: string): Promise<Buffer> {
+async function saved(files: FileSharing, id: string): Promise<Buffer> {
   const read = (from: number, length: number) => files.read(id, from, length);
   const pieces: Uint8Array[] = [];
   const size = files.stateOf(id)?.size ?? 0;
@@ -136,7 +136,7 @@ describe('the quota', () => {
   ])('holds when files of %i bytes come at once', async (size, count, limit) => {
     await start(1);
     for (let n = 0; n < count; n++) await send(1, size);
-    const ben = await start(2, [], new Room(() => limit));
+    const ben = await start(2, [], new DiskQuota(() => limit));
     for (const message of log) ben.note(message);
     await vi.waitFor(() => expect(log.some(({ id }) => isWhole(ben, id))).toBe(true), patient);
     const isComing = ({ id }: Message): boolean => ben.stateOf(id)?.isWanted === true;
@@ -155,10 +155,10 @@ describe('the quota', () => {
     await start(1);
     const { id } = await send(1, 300_000);
     await stop(1);
-    (await start(2, log, new Room(() => 100_000))).want(id, true);
+    (await start(2, log, new DiskQuota(() => 100_000))).want(id, true);
     await stop(2);
     await start(1);
-    await arrived(await start(2, log, new Room(() => 100_000)), id);
+    await arrived(await start(2, log, new DiskQuota(() => 100_000)), id);
   });
 
   test('lets new files of up to 100 MB come by themselves', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
-import { Shelf } from './blob-store.ts';
+import { BlobStore } from './blob-store.ts';
 
 const bytes = Buffer.alloc(PIECE_BYTES + 5, 'photo');
 let folder = '';
@@ -17,7 +17,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** A file of this user, and the list of its pieces. */
 async function taken(
-  shelf: Shelf,
+  shelf: BlobStore,
 ): Promise<{ readonly digest: string; readonly list: Uint8Array }> {
   const intake = await shelf.take();
   await intake.add(bytes);
@@ -26,11 +26,11 @@ async function taken(
 }
 
 test('a file that is being fetched has the pieces that are right, also after a restart', async () => {
-  const source = await Shelf.open(join(folder, 'a'), () => []);
+  const source = await BlobStore.open(join(folder, 'a'), () => []);
   const { digest, list } = await taken(source);
   const here = join(folder, 'b');
-  const reopen = async (): Promise<Shelf> => {
-    const opened = await Shelf.open(here, () => [bytes.length + 1, bytes.length]);
+  const reopen = async (): Promise<BlobStore> => {
+    const opened = await BlobStore.open(here, () => [bytes.length + 1, bytes.length]);
     await opened.settled();
     return opened;
   };
@@ -49,17 +49,17 @@ test('a file that is being fetched has the pieces that are right, also after a r
 });
 
 test('a start reads none of the bytes of whole files', async () => {
-  const { digest } = await taken(await Shelf.open(folder, () => []));
+  const { digest } = await taken(await BlobStore.open(folder, () => []));
   const file = await open(join(folder, digest), 'r+');
   await file.write('x', 0);
   await file.close();
-  const shelf = await Shelf.open(folder, () => [bytes.length + 1, bytes.length]);
+  const shelf = await BlobStore.open(folder, () => [bytes.length + 1, bytes.length]);
   expect(shelf.holding(digest)?.isWhole).toBe(true);
 });
 
 test('a file that a scanner takes away while it comes has to be fetched again', async () => {
-  const { digest, list } = await taken(await Shelf.open(join(folder, 'a'), () => []));
-  const shelf = await Shelf.open(join(folder, 'b'), () => []);
+  const { digest, list } = await taken(await BlobStore.open(join(folder, 'a'), () => []));
+  const shelf = await BlobStore.open(join(folder, 'b'), () => []);
   await shelf.begin(digest, bytes.length, list);
   rmSync(join(folder, 'b', digest));
   expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('refused');
@@ -69,9 +69,9 @@ test('a file that a scanner takes away while it comes has to be fetched again', 
 });
 
 test('nothing is left of a file that is deleted while its last piece comes', async () => {
-  const { digest, list } = await taken(await Shelf.open(join(folder, 'a'), () => []));
+  const { digest, list } = await taken(await BlobStore.open(join(folder, 'a'), () => []));
   const here = join(folder, 'b');
-  const shelf = await Shelf.open(here, () => []);
+  const shelf = await BlobStore.open(here, () => []);
   for (let turns = 0; turns < 30; turns++) {
     await shelf.begin(digest, bytes.length, list);
     await shelf.put(digest, 0, bytes.subarray(0, PIECE_BYTES));
@@ -85,7 +85,7 @@ test('nothing is left of a file that is deleted while its last piece comes', asy
 test('what the system does not let go is removed later', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   try {
-    const shelf = await Shelf.open(folder, () => []);
+    const shelf = await BlobStore.open(folder, () => []);
     const { digest } = await taken(shelf);
     // A folder in its place is refused on every system.
     rmSync(join(folder, digest));
@@ -106,7 +106,7 @@ test('folders and files of others are left alone', async () => {
   mkdirSync(join(folder, 'ab'.repeat(32)));
   writeFileSync(join(folder, 'Thumbs.db'), '');
   for (const sizes of [[], [bytes.length]]) {
-    const shelf = await Shelf.open(folder, () => sizes);
+    const shelf = await BlobStore.open(folder, () => sizes);
     expect(shelf.holding('ab'.repeat(32))).toBe(null);
     expect(readdirSync(folder).sort()).toEqual(names);
   }

@@ -23,7 +23,7 @@ import { dirname, join } from 'node:path';
 import { fileDigest, PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { patiently } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { Intake } from './import.ts';
 import {
   allPieces,
@@ -34,7 +34,7 @@ import {
   type Manifest,
   readPieceAt,
 } from './integrity.ts';
-import { Loans } from '../../platform/fs/temporary-copies.ts';
+import { TemporaryCopies } from '../../platform/fs/temporary-copies.ts';
 
 /** What files leave free on the disk. */
 const RESERVE_BYTES = 1024 ** 3;
@@ -71,12 +71,12 @@ export interface Holding {
 }
 
 /** Hears that a file has other pieces than before: `scanned` after a check of all of them, `damaged` when a read fails. */
-export type ShelfListener = (digest: string, why: 'damaged' | 'scanned') => void;
+export type BlobStoreListener = (digest: string, why: 'damaged' | 'scanned') => void;
 
-export class Shelf {
+export class BlobStore {
   readonly #folder: string;
-  readonly #listener: ShelfListener;
-  readonly #loans: Loans;
+  readonly #listener: BlobStoreListener;
+  readonly #loans: TemporaryCopies;
   readonly #held = new Map<string, Held>();
   /** What is done to one file is done in turn: nothing is stored while it is being removed. */
   readonly #turns = new Map<string, Promise<unknown>>();
@@ -84,10 +84,10 @@ export class Shelf {
   readonly #stuck = new Set<string>();
   #retrying: NodeJS.Timeout | null = null;
 
-  private constructor(folder: string, listener: ShelfListener) {
+  private constructor(folder: string, listener: BlobStoreListener) {
     this.#folder = folder;
     this.#listener = listener;
-    this.#loans = new Loans(join(dirname(folder), LOANS));
+    this.#loans = new TemporaryCopies(join(dirname(folder), LOANS));
   }
 
   /**
@@ -97,9 +97,9 @@ export class Shelf {
   static async open(
     folder: string,
     sizesOf: (digest: string) => readonly number[],
-    listener: ShelfListener = () => undefined,
-  ): Promise<Shelf> {
-    const shelf = new Shelf(folder, listener);
+    listener: BlobStoreListener = () => undefined,
+  ): Promise<BlobStore> {
+    const shelf = new BlobStore(folder, listener);
     await shelf.#loans.endAll();
     // There is none before the first file.
     const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
@@ -146,7 +146,7 @@ export class Shelf {
       const manifest = await this.#readManifest(digest, sizes, FETCHING);
       if (manifest === null) return;
       const missing = await badPieces(path, manifest);
-      if (missing.size === 0) await patiently(() => rename(path + FETCHING, path + WHOLE));
+      if (missing.size === 0) await retryWhileBusy(() => rename(path + FETCHING, path + WHOLE));
       this.#held.set(digest, { ...manifest, missing });
     } catch {
       // What can't be read now is not here.
@@ -252,7 +252,7 @@ export class Shelf {
       await file.close();
     }
     const isLast = held.missing.size === 1 && held.missing.has(piece);
-    if (isLast) await patiently(() => rename(path + FETCHING, path + WHOLE));
+    if (isLast) await retryWhileBusy(() => rename(path + FETCHING, path + WHOLE));
     held.missing.delete(piece);
   }
 
@@ -343,7 +343,7 @@ export class Shelf {
         const digest = hexOf(fileDigest(sha256, size, list));
         await this.#inTurn(digest, async () => {
           await writeFile(this.#pathOf(digest) + WHOLE, list, { mode: 0o600 });
-          await patiently(() => rename(path, this.#pathOf(digest)));
+          await retryWhileBusy(() => rename(path, this.#pathOf(digest)));
           this.#held.set(digest, { size, list, missing: new Set() });
         });
         await onKept?.(digest);
@@ -431,7 +431,7 @@ export class Shelf {
 
 /** False if the system refuses, or if this is a folder. */
 function isRemoved(path: string): Promise<boolean> {
-  return patiently(() => rm(path, { force: true })).then(
+  return retryWhileBusy(() => rm(path, { force: true })).then(
     () => true,
     () => false,
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Room, type Tenant } from './disk-quota.ts';
+import { DiskQuota, type Tenant } from './disk-quota.ts';
 
 /** A group whose files have 10 bytes each, the first of them used first. Others keep those in capital letters. */
 function group(digests: string): Tenant & { digests: string } {
@@ -21,7 +21,7 @@ function group(digests: string): Tenant & { digests: string } {
 
 test('what was used longest ago goes first, from all groups, if others keep it', async () => {
   const [friends, team] = [group('aBC'), group('DEf')];
-  const room = new Room(() => 60);
+  const room = new DiskQuota(() => 60);
   room.add(friends);
   room.add(team);
   let isIn = false;
@@ -34,7 +34,7 @@ test('what was used longest ago goes first, from all groups, if others keep it',
 test('if nothing can go, new files stay away until there is room', async () => {
   let limit = 30;
   const friends = group('abC');
-  const room = new Room(() => limit);
+  const room = new DiskQuota(() => limit);
   room.add(friends);
   const taken: string[] = [];
   // C was used later.

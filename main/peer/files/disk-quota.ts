@@ -2,11 +2,11 @@
  * How much of the disk the files of all groups may take together. Where a new one has no room, those go that were used
  * longest ago, as far as others keep them.
  */
-import { commonNow } from '../clock.ts';
+import { monotonicNow } from '../clock.ts';
 
 export const GIGABYTE = 1_000_000_000;
 /** What files may take unless somebody has chosen something else. */
-export const ROOM_BYTES = 10 * GIGABYTE;
+export const DEFAULT_QUOTA_BYTES = 10 * GIGABYTE;
 
 /** Files about which others are asked at the same time. */
 const ASKED_AT_ONCE = 64;
@@ -37,7 +37,7 @@ export interface Comer {
   readonly usedAt: number;
 }
 
-export class Room {
+export class DiskQuota {
   readonly #limit: () => number;
   readonly #tenants = new Set<Tenant>();
   #turn: Promise<unknown> = Promise.resolve();
@@ -89,7 +89,7 @@ export class Room {
       return;
     }
     const turn = this.#turn.then(async () => {
-      const mayDrop = comer.size > this.rest && commonNow() >= this.#stuckUntil;
+      const mayDrop = comer.size > this.rest && monotonicNow() >= this.#stuckUntil;
       if (mayDrop) await this.#dropOld(comer.size, comer.usedAt);
       tryToTake();
     });
@@ -119,6 +119,6 @@ export class Room {
         if (areKept[i] === true) await tenant.drop(digest);
       }
     }
-    if (size > this.rest) this.#stuckUntil = commonNow() + STUCK_MS;
+    if (size > this.rest) this.#stuckUntil = monotonicNow() + STUCK_MS;
   }
 }

@@ -6,8 +6,8 @@ import { wallNow } from '../clock.ts';
 import type { Exchange } from './exchange.ts';
 import { isManifestOf } from './integrity.ts';
 import { type KnownFile, largest } from './known-file.ts';
-import type { Room } from './disk-quota.ts';
-import type { Shelf, Stored } from './blob-store.ts';
+import type { DiskQuota } from './disk-quota.ts';
+import type { BlobStore, Stored } from './blob-store.ts';
 import { footprintOf, NO_SHARE, Usage } from './usage.ts';
 import type { Wishes } from './download-preferences.ts';
 
@@ -19,14 +19,14 @@ const JUST_SENT_MS = 60_000;
 interface DownloadsOptions {
   readonly exchange: Exchange;
   readonly known: ReadonlyMap<string, KnownFile>;
-  readonly room: Room;
-  readonly shelf: Shelf;
+  readonly room: DiskQuota;
+  readonly shelf: BlobStore;
   readonly wishes: Wishes;
   /** The state of a file may be another one. */
   readonly changed: (digest: string) => void;
 }
 
-export class Downloads {
+export class DownloadQueue {
   readonly #options: DownloadsOptions;
   readonly #usage = new Usage();
   /** Sizes of the files that the quota has admitted and that have no place on the shelf yet. */

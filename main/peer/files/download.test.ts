@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type FileFrame, LIST } from '../../../shared/files/frames.ts';
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
-import { Fetching } from './download.ts';
-import { Shelf } from './blob-store.ts';
+import { Download } from './download.ts';
+import { BlobStore } from './blob-store.ts';
 
 type Want = Extract<FileFrame, { readonly kind: 'want' }>;
 
@@ -28,18 +28,18 @@ afterEach(() => {
 
 /** A file that Ada has, on its way to a peer whose records say these sizes. Its questions wait until somebody answers. */
 async function transfer(sizesToFetch: readonly number[]) {
-  const source = await Shelf.open(join(folder, 'a'), () => []);
+  const source = await BlobStore.open(join(folder, 'a'), () => []);
   const intake = await source.take();
   await intake.add(bytes);
   const digest = await intake.end();
-  const shelf = await Shelf.open(join(folder, 'b'), () => []);
+  const shelf = await BlobStore.open(join(folder, 'b'), () => []);
   const wants: { readonly to: number; readonly want: Want }[] = [];
   const links = {
     send: (to: number, want: FileFrame) => want.kind === 'want' && wants.push({ to, want }),
     room: () => 64 * 1024,
     noteAsked: () => undefined,
   };
-  const fetching = new Fetching({ sizesToFetch }, { digest, first: 0, links, shelf });
+  const fetching = new Download({ sizesToFetch }, { digest, first: 0, links, shelf });
   /** Ada answers everything that she is asked for; others answer nothing. */
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {

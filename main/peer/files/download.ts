@@ -13,9 +13,9 @@ import {
 } from '../../../shared/files/frames.ts';
 import { DIGEST_BYTES, PIECE_BYTES, pieceBytes, pieceCount } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import { commonNow } from '../clock.ts';
+import { monotonicNow } from '../clock.ts';
 import { type KnownFile, largest } from './known-file.ts';
-import type { Holding, Shelf, Stored } from './blob-store.ts';
+import type { Holding, BlobStore, Stored } from './blob-store.ts';
 
 /** A peer from which nothing comes for this long is not waited for, milliseconds. */
 const SILENCE_MS = 5_000;
@@ -53,7 +53,7 @@ export interface FileLinks {
   readonly noteAsked: (from: PeerId, bytes: number) => void;
 }
 
-type FileStore = Pick<Shelf, 'begin' | 'holding' | 'put'>;
+type FileStore = Pick<BlobStore, 'begin' | 'holding' | 'put'>;
 
 interface FetchingOptions {
   readonly digest: string;
@@ -63,7 +63,7 @@ interface FetchingOptions {
   readonly shelf: FileStore;
 }
 
-export class Fetching {
+export class Download {
   readonly digest: string;
   readonly #file: Pick<KnownFile, 'sizesToFetch'>;
   readonly #first: number;
@@ -103,7 +103,8 @@ export class Fetching {
   hear(from: PeerId, pieces: Uint8Array): void {
     if (this.#liars.has(from)) return;
     const source = this.#sources.get(from);
-    if (source === undefined) this.#sources.set(from, { pieces, parts: [], lastAt: commonNow() });
+    if (source === undefined)
+      this.#sources.set(from, { pieces, parts: [], lastAt: monotonicNow() });
     else source.pieces = pieces;
     this.ask();
   }
@@ -128,7 +129,7 @@ export class Fetching {
   /** Nobody waits for peers that have said nothing for a while. */
   loseSilent(): void {
     for (const [from, { lastAt, parts }] of this.#sources) {
-      if (parts.length > 0 && commonNow() - lastAt > SILENCE_MS) this.lose(from);
+      if (parts.length > 0 && monotonicNow() - lastAt > SILENCE_MS) this.lose(from);
     }
   }
 
@@ -147,7 +148,8 @@ export class Fetching {
     if (part === null) return false;
     const length = Math.min(room, part.bytes.length - part.asked);
     // Its silence begins with the question.
-    if (source.parts.every(({ arrived, asked }) => arrived === asked)) source.lastAt = commonNow();
+    if (source.parts.every(({ arrived, asked }) => arrived === asked))
+      source.lastAt = monotonicNow();
     const { digest } = this;
     this.#links.send(from, { kind: 'want', digest, piece: part.piece, from: part.asked, length });
     this.#links.noteAsked(from, length);
@@ -163,7 +165,7 @@ export class Fetching {
     const begun = new Map(parts.map(({ begunAt, piece }) => [piece, begunAt]));
     const isLate = (piece: number): boolean => {
       const isAsked = source.parts.some((part) => part.piece === piece);
-      return !isAsked && commonNow() - (begun.get(piece) ?? 0) > SLOW_MS;
+      return !isAsked && monotonicNow() - (begun.get(piece) ?? 0) > SLOW_MS;
     };
     const { size } = this;
     const count = pieceCount(size);
@@ -217,7 +219,7 @@ export class Fetching {
     }
     // It was asked for before this peer was taken for silent, and then once more.
     if (at !== part.arrived || at + bytes.length > part.asked) return;
-    source.lastAt = commonNow();
+    source.lastAt = monotonicNow();
     part.bytes.set(bytes, at);
     part.arrived += bytes.length;
     this.#links.noteAsked(from, -bytes.length);
@@ -275,7 +277,7 @@ function hasMoreToAsk({ arrived, asked, bytes, piece }: Part): boolean {
 }
 
 function begin(source: Source, piece: number, bytes: Uint8Array): Part {
-  const part = { piece, bytes, begunAt: commonNow(), asked: 0, arrived: 0 };
+  const part = { piece, bytes, begunAt: monotonicNow(), asked: 0, arrived: 0 };
   source.parts.push(part);
   return part;
 }

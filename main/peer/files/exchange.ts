@@ -8,25 +8,25 @@ import {
 } from '../../../shared/files/frames.ts';
 import { pieceCount } from '../../../shared/files/pieces.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
-import type { Links } from '../network/connections.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
+import type { Connections } from '../network/connections.ts';
 import { Copies } from './replica-check.ts';
-import { Fetching } from './download.ts';
+import { Download } from './download.ts';
 import { Flows } from './flow-control.ts';
-import { Giving } from './upload.ts';
+import { Uploader } from './upload.ts';
 import type { KnownFile } from './known-file.ts';
 import { Offers } from './offers.ts';
-import type { Shelf } from './blob-store.ts';
+import type { BlobStore } from './blob-store.ts';
 
 /** Files about which everybody is asked at once: a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
 
 export interface ExchangeOptions {
-  readonly shelf: Shelf;
-  /** Takes the place of {@link Shelf.begin}: the quota may refuse a download. */
-  readonly begin: Shelf['begin'];
-  readonly links: () => Pick<Links, 'handOver' | 'ping' | 'sendFrame'> | null;
-  /** See {@link Fetching}. */
+  readonly shelf: BlobStore;
+  /** Takes the place of {@link BlobStore.begin}: the quota may refuse a download. */
+  readonly begin: BlobStore['begin'];
+  readonly links: () => Pick<Connections, 'handOver' | 'ping' | 'sendFrame'> | null;
+  /** See {@link Download}. */
   readonly first: number;
   /** A file that living records name. No other is given away. */
   readonly known: (digest: string) => KnownFile | undefined;
@@ -42,11 +42,11 @@ export interface ExchangeOptions {
 
 export class Exchange {
   readonly #options: ExchangeOptions;
-  readonly #giving: Giving;
+  readonly #giving: Uploader;
   readonly #offers: Offers;
-  readonly #fetching = new Map<string, Fetching>();
+  readonly #fetching = new Map<string, Download>();
   /** Downloads for which a peer has answered, the smallest first: a voice message does not wait behind a film. */
-  #answered: Fetching[] = [];
+  #answered: Download[] = [];
   readonly #linked = new Map<PeerId, PeerKey>();
   readonly #copies = new Copies((digest, to) => this.#send(to, { kind: 'find', digest }));
   readonly #flows = new Flows({
@@ -56,7 +56,7 @@ export class Exchange {
 
   constructor(options: ExchangeOptions) {
     this.#options = options;
-    this.#giving = new Giving(options.shelf, (to, frame) => this.#handOver(to, frame));
+    this.#giving = new Uploader(options.shelf, (to, frame) => this.#handOver(to, frame));
     this.#offers = new Offers(options.shelf, (to, frame) => this.#send(to, frame));
   }
 
@@ -107,7 +107,7 @@ export class Exchange {
       room: (from: PeerId) => this.#flows.room(from),
       noteAsked: (from: PeerId, bytes: number) => this.#flows.noteAsked(from, bytes),
     };
-    this.#fetching.set(digest, new Fetching(file, { digest, first, links, shelf }));
+    this.#fetching.set(digest, new Download(file, { digest, first, links, shelf }));
   }
 
   /** False if it was not being fetched. */
@@ -149,7 +149,7 @@ export class Exchange {
   }
 
   /** Asks the peer about what is missing here, and about the first of these other files. */
-  linkUp({ id, key }: LinkedPeer, others: readonly string[]): void {
+  linkUp({ id, key }: ConnectedPeer, others: readonly string[]): void {
     this.#linked.set(id, key);
     for (const digest of [this.wanted, others].flatMap((some) => some.slice(0, FINDS_AT_ONCE))) {
       this.#send(id, { kind: 'find', digest });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { decodeFileFrame, encodeFileFrame } from '../../../shared/files/frames.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {
   epoch,
@@ -15,9 +15,9 @@ import {
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { DELETION, deletionOf, encodeRecord, FILE } from '../../../shared/record/record.ts';
-import { Room } from './disk-quota.ts';
+import { DiskQuota } from './disk-quota.ts';
 import { footprintOf } from './usage.ts';
-import { Files } from './file-sharing.ts';
+import { FileSharing } from './file-sharing.ts';
 
 const film: Attachment = {
   ...{ digest: 'cd'.repeat(32), size: 500_000_000, name: 'film.mp4' },
@@ -47,14 +47,14 @@ function sends(n: number, author: number, file: Attachment): Message {
 interface Group {
   readonly isSigned?: boolean;
   readonly areNewcomers?: boolean;
-  readonly room?: Room;
+  readonly room?: DiskQuota;
 }
 
 /** Files that the others were asked for. */
 let found: string[] = [];
 
 /** The files of a peer. Whoever is linked says that he has everything that he is asked for. */
-function filesIn({ areNewcomers = false, isSigned = true, room }: Group): Files {
+function filesIn({ areNewcomers = false, isSigned = true, room }: Group): FileSharing {
   const links = {
     sendFrame: (to: number, _: number, content: Uint8Array) => {
       const frame = decodeFileFrame(content);
@@ -65,16 +65,16 @@ function filesIn({ areNewcomers = false, isSigned = true, room }: Group): Files 
     },
     ping: () => Promise.resolve(null),
   };
-  const files = new Files({
+  const files = new FileSharing({
     ...{ core: { replica: { isNewcomer: () => areNewcomers } }, links: () => links },
     life: { isOver: false },
     ...{ identity: { publicKey: keyOf(self) }, isSigned: () => isSigned },
     ...{ options: { data, room }, tell: () => undefined },
-  } as unknown as ConstructorParameters<typeof Files>[0]);
+  } as unknown as ConstructorParameters<typeof FileSharing>[0]);
   return files;
 }
 
-function linked(id: number): LinkedPeer {
+function linked(id: number): ConnectedPeer {
   return { ...memberOf(id), promised: epoch(0, 0), nonce: 0 };
 }
 
@@ -83,7 +83,7 @@ function digestOf(n: number): string {
 }
 
 /** A photo that is here, as the record of anybody can name it. */
-async function photoIn(files: Files): Promise<Attachment> {
+async function photoIn(files: FileSharing): Promise<Attachment> {
   const intake = await files.take();
   await intake?.add(Buffer.from('photo'));
   return { ...film, size: 5, digest: (await intake?.end()) ?? '' };
@@ -117,7 +117,7 @@ test.each([
 });
 
 test('files that nobody has take no room from others', async () => {
-  const room = new Room(() => 40_000_000);
+  const room = new DiskQuota(() => 40_000_000);
   const files = filesIn({ room });
   await files.load([]);
   for (const id of [1, 2]) files.linkUp(linked(id));
@@ -133,7 +133,7 @@ test('files that nobody has take no room from others', async () => {
 });
 
 test('a file for which there is no room keeps no older one from coming', async () => {
-  const files = filesIn({ room: new Room(() => 5_000_000) });
+  const files = filesIn({ room: new DiskQuota(() => 5_000_000) });
   const old = Date.now() - 3_600_000;
   const small = { ...sends(1, 1, { ...film, digest: digestOf(1), size: 9 }), sentAt: old };
   await files.load([[small, sends(2, 2, { ...film, digest: digestOf(2), size: 9_000_000 })]]);
@@ -174,7 +174,8 @@ test.each([
 });
 
 test('a sound is new until this user has played it, also after a restart', async () => {
-  const isHeard = (files: Files, n: number): boolean | undefined => files.stateOf(idOf(n))?.isHeard;
+  const isHeard = (files: FileSharing, n: number): boolean | undefined =>
+    files.stateOf(idOf(n))?.isHeard;
   const said = [sends(1, 1, film), sends(2, self, { ...film, digest: digestOf(2) })];
   const files = filesIn({});
   await files.load([]);

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { setImmediate as othersTurn } from 'node:timers/promises';
 import { KEEPERS, keepersBefore } from '../../../shared/files/replica-placement.ts';
 import type { FileState, MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { deletedBy, FILE } from '../../../shared/record/record.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { Downloads } from './download-queue.ts';
+import { DownloadQueue } from './download-queue.ts';
 import { EmptyFiles } from './marker-files.ts';
 import { Exchange } from './exchange.ts';
 import { Heard } from './played-sounds.ts';
@@ -19,8 +19,8 @@ import { Holders } from './holders.ts';
 import type { Intake } from './import.ts';
 import { KnownFile } from './known-file.ts';
 import { Receipts } from './receipts.ts';
-import { type Old, Room, ROOM_BYTES, type Tenant } from './disk-quota.ts';
-import { Shelf, type ShelfListener } from './blob-store.ts';
+import { type Old, DiskQuota, DEFAULT_QUOTA_BYTES, type Tenant } from './disk-quota.ts';
+import { BlobStore, type BlobStoreListener } from './blob-store.ts';
 import { Wishes } from './download-preferences.ts';
 import { sha256 } from '../keys/identity.ts';
 import { wallNow } from '../clock.ts';
@@ -47,13 +47,13 @@ type Peer = Pick<Parts, 'core' | 'identity' | 'isSigned' | 'life' | 'links' | 'o
 
 /** What there is between the load and the close. */
 interface Loaded {
-  readonly shelf: Shelf;
+  readonly shelf: BlobStore;
   readonly notes: EmptyFiles;
   readonly wishes: Wishes;
   readonly heard: Heard;
   readonly holders: Holders;
   readonly exchange: Exchange;
-  readonly downloads: Downloads;
+  readonly downloads: DownloadQueue;
   readonly receipts: Receipts;
 }
 
@@ -65,7 +65,7 @@ interface Noted {
   readonly known: KnownFile;
 }
 
-export class Files implements Tenant {
+export class FileSharing implements Tenant {
   /** Resolves once the stored records and the folder are read, or the peer is closed. Until then no file is known. */
   readonly loaded: Promise<void>;
   readonly #peer: Peer;
@@ -74,7 +74,7 @@ export class Files implements Tenant {
   readonly #known = new Map<string, KnownFile>();
   /** Files whose state has changed, and whether only in who else has them. */
   readonly #untold = new Map<string, 'bytes' | 'holders'>();
-  readonly #room: Room;
+  readonly #room: DiskQuota;
   #parts: Loaded | null = null;
   /** What has happened during the load, in order; null after it. */
   #backlog: (() => void)[] | null = [];
@@ -85,7 +85,7 @@ export class Files implements Tenant {
   constructor(peer: Peer) {
     this.#peer = peer;
     const { keepFiles = null, room } = peer.options;
-    this.#room = room ?? new Room(() => keepFiles ?? ROOM_BYTES);
+    this.#room = room ?? new DiskQuota(() => keepFiles ?? DEFAULT_QUOTA_BYTES);
     this.loaded = new Promise((resolve) => {
       this.#endLoad = resolve;
     });
@@ -107,7 +107,7 @@ export class Files implements Tenant {
     if (this.#isOver) return;
     const folder = join(this.#peer.options.data, FOLDER);
     const sizesOf = (digest: string): readonly number[] => this.#known.get(digest)?.sizes ?? [];
-    const shelf = await Shelf.open(folder, sizesOf, this.#onShelfChange);
+    const shelf = await BlobStore.open(folder, sizesOf, this.#onShelfChange);
     const notes = await EmptyFiles.open(folder);
     // Only these are worth the check of a signature.
     const missing = recent.filter(({ digest }) => shelf.holding(digest)?.isWhole !== true);
@@ -136,7 +136,7 @@ export class Files implements Tenant {
     }
   }
 
-  #partsOn(shelf: Shelf, notes: EmptyFiles): Loaded {
+  #partsOn(shelf: BlobStore, notes: EmptyFiles): Loaded {
     const [wishes, holders] = [new Wishes(notes), new Holders(notes)];
     const changed = (digest: string): void => this.#changed(digest);
     const receipts = new Receipts(
@@ -157,7 +157,14 @@ export class Files implements Tenant {
       stored: (digest, failure) => void this.#noteStored(digest, failure),
     });
     const [known, room] = [this.#known, this.#room];
-    const downloads: Downloads = new Downloads({ changed, exchange, known, room, shelf, wishes });
+    const downloads: DownloadQueue = new DownloadQueue({
+      changed,
+      exchange,
+      known,
+      room,
+      shelf,
+      wishes,
+    });
     return {
       downloads,
       exchange,
@@ -214,7 +221,7 @@ export class Files implements Tenant {
     const deleted = deletedBy(message.body);
     if (deleted !== null && this.#peer.isSigned(message)) this.#forget(deleted, message.author);
     if (message.body[0] !== FILE || this.#named.has(message.id)) return null;
-    const said = saidIn(message.body);
+    const said = payloadOf(message.body);
     if (said.kind !== 'text' || said.file === undefined) return null;
     const { digest, size } = said.file;
     this.#named.set(message.id, digest);
@@ -442,7 +449,7 @@ export class Files implements Tenant {
     return bytes;
   }
 
-  /** Copies the file of a message for other programs, see {@link Shelf.lend}. Null if not all of it is here; throws if it is damaged. */
+  /** Copies the file of a message for other programs, see {@link BlobStore.lend}. Null if not all of it is here; throws if it is damaged. */
   async lend(message: MessageId, name: string): Promise<string | null> {
     const digest = this.#named.get(message) ?? '';
     if (this.#parts === null || !this.#isHere(digest)) return null;
@@ -462,7 +469,7 @@ export class Files implements Tenant {
     return (await this.#parts?.shelf.hasRoom(size)) === true;
   }
 
-  linkUp(peer: LinkedPeer): void {
+  linkUp(peer: ConnectedPeer): void {
     this.#afterLoad(({ exchange, holders }) => {
       const newestFirst = [...holders.undelivered].sort(
         (a, b) => (this.#known.get(b)?.sentAt ?? 0) - (this.#known.get(a)?.sentAt ?? 0),
@@ -485,7 +492,7 @@ export class Files implements Tenant {
     return true;
   };
 
-  readonly #onShelfChange: ShelfListener = (digest, why) => {
+  readonly #onShelfChange: BlobStoreListener = (digest, why) => {
     this.#afterLoad(({ downloads, exchange, wishes }) => {
       const known = this.#known.get(digest);
       if (why === 'damaged' && known !== undefined) {

@@ -2,14 +2,14 @@
 import { assemble } from '../../../shared/files/bytes.ts';
 import { HEAD_BYTES, kindOf } from '../../../shared/files/sniff.ts';
 import { firstFrameOf } from '../../../shared/files/first-frame.ts';
-import type { WholeFile } from './complete-file.ts';
+import type { CompleteFile } from './complete-file.ts';
 
 /** Bytes in which the end of the first frame is looked for at first, and at most. */
 const LOOKED_MIN = 256 * 1024;
 const LOOKED_MAX = 64 * 1024 * 1024;
 
 /** The file itself if nothing in it moves. */
-export async function stillOf(file: WholeFile, type: string): Promise<WholeFile> {
+export async function stillOf(file: CompleteFile, type: string): Promise<CompleteFile> {
   for (let length = LOOKED_MIN; ; length *= 4) {
     const head = await file.read(0, Math.min(length, file.size));
     const parts = firstFrameOf(type, head, file.size);
@@ -20,7 +20,7 @@ export async function stillOf(file: WholeFile, type: string): Promise<WholeFile>
 }
 
 /** Whether it is a picture of several frames. */
-export async function isAnimated(file: WholeFile): Promise<boolean> {
+export async function isAnimated(file: CompleteFile): Promise<boolean> {
   const type = kindOf(await file.read(0, HEAD_BYTES))?.type ?? '';
   const still = await stillOf(file, type);
   // The first frame of a GIF picture may be all of it.

@@ -4,7 +4,7 @@
  */
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { patiently } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 
 export class EmptyFiles {
   readonly #folder: string;
@@ -35,7 +35,7 @@ export class EmptyFiles {
 
   async #write(removed: readonly string[], made: string | null): Promise<void> {
     for (const name of removed) {
-      await patiently(() => rm(join(this.#folder, name), { force: true }));
+      await retryWhileBusy(() => rm(join(this.#folder, name), { force: true }));
     }
     if (made === null) return;
     await mkdir(this.#folder, { recursive: true, mode: 0o700 });

@@ -5,8 +5,8 @@
 import { bitsOf, type FileFrame } from '../../../shared/files/frames.ts';
 import { PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import { commonNow } from '../clock.ts';
-import type { Shelf } from './blob-store.ts';
+import { monotonicNow } from '../clock.ts';
+import type { BlobStore } from './blob-store.ts';
 
 /** Time between the HAVEs of a check that is under way, milliseconds. */
 const PROGRESS_MS = 250;
@@ -20,7 +20,7 @@ interface Check {
 }
 
 export class Offers {
-  readonly #shelf: Shelf;
+  readonly #shelf: BlobStore;
   readonly #send: (to: PeerId, frame: FileFrame) => void;
   /** Peers that wait for a check, by its file. */
   readonly #askers = new Map<string, Set<PeerId>>();
@@ -30,7 +30,7 @@ export class Offers {
   #memory: Uint8Array | null = null;
   #isClosed = false;
 
-  constructor(shelf: Shelf, send: (to: PeerId, frame: FileFrame) => void) {
+  constructor(shelf: BlobStore, send: (to: PeerId, frame: FileFrame) => void) {
     this.#shelf = shelf;
     this.#send = send;
   }
@@ -62,11 +62,11 @@ export class Offers {
     const version = count < CACHED_PIECES_MIN ? null : await this.#shelf.versionOf(digest);
     const last = this.#passed.get(digest);
     let passed = count;
-    if (last?.version !== version || commonNow() - last.at >= VALID_MS) {
+    if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {
       this.#passed.delete(digest);
       passed = await this.#check(askers, digest, count);
       if (passed === count && version !== null) {
-        this.#passed.set(digest, { version, at: commonNow() });
+        this.#passed.set(digest, { version, at: monotonicNow() });
       }
     }
     this.#askers.delete(digest);
@@ -76,11 +76,11 @@ export class Offers {
 
   /** Answers how many pieces have passed, from the first one on. */
   async #check(askers: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
-    let toldAt = commonNow();
+    let toldAt = monotonicNow();
     for (let piece = 0; piece < count; piece++) {
-      if (commonNow() - toldAt >= PROGRESS_MS) {
+      if (monotonicNow() - toldAt >= PROGRESS_MS) {
         this.tell(askers, digest, piece);
-        toldAt = commonNow();
+        toldAt = monotonicNow();
       }
       const read = this.#turn.then(() => {
         this.#memory ??= Buffer.allocUnsafe(PIECE_BYTES);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { Giving } from './upload.ts';
-import type { Shelf } from './blob-store.ts';
+import { Uploader } from './upload.ts';
+import type { BlobStore } from './blob-store.ts';
 
 test.each([
   ['many bytes', 64 * 1024],
   ['a few bytes', 1],
 ])('whoever asks for %s again and again without reading is sent away', (_, length) => {
-  const shelf = { holding: () => null } as unknown as Shelf;
-  const giving = new Giving(shelf, () => new Promise(() => undefined));
+  const shelf = { holding: () => null } as unknown as BlobStore;
+  const giving = new Uploader(shelf, () => new Promise(() => undefined));
   const ask = (): boolean =>
     giving.take(9, { kind: 'want', digest: 'ab', piece: 0, from: 0, length });
   let asked = 0;

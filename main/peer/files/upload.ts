@@ -5,7 +5,7 @@
 import { LIST, type FileFrame } from '../../../shared/files/frames.ts';
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import type { Shelf } from './blob-store.ts';
+import type { BlobStore } from './blob-store.ts';
 
 /** More than this is never asked for at once: whoever does so floods. */
 const WANTED_BYTES_MAX = 8 * 1024 * 1024;
@@ -25,14 +25,14 @@ interface Queue {
   bytes: number;
 }
 
-export class Giving {
-  readonly #shelf: Shelf;
+export class Uploader {
+  readonly #shelf: BlobStore;
   /** Resolves once the link has taken the frame; false if there is no link any more. */
   readonly #send: (to: PeerId, frame: FileFrame) => Promise<boolean>;
   readonly #wanted = new Map<PeerId, Queue>();
   readonly #readers = new Map<PeerId, PieceReader>();
 
-  constructor(shelf: Shelf, send: (to: PeerId, frame: FileFrame) => Promise<boolean>) {
+  constructor(shelf: BlobStore, send: (to: PeerId, frame: FileFrame) => Promise<boolean>) {
     this.#shelf = shelf;
     this.#send = send;
   }
@@ -74,7 +74,7 @@ export class Giving {
 
 /** Reads pieces for one peer. It asks for one part of a piece after the other, so each is read once, into the same memory. */
 class PieceReader {
-  readonly #shelf: Shelf;
+  readonly #shelf: BlobStore;
   readonly #memory = Buffer.allocUnsafe(PIECE_BYTES);
   #last: { readonly digest: string; readonly piece: number; readonly bytes: Uint8Array } = {
     ...{ digest: '', piece: 0, bytes: NOTHING },
@@ -82,7 +82,7 @@ class PieceReader {
 
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(shelf: Shelf) {
+  constructor(shelf: BlobStore) {
     this.#shelf = shelf;
   }
 

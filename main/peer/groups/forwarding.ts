@@ -5,10 +5,10 @@
 import type { Answer, Args } from '../../../shared/ipc/requests.ts';
 import { REQUESTS } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Home } from './group-manager.ts';
+import type { GroupManager } from './group-manager.ts';
 
 export async function forwardFile(
-  home: Pick<Home, 'get'>,
+  home: Pick<GroupManager, 'get'>,
   { from, message, text, to }: Args<'forwardFile'>,
 ): Promise<Answer<'forwardFile'>> {
   const source = home.get(from)?.participant ?? null;

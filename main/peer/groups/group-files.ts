@@ -9,7 +9,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { Intake } from '../files/import.ts';
-import { piecesOf, type WholeFile } from '../files/complete-file.ts';
+import { piecesOf, type CompleteFile } from '../files/complete-file.ts';
 import { refusalWords } from './window/error-text.ts';
 import type { Node, RestingNode } from './open-group.ts';
 
@@ -57,7 +57,7 @@ export class GroupFiles implements FileAnswers {
       if (intake === null) return notReady(t.files.notTaken);
       const { size } = intake;
       const file = { ...facts, size, digest: await intake.end() };
-      const { speech } = await this.#node.present();
+      const { messages: speech } = await this.#node.present();
       return inWords(await speech.sendFile(file, { text, re: re ?? undefined, topic }));
     });
   }
@@ -93,9 +93,9 @@ export class GroupFiles implements FileAnswers {
   }
 
   /** Sends a file that came in another group. */
-  forward(facts: Attachment, file: WholeFile, text: string): Promise<Answer<'forwardFile'>> {
+  forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
     return taken(async () => {
-      const { files, speech } = await this.#node.present();
+      const { files, messages: speech } = await this.#node.present();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
       const intake = await files.take();
       if (intake === null) return notReady(t.errors.notOpen);
@@ -122,7 +122,7 @@ export class GroupFiles implements FileAnswers {
   }
 
   /** The file of a message; null until all of it is here. */
-  whole(message: MessageId): WholeFile | null {
+  whole(message: MessageId): CompleteFile | null {
     const state = this.#node.last.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>

@@ -6,7 +6,7 @@
 import { readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '../../platform/logger.ts';
-import { patiently } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 
 /** The folder of a group that was left ends like this. No other one does. */
 const asideEnding = '.left';
@@ -14,7 +14,7 @@ const asideEnding = '.left';
 /** Removes a folder with all that is in it; the log says why if it can't. */
 export async function removeFolder(folder: string, log: Logger): Promise<void> {
   try {
-    await patiently(() => rm(folder, { recursive: true, force: true }));
+    await retryWhileBusy(() => rm(folder, { recursive: true, force: true }));
   } catch (error) {
     log.warn('folder-not-removed', { folder, reason: (error as Error).message });
   }
@@ -24,7 +24,7 @@ export async function removeFolder(folder: string, log: Logger): Promise<void> {
 export async function setAside(folder: string): Promise<string> {
   const aside = `${folder}${asideEnding}`;
   try {
-    await patiently(() => rename(folder, aside));
+    await retryWhileBusy(() => rename(folder, aside));
     return aside;
   } catch {
     // The folder is gone already, or something in it is still open. Then it is removed where it is.

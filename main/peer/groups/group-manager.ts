@@ -11,11 +11,14 @@ import type { GroupRecord } from './settings-store.ts';
 import type { OnlyHere } from './window/quit-warning.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
 import { groupOf, type Opening, toJoinOn, toReopen } from './opening.ts';
-import type { Viewer } from './window/window-session.ts';
-import { within } from '../with-timeout.ts';
+import type { WindowSession } from './window/window-session.ts';
+import { withTimeout } from '../with-timeout.ts';
 
 /** What the groups need around them. */
-export interface HomeOptions extends Omit<OpenGroupOptions, 'changed' | 'refused' | 'tell'> {
+export interface GroupManagerOptions extends Omit<
+  OpenGroupOptions,
+  'changed' | 'refused' | 'tell'
+> {
   /** Removes a group's key from this user's store; takes the group's id, hex. */
   readonly forgetInvite: (group: string) => Promise<void>;
 }
@@ -25,16 +28,16 @@ const opensAtOnce = 8;
 /** A group that takes longer than this to open makes room for the next one, milliseconds. */
 const turnMs = 2_000;
 
-export class Home {
-  readonly #options: HomeOptions;
+export class GroupManager {
+  readonly #options: GroupManagerOptions;
   /** The groups in the list. */
   readonly #listed = new Map<GroupRef, OpenGroup>();
   /** Groups that are about to come into the list, or to leave it. */
   readonly #unlisted = new Set<OpenGroup>();
-  readonly #viewers = new Set<Viewer>();
+  readonly #viewers = new Set<WindowSession>();
   #ended = false;
 
-  constructor(options: HomeOptions) {
+  constructor(options: GroupManagerOptions) {
     this.#options = options;
     const { groups } = options;
     for (const { ref } of [...groups.groups(), ...groups.joins()]) {
@@ -43,7 +46,7 @@ export class Home {
   }
 
   /** Tells a viewer what happens, from now on. */
-  show(viewer: Viewer): void {
+  show(viewer: WindowSession): void {
     this.#viewers.add(viewer);
   }
 
@@ -104,7 +107,7 @@ export class Home {
 
   async #openIdle(ref: GroupRef, opening: Opening): Promise<void> {
     const group = this.#listed.get(ref);
-    if (!this.#ended && group?.isIdle === true) await within(group.open(opening), turnMs);
+    if (!this.#ended && group?.isIdle === true) await withTimeout(group.open(opening), turnMs);
   }
 
   /**

@@ -1,7 +1,7 @@
 /** What the system is told to announce, and when. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
-import { Announcer, type News } from './notifier.ts';
+import { Notifier, type News } from './notifier.ts';
 
 const news: News = {
   group: 'lake',
@@ -20,7 +20,7 @@ let focused: boolean;
 let selected: string;
 /** What stands on the desktop, in order; `-` takes back what was said of a group. */
 let story: string[];
-let announcer: Announcer;
+let announcer: Notifier;
 let heard = 0;
 
 /** Another message comes. */
@@ -35,7 +35,7 @@ beforeEach(() => {
   focused = false;
   selected = 'lab';
   story = [];
-  announcer = new Announcer({
+  announcer = new Notifier({
     settings: () => settings as Settings,
     isFocused: () => focused,
     isSelected: (group) => group === selected,

@@ -45,7 +45,7 @@ export interface Announcement {
 }
 
 /** What the announcer needs of the app around it. */
-export interface AnnouncerOptions {
+export interface NotifierOptions {
   readonly settings: () => Settings;
   /** Somebody works in the window. */
   readonly isFocused: () => boolean;
@@ -67,15 +67,15 @@ const calmMs = 3_000;
 const previewLength = 200;
 
 /** Decides for the whole app. */
-export class Announcer {
-  readonly #options: AnnouncerOptions;
+export class Notifier {
+  readonly #options: NotifierOptions;
   /** Groups that announced something a moment ago, with what has come since. */
   readonly #paused = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
   /** The messages whose texts are on the desktop, by group; the summary has no group. */
   readonly #shown = new Map<GroupRef | null, News>();
 
-  constructor(options: AnnouncerOptions) {
+  constructor(options: NotifierOptions) {
     this.#options = options;
   }
 

@@ -44,14 +44,14 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import { isElsewhere, isForItself } from '../network/addresses.ts';
 import type { Logger } from '../../platform/logger.ts';
-import type { Belonging } from '../node/commands/membership-commands.ts';
-import { decisionOf, type GoingOn } from '../node/membership/fork.ts';
-import type { Files } from '../files/file-sharing.ts';
+import type { MembershipCommands } from '../node/commands/membership-commands.ts';
+import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
 import type { History } from '../node/history.ts';
 import type { Leaving, openPeer, Peer } from '../node/peer.ts';
-import type { Speech } from '../node/commands/message-commands.ts';
+import type { MessageCommands } from '../node/commands/message-commands.ts';
 import type { Views } from '../view/views.ts';
-import type { Announcer, News } from './notifier.ts';
+import type { Notifier, News } from './notifier.ts';
 import {
   Conversation,
   type ConversationOptions,
@@ -63,7 +63,7 @@ import { likeliestOf, warningWords } from './window/error-text.ts';
 import { formErrorFor } from './window/form-errors.ts';
 import { newestOf, titleOf, troubleIn } from './group-card.ts';
 import { removeFolder } from './group-folders.ts';
-import type { GroupRecord, Groups } from './settings-store.ts';
+import type { GroupRecord, SettingsStore } from './settings-store.ts';
 import { newcomerId } from '../node/membership/ids.ts';
 import {
   groupOf,
@@ -77,26 +77,29 @@ import {
 } from './opening.ts';
 import { nextFreePort } from '../../platform/network/free-port.ts';
 import { countOnlyHere, hasRecipients } from './unreplicated.ts';
-import { Participant } from './user-commands.ts';
+import { UserCommands } from './user-commands.ts';
 import { Presences } from './presence.ts';
 import { Sharing } from './trace-sharing.ts';
 import { EVERYWHERE, type Prefill } from './window/onboarding-defaults.ts';
 import { StatusNews } from './window/status-throttle.ts';
-import { within } from '../with-timeout.ts';
+import { withTimeout } from '../with-timeout.ts';
 
 /** What is asked of a node. `Pick` leaves out what is private, so that a fake one can take its place. */
 export type Node = Pick<
   Peer,
-  'clocks' | 'decidedFrom' | 'show' | 'status' | 'testWays' | 'watch' | 'leave' | 'close'
+  'clocks' | 'decidedFrom' | 'sendPresence' | 'status' | 'diagnose' | 'watch' | 'leave' | 'close'
 > & {
-  readonly speech: Pick<Speech, 'sendFile' | 'sendMessage'> & SpeechAnswers;
+  readonly messages: Pick<MessageCommands, 'sendFile' | 'sendMessage'> & SpeechAnswers;
   readonly lists: ListAnswers;
   readonly topics: TopicAnswers;
-  readonly belonging: Pick<Belonging, 'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'> &
+  readonly membership: Pick<
+    MembershipCommands,
+    'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'
+  > &
     BelongingAnswers;
   readonly history: Pick<History, 'entries' | 'packedEntries' | 'waiting'>;
   readonly files: Pick<
-    Files,
+    FileSharing,
     | 'findHolders'
     | 'free'
     | 'hasRoom'
@@ -112,7 +115,10 @@ export type Node = Pick<
 };
 
 /** A node that is away while the computer sleeps, and then another one comes in its place. */
-export interface RestingNode extends Pick<Node, 'show' | 'status' | 'watch' | 'leave' | 'close'> {
+export interface RestingNode extends Pick<
+  Node,
+  'sendPresence' | 'status' | 'watch' | 'leave' | 'close'
+> {
   /** The one that is here, or was here last. */
   readonly last: Node;
   /** The same, but only once it is here. */
@@ -127,12 +133,12 @@ export type OpenNode<Kind> = (
 export interface OpenGroupOptions {
   readonly openNode: OpenNode<RestingNode>;
   readonly views: Pick<Views, 'open'>;
-  readonly groups: Groups;
+  readonly groups: SettingsStore;
   readonly log: Logger;
   /** Where people get Lockstep; null if this build names no place. */
   readonly site: string | null;
   /** Hears of unread messages and of what becomes of them, and of groups that have let this user in. */
-  readonly announcer: Pick<Announcer, 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
+  readonly announcer: Pick<Notifier, 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
   /** Tells whoever looks at this group. */
   readonly tell: (event: GroupEvent) => void;
   /** The group's card may have changed. */
@@ -158,7 +164,7 @@ interface OpeningAttempt {
   ready: Ready | null;
   /** Both once it is known which group it is. */
   conversation: Conversation | null;
-  participant: Participant | null;
+  participant: UserCommands | null;
   /** A fatal error has been reported. */
   failed: boolean;
   /** The window has heard that the group is open. Before that it may show an earlier conversation of it. */
@@ -208,7 +214,7 @@ export class OpenGroup implements GroupAnswers {
     this.presences = new Presences({
       settings: () => options.groups.settings(),
       readTo: () => this.#record()?.readTo ?? 0,
-      show: (presence) => this.#openPeer()?.show(presence),
+      show: (presence) => this.#openPeer()?.sendPresence(presence),
       changed: () => this.#tellPresence(),
       known: this.#record()?.people ?? {},
       remember: (people) => options.groups.note(ref, { people }),
@@ -224,7 +230,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** This user, while the group is open. */
-  get participant(): Participant | null {
+  get participant(): UserCommands | null {
     return this.#phase.kind === 'open' ? (this.#attempt?.participant ?? null) : null;
   }
 
@@ -367,8 +373,8 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Goes on without members who never come back, or along with somebody who has done so. */
-  goOn({ how }: { readonly how: GoingOn['kind'] }): Promise<Result<null, FormError>> {
-    const goOn = decisionOf(how, this.#offered);
+  goOn({ how }: { readonly how: ForkRequest['kind'] }): Promise<Result<null, FormError>> {
+    const goOn = forkDecisionOf(how, this.#offered);
     this.#offered = null;
     return goOn === null ? Promise.resolve(ok(null)) : this.reopen({ goOn });
   }
@@ -479,11 +485,11 @@ export class OpenGroup implements GroupAnswers {
     if (attempt === null) return;
     const { opened, participant, peer, ready } = attempt;
     // The start notices that nobody wants it any more, and ends the node.
-    if (peer === null) return within(opened, leaveMaxMs);
+    if (peer === null) return withTimeout(opened, leaveMaxMs);
     if (ready === null) return this.#discard(attempt);
     const begun = performance.now();
     this.presences.part(peer.status().peers);
-    await within(
+    await withTimeout(
       Promise.all([participant?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
       leaveMaxMs,
     );
@@ -657,7 +663,7 @@ export class OpenGroup implements GroupAnswers {
 
   /** Why others are not reached, and whether they reach this computer; also while the group is looked for. */
   async testWays(): Promise<readonly Finding[]> {
-    return (await (await this.#attempt?.peer?.present())?.testWays()) ?? [];
+    return (await (await this.#attempt?.peer?.present())?.diagnose()) ?? [];
   }
 
   /** The latencies of links, for example, change without a word of the node. */
@@ -727,7 +733,7 @@ export class OpenGroup implements GroupAnswers {
   async #openWith(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
     const { conversation, opening, peer } = attempt;
     this.#options.log.info('another-id', { id: opening.identity.id });
-    await within(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
+    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
     if (this.#attempt !== attempt) return ok(null);
     const identity = { ...opening.identity, id, name: null };
     return this.open({ ...opening, identity });
@@ -773,7 +779,7 @@ export class OpenGroup implements GroupAnswers {
       self: personOf(key),
     });
     attempt.conversation = conversation;
-    attempt.participant = new Participant({
+    attempt.participant = new UserCommands({
       ...{ node: peer, conversation, group, site: this.#options.site },
       noteCompared: (compared) => this.#options.groups.note(this.ref, { compared }),
     });
@@ -871,7 +877,7 @@ export class OpenGroup implements GroupAnswers {
   /** Ends a node at once; without a group its folder is of no use. */
   async #discard({ conversation, peer }: OpeningAttempt): Promise<void> {
     const { groups, log } = this.#options;
-    await within(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
+    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
     if (this.#record() === null) await removeFolder(groups.folderOf(this.ref), log);
   }
 }

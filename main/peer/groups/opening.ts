@@ -6,7 +6,7 @@ import type { Identity, Joining, NewIdentity, StartForm } from '../../../shared/
 import { t } from '../../../shared/i18n/texts.ts';
 import { isElsewhere } from '../network/addresses.ts';
 import { parseInvite } from '../keys/invite.ts';
-import type { GoingOn } from '../node/membership/fork.ts';
+import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-store.ts';
 import { FOUNDER_ID, newcomerId } from '../node/membership/ids.ts';
@@ -27,7 +27,7 @@ export interface Opening extends Through {
   /** The person or address that the joining card names. */
   readonly target: string;
   /** How the group goes on before it is opened. */
-  readonly goOn?: GoingOn;
+  readonly goOn?: ForkRequest;
 }
 
 /** What leads to a group. */
@@ -46,7 +46,7 @@ export interface Reopening extends Partial<Pick<Identity, 'name' | 'host' | 'por
   /** People elsewhere reach this peer. */
   readonly anywhere?: boolean;
   /** The group goes on without some of its members. */
-  readonly goOn?: GoingOn;
+  readonly goOn?: ForkRequest;
 }
 
 const alone = { seeds: [], invite: null, code: null, groupName: null } as const;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { openGroups } from './settings-store.ts';
+import { openSettingsStore } from './settings-store.ts';
 
 const log = createLogger({ level: 'silent' });
 const utf16 = (text) => Buffer.from(text, 'utf16le');
@@ -17,13 +17,13 @@ test.each([
 ])('lockstep.json is read after an editor has saved it as %s', (_, save) => {
   const root = mkdtempSync(join(tmpdir(), 'lockstep-encodings-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  const before = openGroups(root, log);
+  const before = openSettingsStore(root, log);
   before.saveSettings({ ...before.settings(), showReading: false });
   before.saveEarly('lake', ['Grüße 🏕']);
   before.flush();
   const file = join(root, 'lockstep.json');
   writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));
-  const after = openGroups(root, log);
+  const after = openSettingsStore(root, log);
   expect(after.settings().showReading).toBe(false);
   expect(after.early('lake')).toEqual(['Grüße 🏕']);
 });

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { NewerFile, openGroups, type GroupRecord } from './settings-store.ts';
+import { NewerFile, openSettingsStore, type GroupRecord } from './settings-store.ts';
 
 /** A disk that is nearly full takes a part of a write, and says so by its count only. */
 vi.mock(import('node:fs'), async (original) => {
@@ -51,7 +51,7 @@ function record(ref: string, openedAt: number): GroupRecord {
 }
 
 test('what was saved is there after a restart, the group opened last first', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('old', 1));
   groups.rememberGroup(record('new', 2));
   const settings = { ...groups.settings(), theme: 'dark', startAtLogin: true } as const;
@@ -62,7 +62,7 @@ test('what was saved is there after a restart, the group opened last first', () 
   groups.savePlace({ x: 1, y: 2, width: 800, height: 600, maximized: false });
   groups.flush();
 
-  const again = openGroups(root, log);
+  const again = openSettingsStore(root, log);
   expect(again.groups().map((group) => group.ref)).toEqual(['new', 'old']);
   expect(again.settings()).toEqual(settings);
   expect(again.draft('new')).toBe('unfinished');
@@ -72,25 +72,25 @@ test('what was saved is there after a restart, the group opened last first', () 
 });
 
 test('a group opened again stays one group', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   groups.rememberGroup({ ...record('a', 3), port: 6005 });
   expect(groups.groups()).toEqual([{ ...record('a', 3), port: 6005 }]);
 });
 
 test('what changes in a group is there after a restart, and a crash takes only the newest of it', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   groups.note('a', { readTo: 7, title: 'Ben and Cleo' });
-  expect(openGroups(root, log).group('a')).toEqual(record('a', 1));
+  expect(openSettingsStore(root, log).group('a')).toEqual(record('a', 1));
   groups.noteDiverged('a');
   groups.announce('a', 'off');
   const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, announced: 'off' };
-  expect(openGroups(root, log).group('a')).toEqual({ ...record('a', 1), ...known });
+  expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });
 });
 
 test('a group that is forgotten leaves nothing behind, and no other goes with it', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   groups.rememberGroup(record('b', 2));
   groups.saveDraft('a', 'some words');
@@ -98,17 +98,17 @@ test('a group that is forgotten leaves nothing behind, and no other goes with it
   for (const file of readdirSync(root)) {
     expect(readFileSync(join(root, file), 'utf8')).not.toMatch(/"ref": "a"|some words/);
   }
-  expect(openGroups(root, log).groups()).toEqual([record('b', 2)]);
+  expect(openSettingsStore(root, log).groups()).toEqual([record('b', 2)]);
 });
 
 test('a name that leads out of the folder of groups is none', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('../../keys', 1));
-  expect(openGroups(root, log).groups()).toEqual([]);
+  expect(openSettingsStore(root, log).groups()).toEqual([]);
 });
 
 test('an emptied draft leaves nothing behind', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.saveDraft('a-group', 'some words');
   groups.saveDraft('a-group', '');
   groups.flush();
@@ -122,7 +122,7 @@ describe('unsent text stands in one file alone, so that it is gone when it was s
     );
 
   beforeEach(() => {
-    const groups = openGroups(root, log);
+    const groups = openSettingsStore(root, log);
     groups.rememberGroup(record('a', 1));
     groups.saveDraft('a', 'some words, "place": 1');
     const message = '01890a5d-ac96-774b-bcce-b302099a8057';
@@ -131,7 +131,7 @@ describe('unsent text stands in one file alone, so that it is gone when it was s
   });
 
   test('when a group is remembered', () => {
-    openGroups(root, log).rememberGroup(record('b', 2));
+    openSettingsStore(root, log).rememberGroup(record('b', 2));
     expect(unsentIn()).toEqual(['lockstep.json']);
   });
 
@@ -140,10 +140,10 @@ describe('unsent text stands in one file alone, so that it is gone when it was s
     for (const name of ['lockstep.copy.json', 'lockstep.json.new', 'lockstep.copy.json.new']) {
       copyFileSync(file, join(root, name));
     }
-    expect(openGroups(root, log).draft('a')).toContain('some words');
+    expect(openSettingsStore(root, log).draft('a')).toContain('some words');
     expect(unsentIn()).toEqual(['lockstep.json']);
     rmSync(file);
-    expect(openGroups(root, log).groups()).toEqual([record('a', 1)]);
+    expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
   });
 
   test.each([
@@ -152,7 +152,7 @@ describe('unsent text stands in one file alone, so that it is gone when it was s
   ])('when the file is %s', (_how, damage) => {
     const file = join(root, 'lockstep.json');
     writeFileSync(file, damage(readFileSync(file, 'utf8')));
-    openGroups(root, log);
+    openSettingsStore(root, log);
     expect(readFileSync(`${file}.damaged`, 'utf8')).toContain('"ref": "a"');
     expect(unsentIn()).toEqual([]);
   });
@@ -163,7 +163,7 @@ test.each(['lockstep.json', 'lockstep.copy.json'])(
   (file) => {
     const text = '{"version":2,"groups":"elsewhere"}';
     writeFileSync(join(root, file), text);
-    expect(() => openGroups(root, log)).toThrow(NewerFile);
+    expect(() => openSettingsStore(root, log)).toThrow(NewerFile);
     expect(readdirSync(root)).toEqual([file]);
     expect(readFileSync(join(root, file), 'utf8')).toBe(text);
   },
@@ -173,22 +173,22 @@ test.each(['not JSON', '{"version":"?"}', '{"version":1,"groups":[{}]}'])(
   'a file that says %s is set aside, not a reason not to start',
   (text) => {
     writeFileSync(join(root, 'lockstep.json'), text);
-    expect(openGroups(root, log).groups()).toEqual([]);
+    expect(openSettingsStore(root, log).groups()).toEqual([]);
     expect(readFileSync(join(root, 'lockstep.json.damaged'), 'utf8')).toBe(text);
   },
 );
 
 test('a file from before joins were remembered is whole', () => {
-  openGroups(root, log).rememberGroup(record('a', 1));
+  openSettingsStore(root, log).rememberGroup(record('a', 1));
   const file = join(root, 'lockstep.json');
   const { joins: _, ...older } = JSON.parse(readFileSync(file, 'utf8')) as { joins: unknown };
   writeFileSync(file, JSON.stringify(older));
-  expect(openGroups(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
 test('settings of the first release are whole, and what came later is as at first', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   const chosen = { ...groups.settings(), theme: 'dark', nearby: false } as const;
   groups.saveSettings(chosen);
   groups.flush();
@@ -196,32 +196,32 @@ test('settings of the first release are whole, and what came later is as at firs
   const remembered = JSON.parse(readFileSync(file, 'utf8')) as { settings: Settings };
   const { fileRoom: _, linkPreviews: __, ...older } = remembered.settings;
   writeFileSync(file, JSON.stringify({ ...remembered, settings: older }));
-  expect(openGroups(root, log).settings()).toEqual(chosen);
+  expect(openSettingsStore(root, log).settings()).toEqual(chosen);
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
 test('without the file the groups are known all the same', () => {
-  openGroups(root, log).rememberGroup(record('a', 1));
+  openSettingsStore(root, log).rememberGroup(record('a', 1));
   rmSync(join(root, 'lockstep.json'));
-  expect(openGroups(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
 });
 
 test('closing is explained once', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   expect(groups.closingExplained()).toBe(false);
   groups.noteClosingExplained();
   expect(groups.closingExplained()).toBe(true);
   groups.flush();
-  expect(openGroups(root, log).closingExplained()).toBe(true);
+  expect(openSettingsStore(root, log).closingExplained()).toBe(true);
   expect(readdirSync(root)).toEqual(['lockstep.json']);
 });
 
 test.runIf(process.platform === 'linux')('a disk that is full leaves the file as it was', () => {
-  const groups = openGroups(root, log);
+  const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   symlinkSync('/dev/full', join(root, 'lockstep.json.new'));
   groups.rememberGroup(record('b', 2));
 
-  expect(openGroups(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
 });

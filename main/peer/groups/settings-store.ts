@@ -32,7 +32,7 @@ import {
 import { aim, announced, friends, group, settings, topic } from '../../../shared/ipc/schemas.ts';
 import type { PeerId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import { patientlyNow } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
 import { decodeJsonText } from '../../platform/fs/text-file.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
@@ -230,7 +230,7 @@ const nothingYet: Remembered = {
 };
 
 /** The file of one data root; the only writer while its window is up. */
-export class Groups {
+export class SettingsStore {
   readonly #root: string;
   readonly #log: Logger;
   #now: Remembered;
@@ -473,7 +473,7 @@ function withTopicDrafts(remembered: Remembered): Remembered {
  * Reads what the data root remembers; makes the folder if it is new. Throws if it can't be made, and a {@link NewerFile}
  * for files of a newer version, which it leaves alone.
  */
-export function openGroups(root: string, log: Logger): Groups {
+export function openSettingsStore(root: string, log: Logger): SettingsStore {
   makePrivateFolder(root);
   const path = join(root, fileName);
   const text = textIn(path);
@@ -484,13 +484,13 @@ export function openGroups(root: string, log: Logger): Groups {
   }
   removeUnsent(root, log);
   const parsed = v.safeParse(rememberedSchema, json);
-  if (parsed.success) return new Groups(root, parsed.output, log);
+  if (parsed.success) return new SettingsStore(root, parsed.output, log);
   const copy = rescued(copyJson, nothingYet);
-  if (text === null) return new Groups(root, copy, log, copy === nothingYet);
-  patientlyNow(() => renameSync(path, join(root, damagedName)));
+  if (text === null) return new SettingsStore(root, copy, log, copy === nothingYet);
+  retryWhileBusySync(() => renameSync(path, join(root, damagedName)));
   removeUnsent(root, log);
   log.warn('settings-set-aside', { file: join(root, damagedName) });
-  const groups = new Groups(root, rescued(json, copy), log);
+  const groups = new SettingsStore(root, rescued(json, copy), log);
   // What was rescued must be there at the next start, too.
   groups.saveSettings(groups.settings());
   groups.flush();
@@ -501,7 +501,7 @@ export function openGroups(root: string, log: Logger): Groups {
 function removeUnsent(root: string, log: Logger): void {
   try {
     for (const name of [fileName, copyName]) {
-      patientlyNow(() => rmSync(join(root, `${name}.new`), { force: true }));
+      retryWhileBusySync(() => rmSync(join(root, `${name}.new`), { force: true }));
     }
     for (const name of [copyName, damagedName]) {
       const text = textIn(join(root, name)) ?? '';
@@ -574,7 +574,7 @@ function writeAtomically(path: string, text: string): void {
   const temporary = `${path}.new`;
   try {
     writeDurably(temporary, text);
-    patientlyNow(() => renameSync(temporary, path));
+    retryWhileBusySync(() => renameSync(temporary, path));
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;

@@ -13,7 +13,7 @@ import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { PeerOptions } from '../node/peer.ts';
 import type { Node, RestingNode } from './open-group.ts';
-import { Sleeper } from './suspendable-peer.ts';
+import { SuspendablePeer } from './suspendable-peer.ts';
 import { NO_FILES, quietDoor, together } from './testing/fake-node.ts';
 
 const options: PeerOptions = {
@@ -48,7 +48,7 @@ let ports: (number | null)[];
 let leaving: Promise<void>;
 /** Resolves when nodes that are opened may be open. */
 let opening: Promise<void>;
-let sleeper: Sleeper;
+let sleeper: SuspendablePeer;
 let peer: RestingNode;
 
 beforeEach(async () => {
@@ -58,7 +58,7 @@ beforeEach(async () => {
   ports = [];
   leaving = Promise.resolve();
   opening = Promise.resolve();
-  sleeper = new Sleeper(openNode);
+  sleeper = new SuspendablePeer(openNode);
   const opened = await sleeper.openNode(options, (event) => story.push(`heard ${event.kind}`));
   if (!opened.ok) throw new Error('the first node opens');
   peer = opened.value;
@@ -84,7 +84,7 @@ async function openNode(
   };
   const end = (): Promise<void> => (closing ??= close());
   return ok({
-    speech: {
+    messages: {
       sendFile: () => Promise.reject(new Error('nobody sends a file')),
       sendMessage: (text) => {
         if (closing !== null) return Promise.resolve(err(notSent));
@@ -102,14 +102,14 @@ async function openNode(
       nameSelf: () => ok('id'),
     },
     ...together(() => Promise.resolve(ok('id'))),
-    belonging: quietDoor(() => 'lockstep://x'),
+    membership: quietDoor(() => 'lockstep://x'),
     history: { packedEntries: () => Promise.resolve(new Uint8Array(0)), waiting: () => [] },
     files: NO_FILES,
     decidedFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
-    show: () => undefined,
+    sendPresence: () => undefined,
     status: () => status,
-    testWays: () => Promise.resolve([]),
+    diagnose: () => Promise.resolve([]),
     watch: () => {},
     leave: end,
     close: end,
@@ -118,7 +118,7 @@ async function openNode(
 
 /** Says something as soon as the node is here. */
 async function say(text: string): Promise<SendOutcome> {
-  return (await peer.present()).speech.sendMessage(text);
+  return (await peer.present()).messages.sendMessage(text);
 }
 
 /** A promise, and what resolves it. */

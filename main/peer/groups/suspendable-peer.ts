@@ -8,7 +8,7 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Leaving } from '../node/peer.ts';
-import type { PeerWitness } from '../node/runtime/tracer.ts';
+import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { unconnected } from '../node/runtime/status.ts';
 import { isEnding } from './window/form-errors.ts';
 import type { Node, OpenNode, RestingNode } from './open-group.ts';
@@ -19,7 +19,7 @@ const retryMs = 1_000;
 const quietTries = 10;
 
 /** Opens the nodes of all groups, and lets all of them rest while the computer sleeps. */
-export class Sleeper {
+export class SuspendablePeer {
   readonly #open: OpenNode<Node>;
   /** The nodes that are not closed. */
   readonly #nodes = new Set<Resting>();
@@ -82,7 +82,7 @@ class Resting implements RestingNode {
   /** The computer sleeps, or is about to. */
   #asleep = false;
   #closed = false;
-  #witness: PeerWitness | null = null;
+  #witness: PeerTraceListener | null = null;
   /** Leaving and opening take turns, however fast somebody closes and opens the lid. */
   #turn: Promise<void> = Promise.resolve();
 
@@ -113,8 +113,8 @@ class Resting implements RestingNode {
   }
 
   /** While the computer sleeps nobody is linked, and afterwards this would not be true any more. */
-  show(presence: Presence): void {
-    this.#node.show(presence);
+  sendPresence(presence: Presence): void {
+    this.#node.sendPresence(presence);
   }
 
   /** A node that is closed for good refuses what it is asked, and a text goes back to the composer. */
@@ -128,7 +128,7 @@ class Resting implements RestingNode {
     return this.#absence === null ? status : unconnected(status);
   }
 
-  watch(witness: PeerWitness | null): void {
+  watch(witness: PeerTraceListener | null): void {
     this.#witness = witness;
     this.#node.watch(witness);
   }

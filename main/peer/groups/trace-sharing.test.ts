@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { Look } from '../../../shared/protocol/presence.ts';
 import type { Telling } from '../../../shared/trace/events.ts';
-import { commonNow } from '../clock.ts';
-import type { PeerWitness } from '../node/runtime/tracer.ts';
+import { monotonicNow } from '../clock.ts';
+import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { statusAt } from './testing/fake-node.ts';
 import { Sharing } from './trace-sharing.ts';
 
@@ -19,7 +19,7 @@ const keys: readonly PeerKey[] = ['ada', 'ben'];
 
 /** Two apps of one group, each with a node that tells how it begins, and then whatever the test lets it write. */
 function pair() {
-  const witnesses: (PeerWitness | null)[] = [null, null];
+  const witnesses: (PeerTraceListener | null)[] = [null, null];
   const allowed = [false, false];
   const apps = keys.map((_, at) => new Sharing({ isAllowed: () => allowed[at] === true, changed }));
   const write = (at: number, text: string): void =>
@@ -27,7 +27,7 @@ function pair() {
   for (const [at, app] of apps.entries()) {
     const other = 1 - at;
     app.attach({
-      show: (presence) => apps[other]?.seen(keys[at] as PeerKey, presence as Look),
+      sendPresence: (presence) => apps[other]?.seen(keys[at] as PeerKey, presence as Look),
       status: () => ({
         ...statusAt(0),
         peers: [{ ...peer, id: other + 1, key: keys[other] ?? '' }],
@@ -87,8 +87,8 @@ test('a member that shows too much, or what is still to come, fills no memory', 
   });
   const fact = { at: 1e15, peer: 2, kind: 'writes', id: '1', text: 'x'.repeat(250_000) };
   const facts = JSON.stringify([fact]);
-  for (let i = 0; i < 400; i++) ada.seen('ben', { kind: 'shows', at: commonNow(), facts });
-  expect(latest).toBeLessThanOrEqual(commonNow());
+  for (let i = 0; i < 400; i++) ada.seen('ben', { kind: 'shows', at: monotonicNow(), facts });
+  expect(latest).toBeLessThanOrEqual(monotonicNow());
   expect(letters).toBeLessThan(70_000_000);
   ada.watch(null);
 });

@@ -7,9 +7,9 @@ import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { Look } from '../../../shared/protocol/presence.ts';
 import type { Telling } from '../../../shared/trace/events.ts';
 import { tellingsIn } from '../../../shared/trace/recording.ts';
-import { commonNow } from '../clock.ts';
+import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../node/peer.ts';
-import type { PeerWitness } from '../node/runtime/tracer.ts';
+import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 
 /** A member that looks says so this often, milliseconds. */
 const ASK_MS = 3_000;
@@ -29,7 +29,7 @@ const HUSH_MS = 2_000;
 const SHOWN_LETTERS_MAX = 64_000_000;
 
 /** What this needs of a node. */
-type Node = Pick<Peer, 'show' | 'status' | 'watch'>;
+type Node = Pick<Peer, 'sendPresence' | 'status' | 'watch'>;
 
 export interface SharingOptions {
   readonly isAllowed: () => boolean;
@@ -41,7 +41,7 @@ export class Sharing {
   readonly #options: SharingOptions;
   #peer: Node | null = null;
   /** The window of this app's user. */
-  #window: PeerWitness | null = null;
+  #window: PeerTraceListener | null = null;
   #asking: NodeJS.Timeout | null = null;
   /** Members who look, each with the timer that ends it. */
   readonly #members = new Map<PeerKey, NodeJS.Timeout>();
@@ -75,7 +75,7 @@ export class Sharing {
   }
 
   /** Tells what happens in the protocol, until it is called with null. */
-  watch(witness: PeerWitness | null): void {
+  watch(witness: PeerTraceListener | null): void {
     this.#window = witness;
     this.#shownLetters = 0;
     this.#behind.clear();
@@ -98,7 +98,7 @@ export class Sharing {
   }
 
   #ask(isLooking: boolean): void {
-    this.#peer?.show({ kind: 'looks', isLooking });
+    this.#peer?.sendPresence({ kind: 'looks', isLooking });
   }
 
   #look(who: PeerKey, isLooking: boolean): void {
@@ -146,7 +146,8 @@ export class Sharing {
     this.#untold = this.#untold.slice(lines.length).slice(-UNTOLD_MAX);
     const facts = `[${lines.join()}]`;
     for (const { id, key } of peer.status().peers) {
-      if (this.#members.has(key)) peer.show({ kind: 'shows', at: commonNow(), facts }, id);
+      if (this.#members.has(key))
+        peer.sendPresence({ kind: 'shows', at: monotonicNow(), facts }, id);
     }
   }
 
@@ -155,7 +156,7 @@ export class Sharing {
     const id = this.#idOf(who);
     if (this.#window === null || id === null || this.#shownLetters > SHOWN_LETTERS_MAX) return;
     this.#shownLetters += facts.length;
-    const now = commonNow();
+    const now = monotonicNow();
     const behind = Math.min(now - at, this.#behind.get(who) ?? Infinity);
     this.#behind.set(who, behind);
     const told = tellingsIn(facts) ?? [];
@@ -169,7 +170,7 @@ export class Sharing {
 
   #hush(id: PeerId): void {
     this.#sharing.delete(id);
-    this.#window?.([{ at: commonNow(), peer: id, kind: 'hushes' }]);
+    this.#window?.([{ at: monotonicNow(), peer: id, kind: 'hushes' }]);
   }
 
   #idOf(who: PeerKey): PeerId | null {

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { openGroups } from './settings-store.ts';
+import { openSettingsStore } from './settings-store.ts';
 import { atHome } from './testing/group-fixture.ts';
 import { FakeNode, ready } from './testing/fake-node.ts';
 
 test('invites of the window lead to the site of this build; those that apps hand on are plain', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
-  const groups = openGroups(folder, createLogger({ level: 'silent' }));
+  const groups = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const node = new FakeNode();
   node.early = [ready];
   const { home, viewer } = atHome(node.open, groups, { site: 'https://a.example' });

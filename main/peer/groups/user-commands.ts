@@ -26,7 +26,7 @@ import type { Node, RestingNode } from './open-group.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
-export interface ParticipantOptions {
+export interface UserCommandsOptions {
   readonly node: RestingNode;
   readonly conversation: Conversation;
   /** Group id, hex. */
@@ -37,23 +37,23 @@ export interface ParticipantOptions {
   readonly noteCompared: (compared: readonly PeerKey[]) => void;
 }
 
-export class Participant implements ParticipantAnswers {
-  readonly #options: ParticipantOptions;
+export class UserCommands implements ParticipantAnswers {
+  readonly #options: UserCommandsOptions;
   readonly files: GroupFiles;
 
-  constructor(options: ParticipantOptions) {
+  constructor(options: UserCommandsOptions) {
     this.#options = options;
     this.files = new GroupFiles(options.node);
   }
 
   async makeInvite(terms: Asked<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const made = await this.ask(({ belonging }) => belonging.makeInvite(terms));
+    const made = await this.ask(({ membership: belonging }) => belonging.makeInvite(terms));
     return made.ok ? ok(this.#toSend(made.value)) : made;
   }
 
   getInvites(): Answer<'getInvites'> {
     const now = Date.now();
-    const invites = this.#options.node.last.belonging.invites();
+    const invites = this.#options.node.last.membership.invites();
     return invites.filter((invite) => letsIn(invite, now)).map((invite) => this.#toSend(invite));
   }
 
@@ -66,7 +66,7 @@ export class Participant implements ParticipantAnswers {
 
   /** A plain link with which one person can join within a day; null if there is none now. */
   async inviteForOne(): Promise<string | null> {
-    const made = await this.ask(({ belonging }) =>
+    const made = await this.ask(({ membership: belonging }) =>
       belonging.makeInvite({ uses: 1, until: Date.now() + DAY_MS }),
     );
     return made.ok ? made.value.link : null;
@@ -74,16 +74,16 @@ export class Participant implements ParticipantAnswers {
 
   /** A link with which this user can join the group anew. */
   rejoinLink(): string | null {
-    return this.#options.node.last.belonging.rejoinLink();
+    return this.#options.node.last.membership.rejoinLink();
   }
 
   getGroupCode(): Answer<'getGroupCode'> {
-    return this.#options.node.last.belonging.groupCode();
+    return this.#options.node.last.membership.groupCode();
   }
 
   noteCompared({ digits }: Asked<'noteCompared'>): Answer<'noteCompared'> {
     const { node, noteCompared } = this.#options;
-    if (node.last.belonging.groupCode().digits.join() !== digits.join()) return null;
+    if (node.last.membership.groupCode().digits.join() !== digits.join()) return null;
     const members = node.status().members.filter(belongs);
     const compared = members.map(({ key }) => key);
     noteCompared(compared);

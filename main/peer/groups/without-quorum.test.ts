@@ -17,11 +17,11 @@ import {
   until,
   valueOf,
 } from '../node/testing/peers.ts';
-import { openGroups } from './settings-store.ts';
+import { openSettingsStore } from './settings-store.ts';
 import { atHome } from './testing/group-fixture.ts';
 
 function appAt(root: string) {
-  const groups = openGroups(root, SILENT);
+  const groups = openSettingsStore(root, SILENT);
   const { home, viewer } = atHome(
     (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
     groups,
@@ -43,9 +43,9 @@ async function leftAlone() {
   const ada = await until(() => must(home.get(ref)?.participant, 'the group is open'));
   const node = valueOf(await ada.ask((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
-  const message = await finalAt(node, node.speech.sendMessage('under the quincetree'));
-  await finalAt(node, node.speech.editMessage({ message, text: 'under the quincebush' }));
-  await finalAt(node, node.speech.sendMessage('Which quince?', { re: message }));
+  const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
+  await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
+  await finalAt(node, node.messages.sendMessage('Which quince?', { re: message }));
   const found = async (typed: string): Promise<readonly string[]> => {
     const { hits } = await ada.search({ typed, before: null, limit: 10 });
     return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
@@ -78,7 +78,7 @@ const SECRET = /quince(tree|bush)/;
 
 test('a deletion that is not final takes the text out of search, exports and all files', async () => {
   const { close, exported, folder, found, message, node, number } = await leftAlone();
-  const deletion = valueOf(await node.speech.deleteMessage({ message }));
+  const deletion = valueOf(await node.messages.deleteMessage({ message }));
   expect(await found('quince')).toEqual(['Which quince?']);
   expect(await found(number)).toEqual(['erased']);
   expect(await exported()).not.toMatch(SECRET);
@@ -96,7 +96,7 @@ test('a view that has missed such a deletion carries it out at the next start', 
   const { close, folder, message, ref, root } = await leftAlone();
   await close();
   const { peer } = await startPeer(1, { data: folder });
-  valueOf(await peer.speech.deleteMessage({ message }));
+  valueOf(await peer.messages.deleteMessage({ message }));
   await peer.close();
   const view = (): string => readFileSync(join(folder, 'view.db'), 'latin1');
   expect(view()).toMatch(SECRET);
@@ -109,7 +109,7 @@ test('a view that has missed such a deletion carries it out at the next start', 
 
 test('a deletion takes the drafts that edit its message, in every topic', async () => {
   const { groups, message, node, ref: group, settings, viewer } = await leftAlone();
-  const waiting = valueOf(await node.speech.sendMessage('not final'));
+  const waiting = valueOf(await node.messages.sendMessage('not final'));
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
   const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
@@ -119,10 +119,10 @@ test('a deletion takes the drafts that edit its message, in every topic', async 
   viewer.saveDraft({ group, text: 'a new message' });
   groups.flush();
   expect(settings()).toMatch(SECRET);
-  valueOf(await node.speech.deleteMessage({ message }));
+  valueOf(await node.messages.deleteMessage({ message }));
   await until(() => expect(settings()).not.toMatch(SECRET));
   expect(settings()).toContain('still not final');
-  valueOf(await node.speech.deleteMessage({ message: waiting }));
+  valueOf(await node.messages.deleteMessage({ message: waiting }));
   await until(() => expect(settings()).not.toContain('still not final'));
   // What a crash has left is gone before the window gets it.
   groups.saveAim(group, edit(message, 'under the quincetree!'));
@@ -132,7 +132,7 @@ test('a deletion takes the drafts that edit its message, in every topic', async 
 test('a hiding that is not final leaves the text out of search and exports until it is taken back', async () => {
   const { close, exported, folder, found, message, node, number } = await leftAlone();
   for (const isHidden of [true, false, true]) {
-    valueOf(await node.speech.hideMessage({ message, isHidden }));
+    valueOf(await node.messages.hideMessage({ message, isHidden }));
     const shown = isHidden ? [] : ['under the quincebush'];
     expect(await found('quince')).toEqual(['Which quince?', ...shown]);
     expect(await found(number)).toEqual(isHidden ? ['hidden'] : shown);

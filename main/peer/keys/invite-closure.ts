@@ -10,7 +10,7 @@ import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { type Admission, entryBytes, type Invite } from '../../../shared/record/membership.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { encodeRoots, groupOf, readRoots, type Roots } from './group-id.ts';
 import { SIGNATURE_BYTES, verifySignature } from './identity.ts';
 
@@ -85,7 +85,7 @@ function isEnded({ group, invite }: HeldInvite, { acts, roots }: Closing, isSign
   if (!isItsGroup || !acts.every((act) => isSigned(origin, act))) return false;
   const admins = new Set<PeerKey>([roots.founder]);
   for (const { author, body } of acts) {
-    const said = saidIn(body);
+    const said = payloadOf(body);
     const isByAdmin = admins.has(author);
     if (said.kind === 'revocation' && said.invite === invite.key) {
       return isByAdmin || author === invite.maker;

@@ -9,7 +9,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import { patiently } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { formatInvite, type Invitation, readInvite } from './invite.ts';
 
 /** An invite that needs no place to join through. */
@@ -58,7 +58,7 @@ export async function forgetInvite(
   group: string,
   folder = join(userFolder(), 'invites'),
 ): Promise<void> {
-  await patiently(() => rm(join(folder, `${group}${ENDING}`), { force: true }));
+  await retryWhileBusy(() => rm(join(folder, `${group}${ENDING}`), { force: true }));
 }
 
 async function readNewest(folder: string, limit: number): Promise<readonly KeptInvite[]> {
@@ -100,7 +100,7 @@ async function writeInvite(folder: string, invite: KeptInvite): Promise<Result<n
     } finally {
       await file.close();
     }
-    await patiently(() => rename(draft, path));
+    await retryWhileBusy(() => rename(draft, path));
     return ok(null);
   } catch (error) {
     await rm(draft, { force: true }).catch(() => undefined);

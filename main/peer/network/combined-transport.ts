@@ -1,10 +1,10 @@
 /** One carrier made of two: TCP for machines, and the public network for keys. */
 import { ok } from '../../../shared/result.ts';
 import { dhtKeyOf, joinAddresses } from './addresses.ts';
-import type { Carrier } from './transport.ts';
+import type { Transport } from './transport.ts';
 
 /** Listens on both. What others are told has the places of `near` first. */
-export function joinCarriers(near: Carrier, far: Carrier): Carrier {
+export function combineTransports(near: Transport, far: Transport): Transport {
   return {
     listen: async (at, owner) => {
       let farAddress = '';

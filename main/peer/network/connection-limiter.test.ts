@@ -1,6 +1,6 @@
 /** How many strangers get as far as a key exchange, and who has to go for whom. */
 import { expect, test } from 'vitest';
-import { Gate, type Guest } from './connection-limiter.ts';
+import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
 import {
   KNOWN_AFTER_MS,
   STRANGERS_A_SECOND,
@@ -12,7 +12,7 @@ import {
 /** A gate with a clock, and who was sent away. */
 function setUp() {
   const clock = { now: 0 };
-  const gate = new Gate(() => clock.now);
+  const gate = new ConnectionLimiter(() => clock.now);
   const sentAway: string[] = [];
   const enter = (address: string, name = address): Guest | null =>
     gate.enter(address, () => sentAway.push(name));

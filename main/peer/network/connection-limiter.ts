@@ -90,7 +90,7 @@ class Place {
 }
 
 /** The strangers of one listener. */
-export class Gate {
+export class ConnectionLimiter {
   readonly #now: () => number;
   /** Oldest first. */
   readonly #strangers = new Set<Stranger>();

@@ -23,9 +23,9 @@ import {
   STRANGERS_AT_ONCE_FROM_ONE,
   UNPROVEN_FRAME_BYTES_MAX,
 } from './limits.ts';
-import type { Carrier } from './transport.ts';
-import { createLinks } from './connection-manager.ts';
-import type { Links, LinksOptions } from './connections.ts';
+import type { Transport } from './transport.ts';
+import { createConnections } from './connection-manager.ts';
+import type { Connections, ConnectionsOptions } from './connections.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
 import {
   fullMessage,
@@ -40,7 +40,7 @@ const group = createGroup(founder.publicKey);
 const opened: { close: () => unknown }[] = [];
 
 async function listening(options: TestPeerOptions): Promise<TestPeer> {
-  const peer = new TestPeer(createLinks, { group, ...options });
+  const peer = new TestPeer(createConnections, { group, ...options });
   opened.push({ close: () => peer.links.close() });
   return peer.listen();
 }
@@ -69,13 +69,14 @@ afterEach(async () => {
 
 test('a newcomer is told that a seed is its own address only if no seed leads elsewhere', async () => {
   const nobody = err({ kind: 'silent', why: 'nobody is there' } as const);
-  const carrier: Carrier = {
+  const carrier: Transport = {
     listen: (at) => Promise.resolve(ok({ ...at, address: formatAddress(at) })),
     dial: () => Promise.resolve(nobody),
     close: () => Promise.resolve(),
   };
   const toldOf = async (...seeds: readonly string[]): Promise<readonly Note[]> => {
-    const create = (options: LinksOptions): Links => createLinks(options, carrier);
+    const create = (options: ConnectionsOptions): Connections =>
+      createConnections(options, carrier);
     const newcomer = new TestPeer(create, { id: 8, group: null, port: 6001 });
     opened.push({ close: () => newcomer.links.close() });
     for (const seed of seeds) newcomer.links.addSeed(seed);
@@ -93,12 +94,16 @@ test.each([
   [80, 'BAD_OPTION', 'below 1024'],
 ])('port %i that the system gives to nobody is %s', async (port, code, words) => {
   const error = Object.assign(new Error('listen EACCES'), { code: 'EACCES' });
-  const carrier: Carrier = {
+  const carrier: Transport = {
     listen: () => Promise.resolve(err(error)),
     dial: () => Promise.reject(new Error('nobody is dialled')),
     close: () => Promise.resolve(),
   };
-  const peer = new TestPeer((options) => createLinks(options, carrier), { id: 1, group, port });
+  const peer = new TestPeer((options) => createConnections(options, carrier), {
+    id: 1,
+    group,
+    port,
+  });
   const listened = await peer.links.listen();
   expect(listened.ok ? null : listened.error).toMatchObject({ code, fatal: true });
   expect(listened.ok ? '' : listened.error.message).toContain(words);
@@ -160,11 +165,11 @@ class Cable {
 }
 
 describe('links', () => {
-  linksAcceptance(createLinks, { isRefused: true });
+  linksAcceptance(createConnections, { isRefused: true });
 
   test('name a port that is taken', async () => {
     const first = await listening({ id: 1 });
-    const second = new TestPeer(createLinks, { id: 2, group, port: first.port });
+    const second = new TestPeer(createConnections, { id: 2, group, port: first.port });
     const listened = await second.links.listen();
     expect(listened.ok ? null : listened.error).toMatchObject({ code: 'PORT_IN_USE', fatal: true });
     expect(listened.ok ? '' : listened.error.message).toContain(first.address);

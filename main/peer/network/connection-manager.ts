@@ -9,7 +9,7 @@ import { type FarLink, NAME_BYTES_MAX, type NodeError } from '../../../shared/mo
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import { encodePresence, type Presence } from '../../../shared/protocol/presence.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import {
   bytesEqual,
   type Member,
@@ -20,10 +20,10 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { type Address, bareHost, dhtKeyOf, formatAddress, parseAddressList } from './addresses.ts';
 import { Calls, type Link, QUIET } from './outgoing-calls.ts';
-import type { Carrier, Channel, Listening, Way } from './transport.ts';
+import type { Transport, Channel, Listening, Route } from './transport.ts';
 import { Connection, type ConnectionOwner, type Ending } from './connection/connection.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
-import { Gate, type Guest } from './connection-limiter.ts';
+import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
 import { type Traffic, Part } from './read-budget.ts';
 import {
   badFrame,
@@ -45,9 +45,9 @@ import {
   SILENT_MS,
 } from './limits.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
-import type { Arrival, Links, LinksOptions, Refusal } from './connections.ts';
-import { Passing } from './relay.ts';
-import { createTlsCarrier } from '../../platform/network/tls-transport.ts';
+import type { Arrival, Connections, ConnectionsOptions, Refusal } from './connections.ts';
+import { Relay } from './relay.ts';
+import { createTlsTransport } from '../../platform/network/tls-transport.ts';
 import { SharedTimer } from './shared-timer.ts';
 
 /** How often links are looked at for silence, milliseconds. */
@@ -57,11 +57,11 @@ const watches = new SharedTimer(WATCH_MS);
 const ENCODED_KEPT = 4;
 
 /** Makes links. Nothing is opened before `listen`. `versions`: those of this program, unless a test has others. */
-export function createLinks(
-  options: LinksOptions,
-  carrier: Carrier = createTlsCarrier(),
+export function createConnections(
+  options: ConnectionsOptions,
+  carrier: Transport = createTlsTransport(),
   versions: Versions = VERSIONS,
-): Links {
+): Connections {
   return new Linker(options, carrier, versions);
 }
 
@@ -70,13 +70,13 @@ interface PacedLink extends Link {
   readonly part: Part;
 }
 
-class Linker implements Links {
-  readonly #options: LinksOptions;
-  readonly #carrier: Carrier;
+class Linker implements Connections {
+  readonly #options: ConnectionsOptions;
+  readonly #carrier: Transport;
   readonly #versions: Versions;
   readonly #calls: Calls;
-  readonly #passing: Passing;
-  readonly #gate = new Gate(() => performance.now());
+  readonly #passing: Relay;
+  readonly #gate = new ConnectionLimiter(() => performance.now());
   readonly #startedAt = performance.now();
   readonly #connections = new Set<Connection>();
   /** Of connections from others that have not proven who they are. */
@@ -93,14 +93,14 @@ class Linker implements Links {
   readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
   #encodedNext = 0;
 
-  constructor(options: LinksOptions, carrier: Carrier, versions: Versions) {
+  constructor(options: ConnectionsOptions, carrier: Transport, versions: Versions) {
     const nameBytes = encodeUtf8(options.self.name).length;
     assert(nameBytes <= NAME_BYTES_MAX, 'the name is longer than a HELLO carries');
     this.#options = options;
     this.#carrier = carrier;
     this.#versions = versions;
     this.#group = options.group;
-    this.#passing = new Passing({
+    this.#passing = new Relay({
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, guest) => this.#accept(channel, guest),
       send: (to, frame) => this.#links.get(to)?.connection.send(frame),
@@ -185,7 +185,7 @@ class Linker implements Links {
     return (await this.#links.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
   }
 
-  show(presence: Presence, to?: PeerId): void {
+  sendPresence(presence: Presence, to?: PeerId): void {
     const frame = sealFrame(encodePresence(presence, HEADER_BYTES));
     for (const [id, { connection }] of this.#links) {
       if (to === undefined || id === to) connection.send(frame);
@@ -229,7 +229,7 @@ class Linker implements Links {
   }
 
   /** The linked peer that passes bytes on; null if none does. In the public network it is known by its key. */
-  #passerOn(way: Way): PeerId | null {
+  #passerOn(way: Route): PeerId | null {
     if (way.kind === 'passed') return way.by;
     if (way.kind !== 'relayed') return null;
     const holds = (address: Address): boolean => dhtKeyOf(address) === way.key;
@@ -430,7 +430,7 @@ class Linker implements Links {
    * Two people have one id. The one on the newest list of voters keeps it. If neither is, nobody here knows whose it is:
    * both are told, and the one that has it for good comes back. True if the newcomer stays.
    */
-  #yieldsTo(older: Link, newcomer: LinkedPeer, refusal: Refusal): boolean {
+  #yieldsTo(older: Link, newcomer: ConnectedPeer, refusal: Refusal): boolean {
     const { hasVote } = this.#options;
     if (hasVote(older.peer.key)) return false;
     older.connection.refuse(refusal);
@@ -438,7 +438,7 @@ class Linker implements Links {
   }
 
   /** `yield`: this side waits to be told why there is no link. */
-  #reasonAgainst(connection: Connection, peer: LinkedPeer): Refusal | 'yield' | null {
+  #reasonAgainst(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#options;
     const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
     // The other side is about to tell that its group has gone on.
@@ -469,7 +469,7 @@ class Linker implements Links {
     this.#up(connection, peer);
   }
 
-  #up(connection: Connection, peer: LinkedPeer): void {
+  #up(connection: Connection, peer: ConnectedPeer): void {
     const older = this.#links.get(peer.id);
     if (older !== undefined) this.#replace(older, 'the other side chose another link');
     this.#calls.linked(peer.id, connection);
@@ -481,7 +481,7 @@ class Linker implements Links {
       this.#options.handlers.groupLearned(this.#group);
     }
     this.#options.log.info('link-up', { peer: peer.id, address: connection.address });
-    this.#options.handlers.linkUp(peer, connection.hello?.features ?? 0);
+    this.#options.handlers.connected(peer, connection.hello?.features ?? 0);
   }
 
   /** How long a newcomer that sends much has to rest, milliseconds, so that there is time for the others. */
@@ -499,7 +499,7 @@ class Linker implements Links {
     this.#passing.lost(link.peer.id);
     link.connection.destroy(why);
     this.#options.log.info('link-replaced', { peer: link.peer.id, why });
-    this.#options.handlers.linkDown(link.peer.id, false);
+    this.#options.handlers.disconnected(link.peer.id, false);
   }
 
   #ended(connection: Connection, ending: Ending): void {
@@ -528,7 +528,7 @@ class Linker implements Links {
     const proven = arrival !== null && this.#options.belongs(arrival);
     const seed = this.#calls.isToSeed(connection);
     const about = { by, peer, key, name, promised, address, seed, proven };
-    this.#options.handlers.linkRefused({ code, message, ...about, ...(evidence && { evidence }) });
+    this.#options.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });
   }
 
   #lost(link: Link, ending: Ending): void {
@@ -566,7 +566,7 @@ function sameProcess(a: Process, b: Process): boolean {
 /** Why a second peer with the id of one that is there is turned away. */
 function clash(
   there: { readonly id: PeerId; readonly key: PeerKey; readonly nonce?: number },
-  newcomer: LinkedPeer,
+  newcomer: ConnectedPeer,
 ): Refusal {
   const { id } = there;
   if (there.key !== newcomer.key) {

@@ -6,27 +6,27 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { createGroup, type Group } from '../keys/group-id.ts';
 import { createIdentity, createNonce, type Identity, random } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
-import type { LinkRefused, Links, LinksOptions, Refusal } from './connections.ts';
+import type { ConnectionRefused, Connections, ConnectionsOptions, Refusal } from './connections.ts';
 
 /** Makes links that can reach each other. */
-export type CreateLinks = (options: LinksOptions) => Links;
+export type CreateLinks = (options: ConnectionsOptions) => Connections;
 
 /** What a test peer was told, one line for each call of a handler. */
 export type Note =
   | { readonly kind: 'group'; readonly group: Group }
-  | { readonly kind: 'up'; readonly peer: LinkedPeer }
+  | { readonly kind: 'up'; readonly peer: ConnectedPeer }
   | { readonly kind: 'down'; readonly peer: PeerId; readonly refused: boolean }
   | { readonly kind: 'bytes'; readonly from: PeerId }
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
   | { readonly kind: 'presence'; readonly from: PeerKey; readonly presence: Presence }
-  | { readonly kind: 'refused'; readonly refused: LinkRefused }
+  | { readonly kind: 'refused'; readonly refused: ConnectionRefused }
   | { readonly kind: 'unreachable'; readonly address: string };
 
 /** How a test peer differs from the usual one. */
@@ -36,16 +36,16 @@ export interface TestPeerOptions {
   readonly identity?: Identity;
   readonly nonce?: number;
   readonly port?: number;
-  readonly keys?: LinksOptions['keys'];
-  readonly admit?: LinksOptions['admit'];
-  readonly judge?: LinksOptions['judge'];
-  readonly hasVote?: LinksOptions['hasVote'];
+  readonly keys?: ConnectionsOptions['keys'];
+  readonly admit?: ConnectionsOptions['admit'];
+  readonly judge?: ConnectionsOptions['judge'];
+  readonly hasVote?: ConnectionsOptions['hasVote'];
   /** Everybody else is a newcomer to it. */
   readonly isNewcomer?: boolean;
   readonly mayReach?: boolean;
   readonly secret?: Uint8Array;
-  readonly features?: LinksOptions['features'];
-  readonly frames?: LinksOptions['frames'];
+  readonly features?: ConnectionsOptions['features'];
+  readonly frames?: ConnectionsOptions['frames'];
   readonly dialOverrides?: ReadonlyMap<PeerId, string>;
 }
 
@@ -56,7 +56,7 @@ export class TestPeer {
   readonly id: PeerId;
   readonly nonce: number;
   readonly logged: string[] = [];
-  readonly links: Links;
+  readonly links: Connections;
   address = '';
   port = 0;
   #waiting: (() => void)[] = [];
@@ -93,12 +93,12 @@ export class TestPeer {
       dialOverrides: options.dialOverrides ?? new Map(),
       handlers: {
         groupLearned: (group) => note({ kind: 'group', group }),
-        linkUp: (peer) => note({ kind: 'up', peer }),
-        linkDown: (peer, refused) => note({ kind: 'down', peer, refused }),
+        connected: (peer) => note({ kind: 'up', peer }),
+        disconnected: (peer, refused) => note({ kind: 'down', peer, refused }),
         bytes: (from) => note({ kind: 'bytes', from }),
         message: (from, message) => note({ kind: 'message', from, message }),
         presence: (from, presence) => note({ kind: 'presence', from, presence }),
-        linkRefused: (refused) => note({ kind: 'refused', refused }),
+        refused: (refused) => note({ kind: 'refused', refused }),
         seedUnreachable: (address) => note({ kind: 'unreachable', address }),
         moved: () => undefined,
         found: () => undefined,

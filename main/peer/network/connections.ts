@@ -9,13 +9,13 @@ import type { Features } from '../../../shared/features.ts';
 import type { DeadEnd, FarLink, NodeError } from '../../../shared/model.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
-import type { CarrierOwner, Listening } from './transport.ts';
+import type { TransportOwner, Listening } from './transport.ts';
 import type { Credentials } from './connection/credentials.ts';
 
 /** Why a link is refused. */
@@ -68,7 +68,7 @@ export interface Refusal {
 
 /** Somebody who has proven its identity and wants a link. */
 export interface Arrival {
-  readonly peer: LinkedPeer;
+  readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
   /** The key with which both sides have knocked: the id of a group, or the key of a code. */
   readonly knock: Uint8Array;
@@ -78,8 +78,8 @@ export interface Arrival {
   readonly theirs: Uint8Array | null;
 }
 
-/** A link that was refused: while it was being made, or later through {@link Links.disconnect}. */
-export interface LinkRefused extends Refusal {
+/** A link that was refused: while it was being made, or later through {@link Connections.disconnect}. */
+export interface ConnectionRefused extends Refusal {
   /** The side that found the reason. */
   readonly by: 'them' | 'us';
   /** The id of the other peer, if its HELLO came that far. */
@@ -103,16 +103,16 @@ export interface LinkRefused extends Refusal {
  * What links tell their owner. Called synchronously, one at a time, never from inside a call into
  * them except `close()`, and never after `close()` was called.
  */
-export interface LinkHandlers {
-  /** A fresh joiner has found the group at a seed; before that `linkUp`. */
+export interface ConnectionHandlers {
+  /** A fresh joiner has found the group at a seed; before that `connected`. */
   readonly groupLearned: (group: Group) => void;
   /** Both sides have proven who they are. `features`: what the other program says that it can do. */
-  readonly linkUp: (peer: LinkedPeer, features: Features) => void;
+  readonly connected: (peer: ConnectedPeer, features: Features) => void;
   /**
-   * Exactly once for each `linkUp`, before the next one of that peer. `refused`: the link closed and a
+   * Exactly once for each `connected`, before the next one of that peer. `refused`: the link closed and a
    * redial within a moment was refused, so nothing listens there any more.
    */
-  readonly linkDown: (peer: PeerId, refused: boolean) => void;
+  readonly disconnected: (peer: PeerId, refused: boolean) => void;
   /** Bytes arrived on an up link; told before the messages in them, and every 20 ms at most. */
   readonly bytes: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
@@ -120,7 +120,7 @@ export interface LinkHandlers {
   /** The user of this peer does something just now; told a few times a second at most. */
   readonly presence: (from: PeerKey, presence: Presence) => void;
   /** Dialling goes on after this. DUPLICATE, SELF and JOINING are not reported. */
-  readonly linkRefused: (refused: LinkRefused) => void;
+  readonly refused: (refused: ConnectionRefused) => void;
   /**
    * A seed is of no use yet. Told once per seed until that changes. Dialling goes on. `why`: what the system said about one
    * that is silent, for logs.
@@ -133,15 +133,15 @@ export interface LinkHandlers {
    * `listen` fails with BAD_OPTION.
    */
   readonly hostMissing?: (() => void) | undefined;
-  /** See `found` in {@link CarrierOwner}. */
-  readonly found: CarrierOwner['found'];
+  /** See `found` in {@link TransportOwner}. */
+  readonly found: TransportOwner['found'];
 }
 
 /** Takes the content of a frame of one feature; false if it does not decode, which ends the link. */
 export type TakeFrame = (from: PeerId, content: Uint8Array) => boolean;
 
 /** Everything that links need to exist. */
-export interface LinksOptions {
+export interface ConnectionsOptions {
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };
   /** Identifies this process; a 32-bit number that differs at every start. */
   readonly nonce: number;
@@ -168,7 +168,7 @@ export interface LinksOptions {
    * Last word on a peer that has proven who it is, before its link comes up: null lets it in. Asked on
    * both sides; the place for bindings of ids to keys (ID_TAKEN) and lower promises (ROLLED_BACK).
    */
-  readonly admit: (peer: LinkedPeer) => Refusal | null;
+  readonly admit: (peer: ConnectedPeer) => Refusal | null;
   /** True for a peer that the newest list of voters has. Asked when somebody else comes with the same id. */
   readonly hasVote: (key: PeerKey) => boolean;
   /** True for a peer that has never had a vote: what it sends is read at a bounded pace. Asked at each read. */
@@ -181,7 +181,7 @@ export interface LinksOptions {
   readonly port: number;
   /** Where to dial a peer instead of at its address; for tests that cut links. */
   readonly dialOverrides: ReadonlyMap<PeerId, string>;
-  readonly handlers: LinkHandlers;
+  readonly handlers: ConnectionHandlers;
   /** The features that this program tells others in its HELLO. */
   readonly features: Features;
   /** Who takes the frames of a feature, by its number. Those of other features are ignored. */
@@ -190,7 +190,7 @@ export interface LinksOptions {
 }
 
 /** Links to the peers of one group. Dialling starts with `listen`. */
-export interface Links {
+export interface Connections {
   /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
   readonly listen: () => Promise<Result<Listening, NodeError>>;
   /**
@@ -209,7 +209,7 @@ export interface Links {
   /** How long a linked peer takes to answer, milliseconds, behind all that waits for it; null if no answer comes. */
   readonly ping: (to: PeerId) => Promise<number | null>;
   /** Tells one linked peer, or all of them, what this peer's user does just now. */
-  readonly show: (presence: Presence, to?: PeerId) => void;
+  readonly sendPresence: (presence: Presence, to?: PeerId) => void;
   /** Bytes sent to this peer that wait until it reads; 0 without a link. */
   readonly waitingBytes: (to: PeerId) => number;
   /** Links that do not lead from machine to machine. */
@@ -220,7 +220,7 @@ export interface Links {
   readonly expect: (ids: readonly PeerId[]) => void;
   /** An extra address, `[ID:]HOST:PORT`, dialled until it is linked. Own addresses are ignored. */
   readonly addSeed: (address: string) => void;
-  /** Tells the peer why, then closes; `linkDown` follows. Redials seldom afterwards. */
+  /** Tells the peer why, then closes; `disconnected` follows. Redials seldom afterwards. */
   readonly disconnect: (peer: PeerId, refusal: Refusal) => void;
   /** Flushes what was sent (bounded), closes every link and the port. Idempotent. */
   readonly close: () => Promise<void>;

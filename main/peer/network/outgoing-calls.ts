@@ -4,7 +4,7 @@
  * ended is still there.
  */
 import type { DeadEnd } from '../../../shared/model.ts';
-import type { LinkedPeer } from '../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
 import {
   type Address,
@@ -15,11 +15,11 @@ import {
   parseAddressList,
   type SeedAddress,
 } from './addresses.ts';
-import type { Carrier, Channel, DialFailure, Listening } from './transport.ts';
+import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
 import type { Connection, Ending } from './connection/connection.ts';
 import { Dialler, type Target } from './dialler.ts';
-import type { LinksOptions, RefusalCode } from './connections.ts';
-import type { Passing } from './relay.ts';
+import type { ConnectionsOptions, RefusalCode } from './connections.ts';
+import type { Relay } from './relay.ts';
 import { type Redialled, Verdicts } from './liveness-check.ts';
 
 /** Ends that happen in a healthy group and are nobody's business. */
@@ -28,15 +28,15 @@ export const QUIET: ReadonlySet<RefusalCode> = new Set(['DUPLICATE', 'SELF', 'JO
 /** A link that is up. */
 export interface Link {
   readonly connection: Connection;
-  readonly peer: LinkedPeer;
+  readonly peer: ConnectedPeer;
   readonly upAt: number;
 }
 
 /** What calls need of the links. */
 interface CallsOwner {
-  readonly options: LinksOptions;
-  readonly carrier: Carrier;
-  readonly passing: Passing;
+  readonly options: ConnectionsOptions;
+  readonly carrier: Transport;
+  readonly passing: Relay;
   readonly links: ReadonlyMap<PeerId, Link>;
   /** Takes a channel; null once all links close. */
   readonly connect: (channel: Channel) => Connection | null;
@@ -80,7 +80,7 @@ export class Calls {
     this.#verdicts = new Verdicts({
       redial: (id, address) => void this.#dial({ target: null, address, redial: id }),
       decided: (id, isGone, short) => {
-        handlers.linkDown(id, isGone);
+        handlers.disconnected(id, isGone);
         this.#dialler.lost(id, { good: short === 0, refused: false });
       },
     });
@@ -251,12 +251,12 @@ export class Calls {
       this.#verdicts.begin(peer, livedMs, this.#redialAddress(peer, connection));
       return;
     }
-    this.#owner.options.handlers.linkDown(peer.id, false);
+    this.#owner.options.handlers.disconnected(peer.id, false);
     this.#dialler.lost(peer.id, { good: false, refused: true });
   }
 
   /** Where it was dialled just now, else where it says that it listens. */
-  #redialAddress(peer: LinkedPeer, connection: Connection): Address | null {
+  #redialAddress(peer: ConnectedPeer, connection: Connection): Address | null {
     const override = this.#dialler.overrideOf(peer.id);
     if (override !== null) return override;
     const told = parseAddressList(

@@ -5,17 +5,17 @@ import { createGroup } from '../keys/group-id.ts';
 import { founder } from '../keys/testing/groups.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import { HEADER_BYTES } from './connection/frame-codec.ts';
-import { Gate, type Guest } from './connection-limiter.ts';
+import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
 import { FRAME } from './connection/handshake.ts';
-import { createLinks } from './connection-manager.ts';
+import { createConnections } from './connection-manager.ts';
 import { fullMessage, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
-import { passFrame, Passing, type PassingOwner } from './relay.ts';
+import { passFrame, Relay, type RelayOwner } from './relay.ts';
 
 const group = createGroup(founder.publicKey);
 const opened: TestPeer[] = [];
 
 async function listening(options: TestPeerOptions): Promise<TestPeer> {
-  const peer = new TestPeer(createLinks, { group, ...options });
+  const peer = new TestPeer(createConnections, { group, ...options });
   opened.push(peer);
   return peer.listen();
 }
@@ -128,7 +128,7 @@ test.each([
 
 test('do not ask the same member first each time: it may answer, and pass on nothing more', async () => {
   const first = new Set<PeerId | undefined>();
-  vi.spyOn(Passing.prototype, 'dial').mockImplementation((to, members) => {
+  vi.spyOn(Relay.prototype, 'dial').mockImplementation((to, members) => {
     const [asked] = members;
     if (to === 3) first.add(asked);
     return Promise.resolve(null);
@@ -144,9 +144,9 @@ test('do not ask the same member first each time: it may answer, and pass on not
 }, 25_000);
 
 test('wait for no answer any more when they close', async () => {
-  const dial = vi.spyOn(Passing.prototype, 'dial');
+  const dial = vi.spyOn(Relay.prototype, 'dial');
   // The member takes what it is to pass on, and keeps it.
-  const receive = vi.spyOn(Passing.prototype, 'receive').mockReturnValue(true);
+  const receive = vi.spyOn(Relay.prototype, 'receive').mockReturnValue(true);
   const [one] = await apart();
   await one.until(() => receive.mock.calls.some(([from]) => from === 1), 'asked');
   const asked = dial.mock.calls.findLastIndex(([to]) => to === 3);
@@ -155,8 +155,8 @@ test('wait for no answer any more when they close', async () => {
 }, 2_500);
 
 /** One end of passed streams, with an owner that does nothing. */
-function end(owner: Partial<PassingOwner>): Passing {
-  return new Passing({
+function end(owner: Partial<RelayOwner>): Relay {
+  return new Relay({
     enter: () => null,
     accepted: () => undefined,
     send: () => undefined,
@@ -177,7 +177,7 @@ function numberIn(frame: Uint8Array = new Uint8Array(0)): number {
 }
 
 test('leave the door open for others, also behind other members, however many a member says are calling', () => {
-  const gate = new Gate(() => 0);
+  const gate = new ConnectionLimiter(() => 0);
   const entered: (Guest | null)[] = [];
   const enter = (from: string, close: () => void): Guest | null => {
     const guest = gate.enter(from, close);

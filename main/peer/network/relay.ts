@@ -7,14 +7,14 @@ import { createServer, type TLSSocket } from 'node:tls';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
-import type { CarrierOwner, Channel } from './transport.ts';
+import type { TransportOwner, Channel } from './transport.ts';
 import { type Certificate, createCertificate } from '../../platform/network/certificate.ts';
 import { createNonce } from '../keys/identity.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
 import { Pace } from './connection-limiter.ts';
 import { FRAME } from './connection/handshake.ts';
 import { PASSED_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
-import { type Part, PassedStream } from './relayed-stream.ts';
+import { type Part, RelayedStream } from './relayed-stream.ts';
 import {
   beginTls,
   readingLittleAhead,
@@ -33,7 +33,7 @@ function placeBehind(through: PeerId): string {
 const PARTS = ['call', 'data', 'more', 'end', 'cut'] as const;
 
 /** What passing needs of the links. */
-export interface PassingOwner extends Pick<CarrierOwner, 'enter' | 'accepted'> {
+export interface RelayOwner extends Pick<TransportOwner, 'enter' | 'accepted'> {
   /** Sends a frame on the link with this peer, if there is one. */
   readonly send: (to: PeerId, frame: Uint8Array) => void;
   /** Whether the link with this peer can take frames of others, too. */
@@ -51,19 +51,19 @@ interface Call {
 }
 
 interface End {
-  readonly stream: PassedStream;
+  readonly stream: RelayedStream;
   readonly through: PeerId;
 }
 
 /** The streams of one peer, and what it passes on for others. */
-export class Passing {
-  readonly #owner: PassingOwner;
+export class Relay {
+  readonly #owner: RelayOwner;
   readonly #ends = new Map<string, End>();
   /** Who calls whom through this peer. */
   readonly #callers = new Map<PeerId, Map<PeerId, Pace>>();
   #certificate: Certificate | null = null;
 
-  constructor(owner: PassingOwner) {
+  constructor(owner: RelayOwner) {
     this.#owner = owner;
   }
 
@@ -143,9 +143,9 @@ export class Passing {
   }
 
   /** An end of a stream here; `call` is as this end writes it. */
-  #open(through: PeerId, call: Call): PassedStream {
+  #open(through: PeerId, call: Call): RelayedStream {
     const name = nameOf(through, call);
-    const stream = new PassedStream((part) => {
+    const stream = new RelayedStream((part) => {
       // The other end may have said that it has read what has not even left.
       if (part.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
       else this.#send(through, call, part);

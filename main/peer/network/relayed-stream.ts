@@ -18,7 +18,7 @@ export type Part =
   | { readonly kind: 'cut' };
 
 /** Emits `answered` when the other end is there. */
-export class PassedStream extends Duplex {
+export class RelayedStream extends Duplex {
   readonly #tell: (part: Part) => void;
   /** How many bytes may leave before the other end has read more. */
   #room = PASSED_BYTES_WAITING;

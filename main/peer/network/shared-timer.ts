@@ -2,7 +2,7 @@
  * Timers that all groups of this process share. A process that wakes up costs far more than what it then does, so it looks
  * after all of its groups at once, at the moment at which the heartbeats of quiet groups leave.
  */
-import { commonNow } from '../clock.ts';
+import { monotonicNow } from '../clock.ts';
 
 /** Calls its listeners one after the other, whenever the clock shows a multiple of so many milliseconds. */
 export class SharedTimer {
@@ -26,7 +26,7 @@ export class SharedTimer {
 
   /** A timer may ring a little early, so the next multiple is half an interval away at least. */
   #set(): void {
-    const now = commonNow();
+    const now = monotonicNow();
     const next = Math.ceil(now / this.#ms + 0.5) * this.#ms;
     this.#timer = setTimeout(() => this.#ring(), Math.ceil(next - now));
   }

@@ -13,7 +13,7 @@ import type { Guest } from './connection-limiter.ts';
 export const BINDING_BYTES = 32;
 
 /** How bytes get to the other end of a channel. */
-export type Way =
+export type Route =
   /** From machine to machine. */
   | { readonly kind: 'direct' }
   /** Through the routers between the two. */
@@ -35,7 +35,7 @@ export interface Channel {
   /** Where it was dialled, or where it came from: `host:port`, or the peer's name for people where a member passes it on. */
   readonly address: string;
   /** The way that bytes take now; it may change. */
-  readonly way: () => Way;
+  readonly way: () => Route;
 }
 
 /** Why nobody was reached. */
@@ -53,7 +53,7 @@ export interface DialFailure {
 }
 
 /** What a carrier needs of the peer that listens. */
-export interface CarrierOwner {
+export interface TransportOwner {
   /**
    * Somebody from this address (without a port) is about to come in. Null sends them away before they cost
    * anything; else the guest leaves when it is gone, or when it has proven who it is.
@@ -85,11 +85,11 @@ export interface Listening {
 }
 
 /** One way to reach other programs. */
-export interface Carrier {
+export interface Transport {
   /** Starts to listen, once; resolves with the place, or the system's error. */
   readonly listen: (
     at: Address,
-    owner: CarrierOwner,
+    owner: TransportOwner,
   ) => Promise<Result<Listening, NodeJS.ErrnoException>>;
   /** Opens a channel. Never rejects. `linked`: where peers are that may pass bytes on. */
   readonly dial: (

@@ -7,7 +7,7 @@ import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { isElsewhere } from '../network/addresses.ts';
 import { createIdentity, identityWith } from '../keys/identity.ts';
-import type { FolderFacts, LogStore, Stored } from '../storage/log-store.ts';
+import type { FolderMetadata, LogStore, StoredState } from '../storage/log-store.ts';
 import { wallNow } from '../clock.ts';
 import { entriesOf } from './membership/fork.ts';
 import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from './peer-options.ts';
@@ -16,12 +16,12 @@ import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from './peer-
 export const NO_PORT = 0;
 
 /** The facts with which this peer starts. `seeds`: what it will dial. */
-export function factsFor(
+export function metadataFor(
   { id, host, port, name, anywhere = null }: PeerOptions,
   seeds: readonly string[],
-  folder: Stored,
-): Result<FolderFacts, NodeError> {
-  const stored = folder.facts;
+  folder: StoredState,
+): Result<FolderMetadata, NodeError> {
+  const stored = folder.metadata;
   if (stored !== null && id !== null && id !== stored.selfId && !mayChangeId(folder)) {
     const message = `the data folder belongs to peer ${stored.selfId}, not to peer ${id}`;
     return err({ code: 'ID_MISMATCH', message, fatal: true });
@@ -47,7 +47,7 @@ export function factsFor(
  * service goes on being started with it.
  */
 export async function presentId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
-  const { durable, facts } = store.stored;
+  const { durable, metadata: facts } = store.stored;
   if (asked === null || facts === null || durable === null || asked === facts.selfId) return asked;
   const { publicKey } = identityWith(facts.privateKey);
   const lists = await entriesOf(store, { from: 1, to: Infinity, only: 'voters' });
@@ -59,7 +59,7 @@ export async function presentId(asked: PeerId | null, store: LogStore): Promise<
 }
 
 /** No final list has bound this peer to its id: what it wrote is known by its key, and it may take another. */
-function mayChangeId({ facts, durable }: Stored): boolean {
+function mayChangeId({ metadata: facts, durable }: StoredState): boolean {
   if (facts === null || durable === null) return true;
   const key = identityWith(facts.privateKey).publicKey;
   // The list of a founder is its own, final or not.
@@ -68,31 +68,31 @@ function mayChangeId({ facts, durable }: Stored): boolean {
 }
 
 /** The facts of a running peer. The next start has them from the folder. */
-export class OwnFacts {
-  readonly #store: Pick<LogStore, 'saveFacts' | 'stored'>;
-  #stored: FolderFacts | null;
-  #now: FolderFacts;
+export class MetadataStore {
+  readonly #store: Pick<LogStore, 'saveMetadata' | 'stored'>;
+  #stored: FolderMetadata | null;
+  #now: FolderMetadata;
 
-  constructor(facts: FolderFacts, store: Pick<LogStore, 'saveFacts' | 'stored'>) {
+  constructor(facts: FolderMetadata, store: Pick<LogStore, 'saveMetadata' | 'stored'>) {
     this.#now = facts;
     this.#store = store;
-    this.#stored = store.stored.facts;
+    this.#stored = store.stored.metadata;
   }
 
-  get now(): FolderFacts {
+  get now(): FolderMetadata {
     return this.#now;
   }
 
   /** Changes some of them, and stores them all if the folder has others; resolves when the disk has them. */
-  async keep(change: Partial<FolderFacts>): Promise<void> {
+  async keep(change: Partial<FolderMetadata>): Promise<void> {
     this.#now = { ...this.#now, ...change };
     if (isSame(this.#now, this.#stored)) return;
     this.#stored = this.#now;
-    await this.#store.saveFacts(this.#now);
+    await this.#store.saveMetadata(this.#now);
   }
 }
 
-function isSame(a: FolderFacts, b: FolderFacts | null): boolean {
+function isSame(a: FolderMetadata, b: FolderMetadata | null): boolean {
   if (b === null || a.selfId !== b.selfId) return false;
   if (a.anywhere !== b.anywhere || (a.stale ?? null) !== (b.stale ?? null)) return false;
   return a.name === b.name && a.host === b.host && a.port === b.port;

@@ -123,7 +123,7 @@ export class History {
     const look = this.#peer.core.replica?.inspect();
     if (look === undefined) return [];
     const found: Message[] = [];
-    for (let seq = look.mark + 1; seq <= look.last.seq; seq++) {
+    for (let seq = look.commitIndex + 1; seq <= look.last.seq; seq++) {
       const entry = look.entryAt(seq);
       if (entry?.kind === 'message') found.push(messageOf(entry));
     }
@@ -135,6 +135,6 @@ export class History {
   }
 
   get #mark(): Seq {
-    return this.#peer.core.replica?.inspect().mark ?? 0;
+    return this.#peer.core.replica?.inspect().commitIndex ?? 0;
   }
 }

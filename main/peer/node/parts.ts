@@ -13,34 +13,34 @@ import type { Group } from '../keys/group-id.ts';
 import { createNonce, type Identity, identityWith } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
 import type { Listening } from '../network/transport.ts';
-import type { Links } from '../network/connections.ts';
+import type { Connections } from '../network/connections.ts';
 import type { Signatures } from '../record/verification.ts';
-import type { FolderFacts, LogStore } from '../storage/log-store.ts';
-import { Belonging } from './commands/membership-commands.ts';
+import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
+import { MembershipCommands } from './commands/membership-commands.ts';
 import { CoreRunner } from './runtime/core-runner.ts';
-import type { Door } from './membership/admission.ts';
-import { OwnFacts } from './folder-metadata.ts';
-import { Files } from '../files/file-sharing.ts';
+import type { AdmissionControl } from './membership/admission.ts';
+import { MetadataStore } from './folder-metadata.ts';
+import { FileSharing } from '../files/file-sharing.ts';
 import { History } from './history.ts';
-import { Life } from './runtime/lifecycle.ts';
-import { Lists } from './commands/list-commands.ts';
-import { News } from './runtime/commit-dispatcher.ts';
-import { OwnGroup } from './membership/group-state.ts';
-import { OwnLinks } from './runtime/network.ts';
-import { OwnMessages } from './commands/outbox.ts';
-import { OwnTopics } from './commands/topic-commands.ts';
+import { Lifecycle } from './runtime/lifecycle.ts';
+import { ListCommands } from './commands/list-commands.ts';
+import { CommitDispatcher } from './runtime/commit-dispatcher.ts';
+import { GroupState } from './membership/group-state.ts';
+import { PeerNetwork } from './runtime/network.ts';
+import { Outbox } from './commands/outbox.ts';
+import { TopicCommands } from './commands/topic-commands.ts';
 import type { CheckedOptions, PeerOptions } from './peer-options.ts';
-import { People } from './membership/members.ts';
+import { Members } from './membership/members.ts';
 import { Refusals } from './runtime/refusals.ts';
-import { Speech } from './commands/message-commands.ts';
-import { Tickets } from './membership/invite-credentials.ts';
-import { Ways } from './runtime/diagnostics.ts';
+import { MessageCommands } from './commands/message-commands.ts';
+import { InviteCredentials } from './membership/invite-credentials.ts';
+import { Diagnostics } from './runtime/diagnostics.ts';
 
 /** What a peer is made from. */
 export interface PeerStart {
   readonly options: PeerOptions;
   readonly checked: CheckedOptions;
-  readonly facts: FolderFacts;
+  readonly facts: FolderMetadata;
   readonly onEvent: (event: NodeEvent) => void;
 }
 
@@ -48,38 +48,38 @@ export class Parts {
   readonly options: PeerOptions;
   readonly checked: CheckedOptions;
   readonly store: LogStore;
-  readonly facts: OwnFacts;
+  readonly facts: MetadataStore;
   readonly identity: Identity;
   /** Tells this process from others with the same identity. */
   readonly nonce = createNonce();
-  readonly tickets: Tickets;
-  readonly life: Life;
-  readonly ownGroup: OwnGroup;
-  readonly own: OwnMessages;
+  readonly tickets: InviteCredentials;
+  readonly life: Lifecycle;
+  readonly ownGroup: GroupState;
+  readonly own: Outbox;
   readonly core: CoreRunner;
-  readonly ownLinks: OwnLinks;
-  readonly people: People;
+  readonly ownLinks: PeerNetwork;
+  readonly people: Members;
   readonly refusals: Refusals;
-  readonly ways: Ways;
-  readonly speech: Speech;
-  readonly lists: Lists;
-  readonly topics: OwnTopics;
-  readonly belonging: Belonging;
+  readonly ways: Diagnostics;
+  readonly speech: MessageCommands;
+  readonly lists: ListCommands;
+  readonly topics: TopicCommands;
+  readonly belonging: MembershipCommands;
   readonly history: History;
-  readonly files: Files;
-  readonly news: News;
+  readonly files: FileSharing;
+  readonly news: CommitDispatcher;
 
   /** On an open store, which is the peer's to close from now on. */
   constructor({ checked, facts, onEvent, options }: PeerStart, store: LogStore) {
     this.options = options;
     this.checked = checked;
     this.store = store;
-    this.facts = new OwnFacts(facts, store);
+    this.facts = new MetadataStore(facts, store);
     this.identity = identityWith(facts.privateKey);
     const inviteStore = options.inviteStore ?? openInviteStore();
-    this.tickets = new Tickets(this.identity, checked, inviteStore);
-    this.life = new Life(this, onEvent);
-    this.own = new OwnMessages({
+    this.tickets = new InviteCredentials(this.identity, checked, inviteStore);
+    this.life = new Lifecycle(this, onEvent);
+    this.own = new Outbox({
       isEnding: () => this.life.isEnding,
       added: () => this.core.schedule(),
       submit: (submission) => {
@@ -91,26 +91,26 @@ export class Parts {
       refused: (error, ref) => this.tell({ kind: 'error', error, ref }),
     });
     this.core = new CoreRunner(this);
-    this.people = new People(this);
+    this.people = new Members(this);
     this.refusals = new Refusals(this);
-    this.ways = new Ways(this);
-    this.speech = new Speech(this);
-    this.lists = new Lists(this);
-    this.topics = new OwnTopics(this);
-    this.belonging = new Belonging(this);
+    this.ways = new Diagnostics(this);
+    this.speech = new MessageCommands(this);
+    this.lists = new ListCommands(this);
+    this.topics = new TopicCommands(this);
+    this.belonging = new MembershipCommands(this);
     this.history = new History(this);
-    this.files = new Files(this);
-    this.news = new News(this);
-    this.ownGroup = new OwnGroup(this, inviteStore);
-    this.ownLinks = new OwnLinks(this);
+    this.files = new FileSharing(this);
+    this.news = new CommitDispatcher(this);
+    this.ownGroup = new GroupState(this, inviteStore);
+    this.ownLinks = new PeerNetwork(this);
   }
 
   /** These are null until this peer knows its group. */
   readonly group = (): Group | null => this.ownGroup.group;
-  readonly door = (): Door | null => this.ownGroup.door;
+  readonly door = (): AdmissionControl | null => this.ownGroup.door;
   readonly signatures = (): Signatures | null => this.ownGroup.signatures;
   /** These are null until this peer listens. */
-  readonly links = (): Links | null => this.ownLinks.links;
+  readonly links = (): Connections | null => this.ownLinks.links;
   readonly listening = (): Listening | null => this.ownLinks.listening;
 
   readonly status = (): NodeStatus => this.news.status();
@@ -135,5 +135,6 @@ export class Parts {
   readonly hasEffect = (message: Message): boolean => this.history.hasEffect(message);
   readonly isErased = (message: MessageId): Promise<boolean> => this.history.isErased(message);
   /** Tells those who are linked now, or one of them, what this peer's user does. Nobody keeps it. */
-  readonly show = (presence: Presence, to?: PeerId): void => this.links()?.show(presence, to);
+  readonly show = (presence: Presence, to?: PeerId): void =>
+    this.links()?.sendPresence(presence, to);
 }

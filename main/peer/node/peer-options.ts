@@ -10,12 +10,12 @@ import { validateConfig } from '../../../shared/protocol/config.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Room } from '../files/disk-quota.ts';
+import type { DiskQuota } from '../files/disk-quota.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { Nearby } from '../../platform/mdns/discovery.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { parseAddress } from '../network/addresses.ts';
-import type { GoingOn } from './membership/fork.ts';
+import type { ForkRequest } from './membership/fork.ts';
 import { parseCode } from '../keys/join-code.ts';
 import { type Invitation, parseInvite } from '../keys/invite.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
@@ -53,7 +53,7 @@ export interface PeerOptions {
   /** The first name of a new group; of no use to a peer that founds none. */
   readonly groupName?: string | null;
   /** Changes the group before this peer starts: see fork.ts. */
-  readonly goOn?: GoingOn;
+  readonly goOn?: ForkRequest;
   readonly heartbeatMs?: number;
   readonly evictAfterMs?: number;
   readonly leadAfterMs?: number;
@@ -62,7 +62,7 @@ export interface PeerOptions {
   /** The user's store of invites; the usual one unless a test has its own. */
   readonly inviteStore?: InviteStore;
   /** The room for files that this group shares with others; null or nothing: it has its own. */
-  readonly room?: Room;
+  readonly room?: DiskQuota;
   /** Fetches every file, whatever its size and age, up to so many bytes together; null: only small ones that are new. */
   readonly keepFiles?: number | null;
   /** What this program can do; that of today unless a test plays a later one. */

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
@@ -52,7 +52,7 @@ function optionsOn({ folder = memoryFolder(), change, persisted }: Disk, port = 
 
 /** The link of a new invite, for anybody. */
 async function inviteBy(peer: Peer): Promise<string> {
-  const made = await peer.belonging.makeInvite({ until: 0, uses: 0 });
+  const made = await peer.membership.makeInvite({ until: 0, uses: 0 });
   return (made.ok ? made.value.link : null) ?? '';
 }
 
@@ -140,7 +140,7 @@ test('what the store has made durable is accepted, also when it fails right afte
       if (event.kind === 'closed') resolve();
       if (event.kind === 'status' && event.status.established && !sent) {
         sent = true;
-        peer?.speech.send('the last words', 7);
+        peer?.messages.send('the last words', 7);
       }
     };
     void openPeer(options, onEvent).then((opened) => {
@@ -160,10 +160,10 @@ test.each(['its identity', 'its place', 'its group'])(
     const port = (await canListen(0)) ?? 0;
     let saves = 0;
     const change: Disk['change'] = (memory, handlers) => ({
-      saveFacts: async (facts) => {
+      saveMetadata: async (facts) => {
         saves += 1;
         if (what === (saves === 1 ? 'its identity' : 'its place')) handlers.failed(full);
-        else await memory.saveFacts(facts);
+        else await memory.saveMetadata(facts);
       },
       saveGroup: async (group, first) => {
         if (what === 'its group') handlers.failed(full);
@@ -237,15 +237,15 @@ test('a group and its people have the names that they were given last, also afte
   await until(ada, ['Lake', 'peer_1']);
   const ben = await open(1, await inviteBy(ada));
   await until(ben, ['Lake', 'peer_1', 'peer_2']);
-  expect(await ada.speech.nameSelf({ name: 'Ada' })).toMatchObject({ ok: true });
+  expect(await ada.messages.nameSelf({ name: 'Ada' })).toMatchObject({ ok: true });
   await until(ben, ['Lake', 'Ada', 'peer_2']);
-  expect(await ben.speech.nameSelf({ name: '\n' })).toMatchObject({
+  expect(await ben.messages.nameSelf({ name: '\n' })).toMatchObject({
     ok: false,
     error: { code: 'BAD_COMMAND' },
   });
   await ada.leave();
   // Nothing becomes final with one of two.
-  void ben.speech.nameGroup({ name: 'Lake weekend' });
+  void ben.messages.nameGroup({ name: 'Lake weekend' });
   await until(ben, ['Lake weekend', 'Ada', 'peer_2']);
   await ben.close();
   const again = await open(1, null);
@@ -264,7 +264,7 @@ test('a group and its people have the names that they were given last, also afte
 test('a message that is about to be deleted gets no other text', async () => {
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { speech } = opened.value;
+  const { messages: speech } = opened.value;
   const said = await speech.sendMessage('The pin is 1234');
   const id = said.ok ? said.value : '';
   const deletion = speech.deleteMessage({ message: id });
@@ -280,7 +280,7 @@ test('whoever has left for good is back only in the app, and nobody sends a mess
   const folder = memoryFolder();
   const opened = await openPeer(optionsOn({ folder }), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { speech } = opened.value;
+  const { messages: speech } = opened.value;
   expect(await speech.sendMessage('')).toMatchObject({ error: { code: 'BAD_COMMAND' } });
   await opened.value.leave('for-good');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
@@ -303,14 +303,14 @@ test('somebody who was removed can go on reading, and says nothing any more', as
   const eve = await openPeer({ ...options, invite }, (event) => {
     if (event.kind !== 'status') return;
     const self = event.status.members.find(({ key }) => key === event.status.key);
-    if (self?.voter === true) void ada.value.belonging.removeMember({ who: self.key });
+    if (self?.voter === true) void ada.value.membership.removeMember({ who: self.key });
     if (self?.removed === true) hears(event);
   });
   if (!eve.ok) throw new Error(eve.error.message);
   expect(await removed).toMatchObject({
     status: { leader: null, members: [{ removedBy: ada.value.status().key }, { id: 9 }] },
   });
-  expect(await eve.value.speech.sendMessage('Why?')).toMatchObject({ ok: false });
+  expect(await eve.value.messages.sendMessage('Why?')).toMatchObject({ ok: false });
   expect(await eve.value.history.entries(1, 1)).toHaveLength(1);
   await eve.value.leave();
   await ada.value.close();
@@ -329,7 +329,7 @@ test.each([false, true])(
       if (event.kind === 'status') told(event.status);
     });
     if (!ada.ok) throw new Error(ada.error.message);
-    const { belonging } = ada.value;
+    const { membership: belonging } = ada.value;
     const invite = await inviteBy(ada.value);
     await inviteBy(ada.value);
     await belonging.makeInvite({ until: 1, uses: 0 });
@@ -368,7 +368,7 @@ test('what an app can read is known to the others, also while its user is away',
   const bensInStatus = (): unknown => ada.status().members.find(({ id }) => id === 2)?.features;
   const told = async (): Promise<readonly unknown[]> =>
     (await ada.history.entries(1, 1_000)).flatMap(({ body, kind }) => {
-      const said = kind === 'message' ? saidIn(body) : null;
+      const said = kind === 'message' ? payloadOf(body) : null;
       return said?.kind === 'features' ? [said.features] : [];
     });
   const later = { id: 2, features: polls };
@@ -387,7 +387,7 @@ test('what an app can read is known to the others, also while its user is away',
   ben = await open({ id: 2, ...old }, bens);
   await expect.poll(() => ben.status().established).toBe(true);
   const { commit } = ada.status();
-  await ben.speech.sendMessage('I am back');
+  await ben.messages.sendMessage('I am back');
   await expect.poll(() => ada.status().commit).toBeGreaterThan(commit);
   // Nothing has changed since, so nothing is said.
   expect(await told()).toEqual([polls, 0]);
@@ -413,7 +413,7 @@ test('an invite leads to others as well, also while they are away', async () => 
   await until(2);
   await joiner.value.leave();
   await until(1);
-  expect(founder.value.belonging.invites().at(-1)?.link).toMatch(/&seed=1:.*&seed=2:/);
+  expect(founder.value.membership.invites().at(-1)?.link).toMatch(/&seed=1:.*&seed=2:/);
   await founder.value.close();
 });
 
@@ -443,7 +443,7 @@ test('nothing stays of a file whose text is too long', async () => {
   const data = mkdtempSync(join(tmpdir(), 'lockstep-peer-'));
   const opened = await openPeer({ ...optionsOn({}), data }, () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { files, speech } = opened.value;
+  const { files, messages: speech } = opened.value;
   const intake = await files.take();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
@@ -459,7 +459,7 @@ test('nothing stays of a file whose text is too long', async () => {
 test('a reaction is one emoji, and a message is found by its id as soon as it is stored', async () => {
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { history, speech } = opened.value;
+  const { history, messages: speech } = opened.value;
   const said = await speech.sendMessage('Who rows?');
   const message = said.ok ? said.value : '';
   const outcomes = ['👍', '👩🏽‍💻', '🇩🇪', '1️⃣', '👍👍', '👍🎉', '🇩🇪🇫🇷', 'ok'].map((emoji) =>

@@ -20,18 +20,18 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
-import type { Belonging } from './commands/membership-commands.ts';
-import type { Files } from '../files/file-sharing.ts';
-import { factsFor, presentId } from './folder-metadata.ts';
-import { goOn } from './membership/fork.ts';
+import type { MembershipCommands } from './commands/membership-commands.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
+import { metadataFor, presentId } from './folder-metadata.ts';
+import { forkGroup } from './membership/fork.ts';
 import type { History } from './history.ts';
 import type { Leaving } from './runtime/lifecycle.ts';
-import type { Lists } from './commands/list-commands.ts';
-import type { OwnTopics } from './commands/topic-commands.ts';
+import type { ListCommands } from './commands/list-commands.ts';
+import type { TopicCommands } from './commands/topic-commands.ts';
 import { Parts } from './parts.ts';
 import { checkOptions, type PeerOptions } from './peer-options.ts';
-import { type PeerWitness, Recorder } from './runtime/tracer.ts';
-import type { Speech } from './commands/message-commands.ts';
+import { type PeerTraceListener, Tracer } from './runtime/tracer.ts';
+import type { MessageCommands } from './commands/message-commands.ts';
 import { staleWarning } from './stale-folder.ts';
 import { begin } from './start.ts';
 
@@ -63,14 +63,14 @@ export async function openPeer(
   let store = await openStore();
   if (!store.ok) return store;
   if (options.goOn !== undefined) {
-    const gone = await goOn(store.value, options.goOn);
+    const gone = await forkGroup(store.value, options.goOn);
     if (!gone.ok) onEvent({ kind: 'error', error: notGone(gone.error) });
     await store.value.close();
     store = await openStore();
     if (!store.ok) return store;
   }
   const id = await presentId(options.id, store.value);
-  const facts = factsFor({ ...options, id }, checked.value.seeds, store.value.stored);
+  const facts = metadataFor({ ...options, id }, checked.value.seeds, store.value.stored);
   if (!facts.ok) {
     await store.value.close();
     return facts;
@@ -90,44 +90,44 @@ function notGone(why: string): NodeError {
 /** A running peer. */
 export class Peer {
   /** What this peer's user says. */
-  readonly speech: Speech;
+  readonly messages: MessageCommands;
   /** What this peer's user does with lists, and with topics. */
-  readonly lists: Lists;
-  readonly topics: OwnTopics;
+  readonly lists: ListCommands;
+  readonly topics: TopicCommands;
   /** What this peer's user does about members and invites. */
-  readonly belonging: Belonging;
+  readonly membership: MembershipCommands;
   /** What everybody has said. */
   readonly history: History;
   /** The files that came with it. */
-  readonly files: Files;
+  readonly files: FileSharing;
   readonly #parts: Parts;
 
   /** For {@link openPeer}. */
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.speech = parts.speech;
+    this.messages = parts.speech;
     this.lists = parts.lists;
     this.topics = parts.topics;
-    this.belonging = parts.belonging;
+    this.membership = parts.belonging;
     this.history = parts.history;
     this.files = parts.files;
   }
 
   /** Tells those who are linked now, or one of them, what this peer's user does. Nobody keeps it. */
-  show(presence: Presence, to?: PeerId): void {
+  sendPresence(presence: Presence, to?: PeerId): void {
     this.#parts.show(presence, to);
   }
 
   /** Finds out why this peer and others do not reach each other. It takes a few seconds. */
-  testWays(): Promise<readonly Finding[]> {
+  diagnose(): Promise<readonly Finding[]> {
     return this.#parts.ways.test();
   }
 
   /** From now on tells what the core is given and what it decides; null when nobody looks any more. */
-  watch(witness: PeerWitness | null): void {
+  watch(witness: PeerTraceListener | null): void {
     const { core, news, ownLinks } = this.#parts;
     const namesOf = news.withNames.bind(news);
-    core.watch(witness && new Recorder({ self: () => ownLinks.member, namesOf, witness }));
+    core.watch(witness && new Tracer({ self: () => ownLinks.member, namesOf, witness }));
   }
 
   /** Messages of this process that are not accepted yet; a program should wait when they are many. */

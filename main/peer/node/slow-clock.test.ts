@@ -25,10 +25,10 @@ test('one member whose clock has passed the end of an invite is enough for a war
   const other = (await joinPeer(1, maker)).peer;
   await until(() => expect(maker.status().lists).toEqual([expect.arrayContaining([1])]));
   const invite = (days: number) =>
-    maker.belonging.makeInvite({ uses: 1, until: days && Date.now() + days * DAY });
+    maker.membership.makeInvite({ uses: 1, until: days && Date.now() + days * DAY });
   await invite(1);
   expect(errorsIn(events, 'CLOCK')).toEqual([]);
-  other.show({ kind: 'clock', at: Date.now() + 3 * DAY });
+  other.sendPresence({ kind: 'clock', at: Date.now() + 3 * DAY });
   await until(() => expect(errorsIn(events, 'CLOCK')).toHaveLength(1));
   const { name } = maker.status().members.find(({ id }) => id === 1) ?? {};
   const message = expect.stringContaining(`72 hours behind that of ${name}`);
@@ -45,7 +45,7 @@ test('one member whose clock has passed the end of an invite is enough for a war
 test('a newcomer hears when the invite ended, and that a clock may be the cause', async () => {
   const { peer } = await startPeer(2);
   const end = Date.now() - 400 * DAY;
-  const { link } = valueOf(await peer.belonging.makeInvite({ uses: 1, until: end }));
+  const { link } = valueOf(await peer.membership.makeInvite({ uses: 1, until: end }));
   const events: NodeEvent[] = [];
   const options = {
     ...{ id: 1, data: temporaryFolder(), host: '127.0.0.1', port: 0, seeds: [], invite: link },

@@ -38,11 +38,11 @@ const hasLeftForGood: NodeError = {
 /** Starts a peer on its open store. */
 export async function begin(peer: Parts): Promise<Result<null, NodeError>> {
   const { checked, facts, files, life, options, ownGroup, ownLinks, people, store } = peer;
-  const { durable, facts: storedFacts } = store.stored;
+  const { durable, metadata: storedFacts } = store.stored;
   // The identity is on disk before anybody hears of it: an id is bound to it for good. Where it listens
   // is kept once it does, or a first start with a wrong address would spoil the next ones.
   if (storedFacts === null) {
-    await store.saveFacts({ ...facts.now, host: DEFAULT_HOST, port: NO_PORT });
+    await store.saveMetadata({ ...facts.now, host: DEFAULT_HOST, port: NO_PORT });
   }
   const isFounder = founds(peer);
   if (isFounder) await ownGroup.create();
@@ -85,7 +85,7 @@ function founds({ checked, facts, group }: Parts): boolean {
  * Returns entry 1, if it is final.
  */
 async function readPast(peer: Parts, durable: DurableState): Promise<Entry | undefined> {
-  const { mark } = durable;
+  const { commitIndex: mark } = durable;
   const { history, identity, lists, ownGroup, people, speech, store } = peer;
   const [first] = mark === 0 ? [] : await store.readEntries({ from: 1, to: 1, bytesMax: 1 });
   if (first !== undefined) ownGroup.noteFinal(first);
@@ -118,12 +118,12 @@ async function readPast(peer: Parts, durable: DurableState): Promise<Entry | und
 }
 
 /** Stored messages that are not final. */
-function waitingIn({ mark, pending, tail }: DurableState): readonly Message[] {
+function waitingIn({ commitIndex: mark, pending, tail }: DurableState): readonly Message[] {
   return [...tail.filter(({ kind, seq }) => kind === 'message' && seq > mark), ...pending];
 }
 
 async function* storedFiles(peer: Parts, durable: DurableState): AsyncIterable<readonly Message[]> {
-  yield* peer.history.all('files', durable.mark);
+  yield* peer.history.all('files', durable.commitIndex);
   yield waitingIn(durable);
 }
 
@@ -174,7 +174,15 @@ function run(peer: Parts, group: Group, durable: DurableState): void {
   if (at !== null) ownLinks.seekNearby(group.id, isForItself(at) ? null : at.port);
   const { host, port } = at ?? peer.facts.now;
   const { id, key } = self;
-  tell({ kind: 'ready', id, key, host, port, group: hexOf(group.origin), commit: durable.mark });
+  tell({
+    kind: 'ready',
+    id,
+    key,
+    host,
+    port,
+    group: hexOf(group.origin),
+    commit: durable.commitIndex,
+  });
   const writer = new RecordWriter(group.origin, identity, durable.lastOwn);
   own.open((wishes) => writer.write(wishes));
   people.closeDoor();
@@ -192,7 +200,7 @@ function sayOwnName({ facts, identity, own, status }: Parts): void {
 function emptyState(hash: Uint8Array): DurableState {
   return {
     promised: EPOCH_ZERO,
-    mark: 0,
+    commitIndex: 0,
     tail: [],
     tailPrev: { position: POSITION_ZERO, hash },
     lists: [],

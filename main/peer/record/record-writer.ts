@@ -16,10 +16,12 @@ import {
 import { type Identity, sha256, signedBytes } from '../keys/identity.ts';
 
 /** A message for the core, which itself knows the author's message before it. */
-export type Submission = Extract<Input, { kind: 'submit' }> & { readonly after: MessageId | null };
+export type SignedSubmission = Extract<Input, { kind: 'submit' }> & {
+  readonly after: MessageId | null;
+};
 
 /** A message before it is a record. */
-export interface Wish {
+export interface RecordRequest {
   /** Wall clock, milliseconds since 1970. */
   readonly sentAt: number;
   readonly type: number;
@@ -45,15 +47,15 @@ export class RecordWriter {
   }
 
   /** The records, in the order in which they must be submitted; nothing else may be submitted in between. */
-  write(wishes: readonly Wish[]): Submission[] {
-    const written: Submission[] = [];
+  write(wishes: readonly RecordRequest[]): SignedSubmission[] {
+    const written: SignedSubmission[] = [];
     for (let from = 0; from < wishes.length; from += TOGETHER_MAX) {
       written.push(...this.#writeTogether(wishes.slice(from, from + TOGETHER_MAX)));
     }
     return written;
   }
 
-  #writeTogether(wishes: readonly Wish[]): Submission[] {
+  #writeTogether(wishes: readonly RecordRequest[]): SignedSubmission[] {
     const author: PeerKey = this.#identity.publicKey;
     const drafts = wishes.map(({ type, content }): Draft => ({
       type,
@@ -63,7 +65,7 @@ export class RecordWriter {
     const before = this.#last;
     const ids: MessageId[] = [];
     const digests = drafts.map((draft, i) => {
-      const { sentAt } = wishes[i] as Wish;
+      const { sentAt } = wishes[i] as RecordRequest;
       const saying = { group: this.#group, author, after: this.#last, sentAt };
       const digest = digestOfDraft(sha256, saying, draft);
       this.#last = recordId(sentAt, digest);
@@ -73,7 +75,7 @@ export class RecordWriter {
     const { root, paths } = growTree(sha256, digests);
     const signature = this.#identity.sign(signedBytes(root));
     return drafts.map((draft, place) => {
-      const { sentAt } = wishes[place] as Wish;
+      const { sentAt } = wishes[place] as RecordRequest;
       const id = ids[place] as MessageId;
       const proof = { place, path: paths[place] as Uint8Array, signature };
       // Node gives short records parts of one block of memory, which costs a tenth of a block for each.

@@ -58,7 +58,7 @@ function stalenessOf(folder: string): string | null {
   const copy = open(folder);
   const loaded = copy.load(wideTail);
   copy.close();
-  return loaded.ok ? (loaded.value.facts?.stale ?? null) : loaded.error.code;
+  return loaded.ok ? (loaded.value.metadata?.stale ?? null) : loaded.error.code;
 }
 
 const removeWal = (folder: string): void => rmSync(join(folder, WAL_FILE), { force: true });

@@ -28,7 +28,13 @@ import {
   writesIn,
 } from '../../platform/sqlite/legacy-journal.ts';
 import { type LogRow, MESSAGE, storedId, wholeRow } from './log-row.ts';
-import type { EntryRange, FolderFacts, Staleness, StoredGroup, TailLimits } from './log-store.ts';
+import type {
+  EntryRange,
+  FolderMetadata,
+  Staleness,
+  StoredGroup,
+  TailLimits,
+} from './log-store.ts';
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
 import { knowsLocks, withoutLocks } from '../../platform/sqlite/file-locks.ts';
@@ -286,7 +292,7 @@ export class LogDatabase {
   }
 
   /** Replaces the facts; inside {@link transaction} only. */
-  saveFacts(facts: FolderFacts): void {
+  saveFacts(facts: FolderMetadata): void {
     const state = this.#state;
     state.self_id = facts.selfId;
     state.identity_seed = Buffer.from(facts.privateKey);

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deletionOf, DELETION, TEXT } from '../../../shared/record/record.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity, sha256 } from '../keys/identity.ts';
 import { chainHash, Signatures } from '../record/verification.ts';
 import { LogDatabase } from './database.ts';
@@ -56,7 +56,7 @@ test('a text is gone from the log, and what is left proves why', () => {
   expect(filesWithSecret()).toEqual([]);
   const [erased, deletion] = entries();
   if (erased === undefined || deletion === undefined) throw new Error('two entries were written');
-  expect(saidIn(erased.body)).toEqual({ kind: 'erased' });
+  expect(payloadOf(erased.body)).toEqual({ kind: 'erased' });
   expect(Buffer.from(chainHash(groupHash(sha256, group.id), erased))).toEqual(
     Buffer.from(erased.hash),
   );
@@ -77,7 +77,7 @@ test('a text is gone before anything is final, and does not come back with its p
   store(db, { ...say, messages: [text] });
   store(db, { ...say, messages: [deletion] });
   expect(filesWithSecret()).toEqual([]);
-  expect(loadPending(db.handle).map(({ body }) => saidIn(body).kind)).toEqual([
+  expect(loadPending(db.handle).map(({ body }) => payloadOf(body).kind)).toEqual([
     'erased',
     'deletion',
   ]);
@@ -99,7 +99,7 @@ test('nobody deletes what others have written, nor what every peer has to know',
     ada.write(DELETION, deletionOf(deletion.id)),
   ]);
   store(db, { kind: 'append', entries: log });
-  expect(entries().map(({ body }) => saidIn(body).kind)).toEqual([
+  expect(entries().map(({ body }) => payloadOf(body).kind)).toEqual([
     'text',
     'deletion',
     'deletion',

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { openPeer } from '../node/peer.ts';
@@ -24,7 +24,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 /** What somebody says, or what kind of entry it is. */
 function wordsOf({ body, kind }: Entry): string {
   if (kind !== 'message') return kind;
-  const said = saidIn(body);
+  const said = payloadOf(body);
   if ('text' in said) return said.text;
   if ('name' in said) return said.name;
   return said.kind === 'reaction' ? said.emoji : said.kind;

@@ -26,7 +26,7 @@ export type Staleness = 'backup' | 'no-wal' | 'no-journal';
  * The identity of the peer in a data folder. The private key is stored only here: a peer that lost its log has lost its
  * vote.
  */
-export interface FolderFacts {
+export interface FolderMetadata {
   readonly selfId: PeerId;
   /** Ed25519, 32 bytes. */
   readonly privateKey: Uint8Array;
@@ -44,9 +44,9 @@ export interface FolderFacts {
 }
 
 /** Everything that a data folder held when it was opened. */
-export interface Stored {
+export interface StoredState {
   /** Null in a fresh folder. */
-  readonly facts: FolderFacts | null;
+  readonly metadata: FolderMetadata | null;
   /** Null before the group is known. */
   readonly group: StoredGroup | null;
   /** Null as long as `group` is. */
@@ -104,9 +104,9 @@ export type StoreOpener = (options: StoreOptions) => Promise<Result<LogStore, No
  */
 export interface LogStore {
   /** What the folder held at opening. */
-  readonly stored: Stored;
+  readonly stored: StoredState;
   /** Replaces the facts; resolves when they are durable. */
-  readonly saveFacts: (facts: FolderFacts) => Promise<void>;
+  readonly saveMetadata: (facts: FolderMetadata) => Promise<void>;
   /** Names the group and, when this peer founds it, its first entry; resolves when durable. */
   readonly saveGroup: (group: StoredGroup, first: Entry | null) => Promise<void>;
   /**

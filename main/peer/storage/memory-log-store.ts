@@ -11,9 +11,9 @@ import { FILE, isAct, isAddition } from '../../../shared/record/record.ts';
 import { sha256 } from '../keys/identity.ts';
 import type {
   EntryRange,
-  FolderFacts,
+  FolderMetadata,
   LogStore,
-  Stored,
+  StoredState,
   StoredGroup,
   StoreHandlers,
   TailLimits,
@@ -22,7 +22,7 @@ import { packEntries } from './write-codec.ts';
 
 /** What a memory store keeps between openings. */
 export interface MemoryFolder {
-  facts: FolderFacts | null;
+  facts: FolderMetadata | null;
   group: StoredGroup | null;
   log: Entry[];
   pending: Message[];
@@ -59,7 +59,7 @@ export function openMemoryLogStore(
   };
   return {
     stored: storedIn(folder, tail),
-    saveFacts: (facts) =>
+    saveMetadata: (facts) =>
       later(() => {
         folder.facts = facts;
       }, undefined),
@@ -169,9 +169,9 @@ function apply(folder: MemoryFolder, op: WriteOp): void {
   }
 }
 
-function storedIn(folder: MemoryFolder, tail: TailLimits): Stored {
+function storedIn(folder: MemoryFolder, tail: TailLimits): StoredState {
   const { facts, group, log, mark } = folder;
-  if (group === null) return { facts, group, durable: null };
+  if (group === null) return { metadata: facts, group, durable: null };
   let first = mark;
   let bytes = 0;
   while (first > 0 && mark - first < tail.entries) {
@@ -185,11 +185,11 @@ function storedIn(folder: MemoryFolder, tail: TailLimits): Stored {
     return voters?.ok === true ? [{ seq, voters: voters.value }] : [];
   });
   return {
-    facts,
+    metadata: facts,
     group,
     durable: {
       promised: folder.promised,
-      mark,
+      commitIndex: mark,
       tail: log.slice(first),
       tailPrev: {
         position: { epoch: before?.epoch ?? { number: 0, leader: 0 }, seq: first },

@@ -87,7 +87,7 @@ function folderWith(count: number): Promise<string> {
 async function folderOf(log: readonly Entry[], pending: readonly Message[]): Promise<string> {
   const folder = newFolder();
   const driver = await drive(opener(folder));
-  await driver.store.saveFacts(facts);
+  await driver.store.saveMetadata(facts);
   await driver.store.saveGroup(group, log[0] ?? null);
   driver.write(
     { kind: 'promise', epoch: { number: 9, leader: 9 } },
@@ -154,7 +154,7 @@ describe('the SQLite store', () => {
     const folder = newFolder();
     const opened = await tryOpen(folder);
     if (!opened.ok) throw new Error(opened.error.message);
-    await opened.value.saveFacts({ ...facts, name: 'half \ud83d' });
+    await opened.value.saveMetadata({ ...facts, name: 'half \ud83d' });
     await opened.value.close();
     expect(codeOf(folder)).toBe('opened');
   });
@@ -164,7 +164,7 @@ describe('the SQLite store', () => {
     mkdirSync(folder, { mode: 0o755 });
     const opened = await tryOpen(folder);
     if (!opened.ok) throw new Error(opened.error.message);
-    await opened.value.saveFacts(facts);
+    await opened.value.saveMetadata(facts);
     for (const name of readdirSync(folder)) {
       expect([name, statSync(join(folder, name)).mode & 0o077]).toEqual([name, 0]);
     }

@@ -13,9 +13,9 @@ import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type {
   EntryRange,
-  FolderFacts,
+  FolderMetadata,
   LogStore,
-  Stored,
+  StoredState,
   StoredGroup,
   StoreHandlers,
   StoreOptions,
@@ -60,7 +60,7 @@ export async function openSqliteLogStore(
 }
 
 class SqliteLogStore implements LogStore {
-  readonly stored: Stored;
+  readonly stored: StoredState;
   readonly #line: Line;
   readonly #handlers: StoreHandlers;
   readonly #packer = new ByteWriter();
@@ -81,7 +81,7 @@ class SqliteLogStore implements LogStore {
     line.port.on('message', (reply: Reply) => this.#onReply(reply));
   }
 
-  async saveFacts(facts: FolderFacts): Promise<void> {
+  async saveMetadata(facts: FolderMetadata): Promise<void> {
     await this.#ask((token) => ({ kind: 'save-facts', token, facts }));
   }
 

@@ -8,13 +8,13 @@ import type { NodeError, Seq } from '../../../shared/model.ts';
 import { asBuffer } from '../bytes.ts';
 import { BackgroundCheck } from './integrity-check.ts';
 import { corrupt, type LogDatabase, readingError, storageError } from './database.ts';
-import type { EntryRange, FolderFacts, StoredGroup } from './log-store.ts';
+import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
 import type { PackedStored } from './stored-state.ts';
 
 /** Requests, in the one FIFO queue. `token` comes back with the answer. */
 export type Request =
   | { readonly kind: 'write'; readonly upTo: number; readonly packed: Uint8Array }
-  | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderFacts }
+  | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderMetadata }
   | {
       readonly kind: 'save-group';
       readonly token: number;

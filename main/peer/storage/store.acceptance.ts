@@ -16,7 +16,13 @@ import type {
   UnhashedEntry,
 } from '../../../shared/protocol/types.ts';
 import { sha256 } from '../keys/identity.ts';
-import type { FolderFacts, LogStore, StoredGroup, StoreHandlers, TailLimits } from './log-store.ts';
+import type {
+  FolderMetadata,
+  LogStore,
+  StoredGroup,
+  StoreHandlers,
+  TailLimits,
+} from './log-store.ts';
 import { stored, testGroup } from '../keys/testing/groups.ts';
 import { unpackEntries } from './write-codec.ts';
 
@@ -27,7 +33,7 @@ export const wideTail: TailLimits = { entries: 1_000, bytes: 1_000_000 };
 
 export const group: StoredGroup = stored(testGroup);
 
-export const facts: FolderFacts = {
+export const facts: FolderMetadata = {
   selfId: 3,
   privateKey: new Uint8Array(32).fill(9),
   name: 'Ada',
@@ -139,7 +145,7 @@ export async function drive(open: OpenStore, tail = wideTail): Promise<Driver> {
 
 async function openFounded(open: OpenStore, log: readonly Entry[]): Promise<Driver> {
   const driver = await drive(open);
-  await driver.store.saveFacts(facts);
+  await driver.store.saveMetadata(facts);
   await driver.store.saveGroup(group, log[0] ?? null);
   return driver;
 }
@@ -160,7 +166,7 @@ export function testStore(fresh: () => OpenStore): void {
   test('a joiner knows who it is before it knows the group', async () => {
     const open = fresh();
     const first = await drive(open);
-    await first.store.saveFacts(facts);
+    await first.store.saveMetadata(facts);
     const second = await reopen(open, first);
     expect(second.store.stored).toEqual({ facts, group: null, durable: null });
     await second.store.saveGroup(group, null);
@@ -356,13 +362,13 @@ export function testStore(fresh: () => OpenStore): void {
       throw new Error('nothing may fail here');
     };
     const store = await open({ persisted: (upTo) => persisted(upTo), failed }, wideTail);
-    await store.saveFacts(facts);
+    await store.saveMetadata(facts);
     await store.saveGroup(group, log[0] ?? null);
     store.write({ number: 1, ops: [{ kind: 'mark', seq: 1 }], urgent: false });
     expect(await stored).toBe(1);
     await store.close();
     const again = await drive(open);
-    expect(again.store.stored.durable?.mark).toBe(1);
+    expect(again.store.stored.durable?.commitIndex).toBe(1);
     await again.store.close();
   });
 

@@ -11,31 +11,31 @@ import type { Message, PeerKey, Position, VoterList } from '../../../shared/prot
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { sha256 } from '../keys/identity.ts';
-import type { FolderFacts, Stored, StoredGroup, TailLimits } from './log-store.ts';
+import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
 import { type LogRow, unreadable, wholeRow } from './log-row.ts';
 import type { StateRow } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
 
-/** {@link Stored} with the tail as packed entries. */
-export type PackedStored = Omit<Stored, 'durable'> & {
+/** {@link StoredState} with the tail as packed entries. */
+export type PackedStored = Omit<StoredState, 'durable'> & {
   readonly durable:
-    | (Omit<NonNullable<Stored['durable']>, 'tail'> & {
+    | (Omit<NonNullable<StoredState['durable']>, 'tail'> & {
         readonly tail: Uint8Array;
       })
     | null;
 };
 
 /** The other half of {@link loadStored}, on the main thread. */
-export function unpackStored({ facts, group, durable }: PackedStored): Stored {
-  if (durable === null) return { facts, group, durable };
-  return { facts, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
+export function unpackStored({ metadata: facts, group, durable }: PackedStored): StoredState {
+  if (durable === null) return { metadata: facts, group, durable };
+  return { metadata: facts, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
 }
 
 /** Everything that a checked database holds. */
 export function loadStored(db: Database, limits: TailLimits): PackedStored {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const facts = state.self_id === null ? null : factsOf(state, state.self_id);
-  if (state.group_id === null) return { facts, group: null, durable: null };
+  if (state.group_id === null) return { metadata: facts, group: null, durable: null };
   const group: StoredGroup = {
     id: plain(state.group_id),
     roots: plain(must(state.group_roots, 'a group has roots')),
@@ -43,11 +43,11 @@ export function loadStored(db: Database, limits: TailLimits): PackedStored {
   };
   const first = firstOfTail(db, state.mark, limits);
   return {
-    facts,
+    metadata: facts,
     group,
     durable: {
       promised: { number: state.promised_number, leader: state.promised_leader },
-      mark: state.mark,
+      commitIndex: state.mark,
       tail: packFrom(db, first),
       tailPrev: placeBefore(db, first, group),
       lists: lastLists(db),
@@ -59,7 +59,7 @@ export function loadStored(db: Database, limits: TailLimits): PackedStored {
   };
 }
 
-function factsOf(state: StateRow, selfId: number): FolderFacts {
+function factsOf(state: StateRow, selfId: number): FolderMetadata {
   return {
     selfId,
     privateKey: plain(must(state.identity_seed, 'a peer has a key')),

@@ -8,7 +8,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { EDIT, LINK_PREVIEW, REACTION } from '../../../shared/record/record.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
 import { idBytes, keyBytes, textOf } from './row-record.ts';
 
@@ -108,7 +108,7 @@ export class ChangesTable {
 function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageChange | null {
   const author = readKey(by, 0);
   if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
-  const said = body === null ? null : saidIn(body);
+  const said = body === null ? null : payloadOf(body);
   return said?.kind === 'edit' || said?.kind === 'link-preview' ? { ...said, author } : null;
 }
 

@@ -10,7 +10,7 @@ import { createIdentity } from '../keys/identity.ts';
 import { temporaryFolder } from '../node/testing/peers.ts';
 import { Author, logOf } from '../storage/testing/conversation.ts';
 import { packEntries } from '../storage/write-codec.ts';
-import { Follower } from './projector.ts';
+import { Projector } from './projector.ts';
 import { VIEW_FILE } from './view-database.ts';
 
 const group = new Uint8Array(16).fill(3);
@@ -23,7 +23,7 @@ const log = logOf(group, [message, edit, other]);
 test.each([0, 1, 2, 3])('after %i entries it erases its message, and none by others', (before) => {
   const folder = temporaryFolder();
   const told = new Map<string, string>();
-  const follower = new Follower(
+  const follower = new Projector(
     { folder, group, self: ben.key },
     {
       wants: () => undefined,

@@ -42,7 +42,7 @@ import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { packEntries } from '../storage/write-codec.ts';
-import { Follower } from './projector.ts';
+import { Projector } from './projector.ts';
 import { VIEW_FILE } from './view-database.ts';
 import type { ViewChange } from './view-messages.ts';
 import { cpuMsOf } from '../../../shared/testing/cpu-time.ts';
@@ -60,7 +60,7 @@ function newFolder(): string {
 
 /** A view that follows a log, and all that it has told. */
 class Reader {
-  readonly follower: Follower;
+  readonly follower: Projector;
   readonly changes: ViewChange[] = [];
   readonly wanted: Seq[] = [];
   readonly rebuilds: string[] = [];
@@ -72,7 +72,7 @@ class Reader {
     clocks = NO_CLOCKS,
     decided = NOTHING_DECIDED,
   ) {
-    this.follower = new Follower(
+    this.follower = new Projector(
       { folder, group: GROUP, self: keyOf(2) },
       {
         wants: (from) => {

@@ -28,7 +28,7 @@ const NEWEST = 500;
 const INDEXED_AT_ONCE = 500;
 
 /** What a follower follows. */
-export interface FollowerSource {
+export interface ProjectorSource {
   /** Data folder, which has the view as well. */
   readonly folder: string;
   /** The group's id. */
@@ -40,8 +40,8 @@ export interface FollowerSource {
 }
 
 /** What a follower tells. */
-export interface FollowerHandlers {
-  /** It wants final entries from this number on, for {@link Follower.take}. */
+export interface ProjectorHandlers {
+  /** It wants final entries from this number on, for {@link Projector.take}. */
   readonly wants: (from: Seq) => void;
   readonly changed: (change: ViewChange) => void;
   /** The file was damaged, or is of another history: it is made anew. */
@@ -51,9 +51,9 @@ export interface FollowerHandlers {
 }
 
 /** Follows one log. */
-export class Follower {
-  readonly #source: FollowerSource;
-  readonly #handlers: FollowerHandlers;
+export class Projector {
+  readonly #source: ProjectorSource;
+  readonly #handlers: ProjectorHandlers;
   /** Null before it begins and after it has ended. */
   #whole: ViewDatabase | null = null;
   /** The newest messages, shown while the whole view is far behind. */
@@ -77,7 +77,7 @@ export class Follower {
   #hasRebuilt = false;
   #turn: NodeJS.Immediate | null = null;
 
-  constructor(source: FollowerSource, handlers: FollowerHandlers) {
+  constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
     this.#source = source;
     this.#handlers = handlers;
     this.#attempt(() => {

@@ -6,7 +6,7 @@ import { readUuid, UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/u
 import type { Text } from '../../../shared/record/contents.ts';
 import { FILE, LIST, textIn } from '../../../shared/record/record.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
-import { saidIn } from '../../../shared/record/payload.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
@@ -101,7 +101,7 @@ export function rowOf(record: RowRecord): Row {
     ...(topic !== null && { topic }),
     kind: KINDS[kind],
   };
-  return (kind === TEXT_ROW && body !== null ? { ...base, ...saidIn(body) } : base) as Row;
+  return (kind === TEXT_ROW && body !== null ? { ...base, ...payloadOf(body) } : base) as Row;
 }
 
 /** The text in the body of a message, or of an edit. */
@@ -109,19 +109,19 @@ export function textOf(body: Uint8Array): string {
   // Nearly all bodies are plain texts, and there may be a million of them.
   const plain = textIn(body);
   if (plain !== null) return Buffer.from(plain.buffer, plain.byteOffset, plain.length).toString();
-  const said = saidIn(body);
+  const said = payloadOf(body);
   return said.kind === 'text' || said.kind === 'edit' ? said.text : '';
 }
 
 /** The file or the list that a message brings. */
 export function thingsOf(body: Uint8Array): Pick<Text, 'file' | 'list'> {
-  const said = body[0] === FILE || body[0] === LIST ? saidIn(body) : null;
+  const said = body[0] === FILE || body[0] === LIST ? payloadOf(body) : null;
   return said?.kind === 'text' ? said : {};
 }
 
 /** The preview in a record that adds one to a link. */
 export function previewOf(body: Uint8Array): LinkPreview | undefined {
-  const said = saidIn(body);
+  const said = payloadOf(body);
   return said.kind === 'link-preview' ? said.preview : undefined;
 }
 

@@ -50,7 +50,7 @@ import {
 import { turnFor } from '../../../shared/view/seats.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import { hexOf } from '../bytes.ts';
-import { patientlyNow } from '../../platform/fs/retry-busy.ts';
+import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
 import { Signatures } from '../record/verification.ts';
 import { CHANGES_LAYOUT, ChangesTable, LAST_BODIES } from './changes-table.ts';
 import { HIDDEN_LAYOUT, HiddenTable } from './hidden-table.ts';
@@ -644,7 +644,7 @@ export class ViewDatabase {
 /** Removes the view of a data folder, which must not be open. */
 export function removeView(folder: string): void {
   for (const end of ['', '-wal', '-shm']) {
-    patientlyNow(() => rmSync(join(folder, VIEW_FILE + end), { force: true }));
+    retryWhileBusySync(() => rmSync(join(folder, VIEW_FILE + end), { force: true }));
   }
 }
 

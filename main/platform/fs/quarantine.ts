@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 const run = promisify(execFile);
 
 /** Some disks keep no marks: then the file stays without one. */
-export async function markAsForeign(path: string): Promise<void> {
+export async function quarantine(path: string): Promise<void> {
   try {
     if (process.platform === 'win32') {
       await writeFile(`${path}:Zone.Identifier`, '[ZoneTransfer]\r\nZoneId=3\r\n');

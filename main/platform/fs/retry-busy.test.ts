@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { patiently, patientlyNow } from './retry-busy.ts';
+import { retryWhileBusy, retryWhileBusySync } from './retry-busy.ts';
 
 /** A file that is free again after so many tries. */
 function heldFor(tries: number, code = 'EPERM'): () => string {
@@ -12,10 +12,10 @@ function heldFor(tries: number, code = 'EPERM'): () => string {
 }
 
 test('a file that a scanner holds for a moment is renamed all the same', async () => {
-  expect(await patiently(async () => heldFor(0)(), 'win32')).toBe('renamed');
+  expect(await retryWhileBusy(async () => heldFor(0)(), 'win32')).toBe('renamed');
   const [now, later] = [heldFor(3), heldFor(3, 'EBUSY')];
-  expect(patientlyNow(now, 'win32')).toBe('renamed');
-  expect(await patiently(async () => later(), 'win32')).toBe('renamed');
+  expect(retryWhileBusySync(now, 'win32')).toBe('renamed');
+  expect(await retryWhileBusy(async () => later(), 'win32')).toBe('renamed');
 });
 
 test.each([
@@ -23,5 +23,5 @@ test.each([
   ['win32', heldFor(1, 'ENOENT'), 'ENOENT'],
   ['linux', heldFor(1), 'EPERM'],
 ] as const)('on %s a refusal that lasts is told', async (platform, act, code) => {
-  expect(() => patientlyNow(act, platform)).toThrow(code);
+  expect(() => retryWhileBusySync(act, platform)).toThrow(code);
 });

@@ -10,7 +10,7 @@ const HELD: ReadonlySet<unknown> = new Set(['EPERM', 'EBUSY', 'EACCES']);
 const PAUSES_MS = [10, 20, 50, 100, 200];
 
 /** Does this as soon as Windows lets it. Throws what the system says in the end. */
-export async function patiently<Value>(
+export async function retryWhileBusy<Value>(
   act: () => Promise<Value>,
   platform: NodeJS.Platform = process.platform,
 ): Promise<Value> {
@@ -26,7 +26,7 @@ export async function patiently<Value>(
 }
 
 /** The same for what must be done when this returns. Nothing else happens in this thread meanwhile. */
-export function patientlyNow<Value>(
+export function retryWhileBusySync<Value>(
   act: () => Value,
   platform: NodeJS.Platform = process.platform,
 ): Value {

@@ -6,13 +6,13 @@
 import { constants } from 'node:fs';
 import { access, chmod, copyFile, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { patiently } from './retry-busy.ts';
-import { markAsForeign } from './quarantine.ts';
+import { retryWhileBusy } from './retry-busy.ts';
+import { quarantine } from './quarantine.ts';
 
 /** Letters of a digest that name the folder of a copy: some programs take no long paths. */
 const SHORT = 16;
 
-export class Loans {
+export class TemporaryCopies {
   readonly #folder: string;
 
   constructor(folder: string) {
@@ -31,7 +31,7 @@ export class Loans {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     // Where the disk can do that, both share their bytes.
     await copyFile(from, path, constants.COPYFILE_FICLONE);
-    await markAsForeign(path);
+    await quarantine(path);
     await chmod(path, 0o400);
     return path;
   }
@@ -52,5 +52,5 @@ export class Loans {
 
 /** What a program holds on to stays until the next time. */
 async function removed(folder: string): Promise<void> {
-  await patiently(() => rm(folder, { recursive: true, force: true })).catch(() => undefined);
+  await retryWhileBusy(() => rm(folder, { recursive: true, force: true })).catch(() => undefined);
 }

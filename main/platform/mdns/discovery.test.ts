@@ -7,7 +7,7 @@ import { must } from '../../../shared/assert.ts';
 import { createLogger } from '../logger.ts';
 import { random } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';
-import { createTlsCarrier } from '../network/tls-transport.ts';
+import { createTlsTransport } from '../network/tls-transport.ts';
 import { askToJoin } from './join-request.ts';
 import { Nearby } from './discovery.ts';
 import { TestAir } from './testing/fake-network.ts';
@@ -197,7 +197,7 @@ describe('on this computer', () => {
       asked.push(name);
       return new Promise(() => undefined);
     });
-    const dialled = await createTlsCarrier().dial(place);
+    const dialled = await createTlsTransport().dial(place);
     if (!dialled.ok) throw new Error(dialled.error.why);
     const { stream } = dialled.value;
     let heard = '';
@@ -228,7 +228,7 @@ async function showTo(
 }
 
 test('nobody is believed who chooses a part of the number after hearing the other', async () => {
-  const carrier = createTlsCarrier();
+  const carrier = createTlsTransport();
   const host = {
     enter: () => ({ leave: () => undefined }),
     accepted: ({ stream }: Channel) => {

@@ -7,13 +7,13 @@ import { fitBytes } from '../../../shared/markup/truncate.ts';
 import type { Address } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { random } from '../../peer/keys/identity.ts';
-import { Gate } from '../../peer/network/connection-limiter.ts';
-import { createTlsCarrier } from '../network/tls-transport.ts';
+import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
+import { createTlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../logger.ts';
 import { answerAsker, type Asker } from './join-request.ts';
 import { Members, type Seeker } from './member-beacons.ts';
 import { Quota } from './rate-limit.ts';
-import { type Air, type Listener, Radio } from './mdns-socket.ts';
+import { type Air, type Listener, MdnsSocket } from './mdns-socket.ts';
 import { type GroupWord, readWords, type Word, writeWord } from './service-records.ts';
 
 export type { Seeker } from './member-beacons.ts';
@@ -41,7 +41,7 @@ const [AGAIN_MS, AGAIN_MS_MAX] = [1_000, 3_600_000];
 
 interface NearbyOptions {
   readonly log: Logger;
-  /** See {@link Radio}. */
+  /** See {@link MdnsSocket}. */
   readonly broadcast: string | null;
   /** The list of visible groups has changed. */
   readonly changed: () => void;
@@ -61,7 +61,7 @@ export class Nearby {
 
   constructor(
     options: NearbyOptions,
-    openAir: (listener: Listener) => Air = (listener) => new Radio(options, listener),
+    openAir: (listener: Listener) => Air = (listener) => new MdnsSocket(options, listener),
   ) {
     this.#options = options;
     this.#air = openAir({
@@ -94,8 +94,8 @@ export class Nearby {
 
   /** Tells everybody in this network the name of a group, until the returned function is called. */
   async show(name: string, decide: (asker: Asker) => Promise<string | null>): Promise<() => void> {
-    const carrier = createTlsCarrier();
-    const gate = new Gate(() => performance.now());
+    const carrier = createTlsTransport();
+    const gate = new ConnectionLimiter(() => performance.now());
     const listening = await carrier.listen(
       { host: '0.0.0.0', port: 0 },
       {

@@ -13,7 +13,7 @@ import type { Address } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';
-import { createTlsCarrier } from '../network/tls-transport.ts';
+import { createTlsTransport } from '../network/tls-transport.ts';
 
 const PART_BYTES = 16;
 const HASH_BYTES = 32;
@@ -37,7 +37,7 @@ export async function askToJoin(
   name: string,
   { shown, signal }: { readonly shown: (number: string) => void; readonly signal: AbortSignal },
 ): Promise<Result<string, 'no-answer' | 'refused'>> {
-  const dialled = await createTlsCarrier().dial(place);
+  const dialled = await createTlsTransport().dial(place);
   if (!dialled.ok) return err('no-answer');
   const { binding, stream } = dialled.value;
   signal.addEventListener('abort', () => stream.destroy(), { once: true });

@@ -54,7 +54,7 @@ interface Network {
   readonly netmask: string;
 }
 
-export class Radio implements Air {
+export class MdnsSocket implements Air {
   readonly #options: RadioOptions;
   readonly #listener: Listener;
   readonly #quota = new Quota(DATAGRAMS_A_SECOND);

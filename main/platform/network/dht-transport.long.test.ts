@@ -6,10 +6,10 @@ import { type Address, dhtAddress, dhtKeyOf } from '../../peer/network/addresses
 import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, random } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
-import type { Carrier } from '../../peer/network/transport.ts';
-import { createDhtCarrier, relayKeys } from './dht-transport.ts';
+import type { Transport } from '../../peer/network/transport.ts';
+import { createDhtTransport, relayKeys } from './dht-transport.ts';
 import { linksAcceptance } from '../../peer/network/connections.acceptance.ts';
-import { createLinks } from '../../peer/network/connection-manager.ts';
+import { createConnections } from '../../peer/network/connection-manager.ts';
 import { openPublicNetwork, type PublicNetwork } from './testing/local-dht.ts';
 
 let network: PublicNetwork;
@@ -21,7 +21,7 @@ afterAll(() => network.close());
 test('a member passes bytes on between others, and goes on when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
   const { privateKey } = createIdentity();
-  const carrier = createDhtCarrier({ privateKey, bootstrap, group: () => group.id });
+  const carrier = createDhtTransport({ privateKey, bootstrap, group: () => group.id });
   let [found, at] = [(): void => undefined, dhtAddress('')];
   const isFound = new Promise<void>((resolve) => (found = resolve));
   const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
@@ -70,12 +70,12 @@ test('a member passes bytes on between others, and goes on when one of them vani
 test('the way of a stream that was cut is forgotten', async () => {
   const connect = vi.spyOn(HyperDHT.prototype, 'connect');
   const [called, caller] = [0, 1].map(() =>
-    createDhtCarrier({
+    createDhtTransport({
       privateKey: createIdentity().privateKey,
       bootstrap: network.bootstrap,
       group: () => null,
     }),
-  ) as [Carrier, Carrier];
+  ) as [Transport, Transport];
   const at = await new Promise<Address>((resolve) => {
     const listening = called.listen(dhtAddress(''), {
       enter: () => ({ leave: () => undefined }),
@@ -103,12 +103,12 @@ describe('links through the public network', () => {
     (options) => {
       const { privateKey } = options.self.identity;
       const { bootstrap } = network;
-      const carrier = createDhtCarrier({
+      const carrier = createDhtTransport({
         privateKey,
         bootstrap,
         group: () => options.group?.id ?? null,
       });
-      return createLinks(options, {
+      return createConnections(options, {
         ...carrier,
         // Others find a peer once it is announced; no test is about the time before.
         listen: (at, host) =>

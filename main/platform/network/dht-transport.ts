@@ -13,12 +13,12 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../peer/network/addresses.ts';
 import { hmac, type Identity, identityWith } from '../../peer/keys/identity.ts';
 import type {
-  Carrier,
-  CarrierOwner,
+  Transport,
+  TransportOwner,
   Channel,
   DialFailure,
   Listening,
-  Way,
+  Route,
 } from '../../peer/network/transport.ts';
 import { DhtStream } from './dht-stream.ts';
 import { CLOSE_MS, FOUND_LOOK_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
@@ -34,7 +34,7 @@ export interface DhtOptions {
 }
 
 /** Makes a carrier. Nothing is loaded and opened before `listen` and `dial`. */
-export function createDhtCarrier(options: DhtOptions): Carrier {
+export function createDhtTransport(options: DhtOptions): Transport {
   const carrier = new DhtCarrier(options);
   return {
     listen: (_at, owner) => carrier.listen(owner),
@@ -68,7 +68,7 @@ class DhtCarrier {
   }
 
   /** Resolves at once; others find this peer as soon as the network has heard of it. */
-  listen(owner: CarrierOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
+  listen(owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
     void this.#join().then(
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
       (error: Error) => owner.found(false, error.message),
@@ -77,7 +77,7 @@ class DhtCarrier {
     return Promise.resolve(ok({ ...at, address: formatAddress(at) }));
   }
 
-  async #announce({ dht, relay }: Node, owner: CarrierOwner): Promise<void> {
+  async #announce({ dht, relay }: Node, owner: TransportOwner): Promise<void> {
     if (this.#isClosing) return;
     this.#server = dht.createServer({ reusableSocket: true }, (stream) => {
       stream.on('error', () => undefined);
@@ -94,7 +94,7 @@ class DhtCarrier {
   }
 
   /** Tells whether the network knows this peer. While it does not, this peer asks again. */
-  #watch(server: Server, dht: HyperDHT, owner: CarrierOwner): void {
+  #watch(server: Server, dht: HyperDHT, owner: TransportOwner): void {
     let wasFound: boolean | null = null;
     const look = (): void => {
       if (this.#isClosing) return;
@@ -107,7 +107,7 @@ class DhtCarrier {
     look();
   }
 
-  #accept(stream: Stream, owner: CarrierOwner): void {
+  #accept(stream: Stream, owner: TransportOwner): void {
     const from = must(stream.rawStream, 'an open stream leads somewhere');
     const guest = owner.enter(from.remoteHost, () => stream.destroy());
     if (guest === null) {
@@ -165,7 +165,7 @@ class DhtCarrier {
   }
 
   /** Bytes that go where a relay is go through it, unless that is the peer itself. */
-  #wayOf({ rawStream, remotePublicKey }: Stream): Way {
+  #wayOf({ rawStream, remotePublicKey }: Stream): Route {
     for (const [relay, key] of this.#relays) {
       const isThere =
         relay.rawStream?.remoteHost === rawStream?.remoteHost &&

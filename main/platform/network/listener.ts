@@ -6,7 +6,7 @@ import { createServer, isIPv6, type ListenOptions, type Server, type Socket } fr
 import { setTimeout as pause } from 'node:timers/promises';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Address } from '../../peer/network/addresses.ts';
-import type { CarrierOwner } from '../../peer/network/transport.ts';
+import type { TransportOwner } from '../../peer/network/transport.ts';
 import { NETWORK_LOOK_MS } from '../../peer/network/limits.ts';
 
 /** What the system says where this computer does not have an address, or does not know a name yet. */
@@ -16,13 +16,13 @@ type Opened = Result<Server, NodeJS.ErrnoException>;
 
 export class Listener {
   readonly #accept: (socket: Socket) => void;
-  readonly #owner: Pick<CarrierOwner, 'failed' | 'missing'>;
+  readonly #owner: Pick<TransportOwner, 'failed' | 'missing'>;
   readonly #servers: Server[] = [];
   /** Another program may have the port for IPv6 only. */
   #hasIPv6 = true;
   #isClosed = false;
 
-  constructor(accept: (socket: Socket) => void, owner: Pick<CarrierOwner, 'failed' | 'missing'>) {
+  constructor(accept: (socket: Socket) => void, owner: Pick<TransportOwner, 'failed' | 'missing'>) {
     this.#accept = accept;
     this.#owner = owner;
   }

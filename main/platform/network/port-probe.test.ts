@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { examine } from './port-probe.ts';
+import { probePort } from './port-probe.ts';
 
 /** The system's answer to the next call, and after how many milliseconds it comes. */
 let answer = { code: '', afterMs: 0 };
@@ -47,7 +47,7 @@ test.each([
   ['darwin', 'EHOSTUNREACH', 0, 'kept-away'],
 ] as const)('on %s, %s after %i ms means %s', async (platform, code, afterMs, expected) => {
   answer = { code, afterMs };
-  const examined = examine({ host: '192.168.1.9', port: 6001 }, platform);
+  const examined = probePort({ host: '192.168.1.9', port: 6001 }, platform);
   await vi.advanceTimersByTimeAsync(5_000);
   expect(await examined).toBe(expected);
 });

@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import type { Answer } from '../../../shared/diagnostics/findings.ts';
 import type { Address } from '../../peer/network/addresses.ts';
 import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
-import { createTlsCarrier } from './tls-transport.ts';
+import { createTlsTransport } from './tls-transport.ts';
 
 /** Networks that every home and office may have, and VPNs. */
 const PRIVATE = [
@@ -18,12 +18,12 @@ const PRIVATE = [
 ];
 
 /** What is at this place. */
-export async function examine(
+export async function probePort(
   address: Address,
   platform: NodeJS.Platform = process.platform,
 ): Promise<Answer> {
   const { host } = address;
-  const carrier = createTlsCarrier(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
+  const carrier = createTlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
   const tried = await carrier.dial(address);
   if (tried.ok) {
     tried.value.stream.destroy();

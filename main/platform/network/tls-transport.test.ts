@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Channel } from '../../peer/network/transport.ts';
 import { READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
-import { createTlsCarrier } from './tls-transport.ts';
+import { createTlsTransport } from './tls-transport.ts';
 
 test('both ends read little ahead, and the gate hears how much a caller has sent', async () => {
-  const carrier = createTlsCarrier();
+  const carrier = createTlsTransport();
   const accepted: Channel[] = [];
   const left: number[] = [];
   const listening = await carrier.listen(

@@ -21,8 +21,8 @@ import {
 import { toldHosts } from './interfaces.ts';
 import {
   BINDING_BYTES,
-  type Carrier,
-  type CarrierOwner,
+  type Transport,
+  type TransportOwner,
   type Channel,
   type DialFailure,
   type Listening,
@@ -46,7 +46,7 @@ const CUT: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 const NO_MACHINE: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
 
 /** Makes a carrier. Nothing is opened before `listen` and `dial`. `connectMs`: how long a machine may take to accept. */
-export function createTlsCarrier(connectMs = CONNECT_MS): Carrier {
+export function createTlsTransport(connectMs = CONNECT_MS): Transport {
   const carrier = new TlsCarrier(connectMs);
   return {
     listen: (at, owner) => carrier.listen(at, owner),
@@ -69,7 +69,7 @@ class TlsCarrier {
 
   async listen(
     at: Address,
-    owner: CarrierOwner,
+    owner: TransportOwner,
   ): Promise<Result<Listening, NodeJS.ErrnoException>> {
     const listener = new Listener(this.#receiver(owner), owner);
     this.#listener = listener;
@@ -89,7 +89,7 @@ class TlsCarrier {
   }
 
   /** Takes those who come in. Only guests that are let in are handed to TLS, so that those sent away cost no key exchange. */
-  #receiver(owner: CarrierOwner): (socket: Socket) => void {
+  #receiver(owner: TransportOwner): (socket: Socket) => void {
     const secure = createTlsServer({
       ...TLS,
       ...createCertificate(),
@@ -168,7 +168,7 @@ class TlsCarrier {
 }
 
 /** Hands channels over as soon as they are secret. Guests are found by their `host:port`. */
-function admitTo(secure: TlsServer, owner: CarrierOwner): Map<string, Guest> {
+function admitTo(secure: TlsServer, owner: TransportOwner): Map<string, Guest> {
   const guests = new Map<string, Guest>();
   secure.on('secureConnection', (socket) => {
     socket.on('error', () => undefined);

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeError } from '../../../shared/model.ts';
-import { patientlyNow } from '../fs/retry-busy.ts';
+import { retryWhileBusySync } from '../fs/retry-busy.ts';
 
 /** Whether the drive of a folder can lock files. Without locks SQLite says of every file that another process has it. */
 export function knowsLocks(folder: string): boolean {
@@ -21,7 +21,7 @@ export function knowsLocks(folder: string): boolean {
   } catch (error) {
     return !/^SQLITE_(BUSY|IOERR_\w*LOCK)/.test(String((error as { code?: unknown }).code));
   } finally {
-    patientlyNow(() => rmSync(file, { force: true }));
+    retryWhileBusySync(() => rmSync(file, { force: true }));
   }
 }
 

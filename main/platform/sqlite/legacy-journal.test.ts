@@ -89,7 +89,7 @@ describe('the folder of a killed peer', () => {
     const loaded = opened.value.load(wideTail);
     opened.value.close();
     if (!loaded.ok) return loaded.error.code;
-    const { durable, facts } = unpackStored(loaded.value);
+    const { durable, metadata: facts } = unpackStored(loaded.value);
     const items = [...(durable?.tail ?? []), ...(durable?.pending ?? [])]
       .flatMap(({ body }) => /Packed item (\d+)/.exec(Buffer.from(body).toString())?.[1] ?? [])
       .map(Number);

@@ -9,7 +9,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { patientlyNow } from '../fs/retry-busy.ts';
+import { retryWhileBusySync } from '../fs/retry-busy.ts';
 
 /** Name of the journal in its data folder. */
 export const JOURNAL_FILE = 'lockstep.journal';
@@ -28,7 +28,7 @@ export function readJournal(folder: string): Buffer {
 
 /** The database must no longer name the journal's key. */
 export function removeJournal(folder: string): void {
-  patientlyNow(() => rmSync(join(folder, JOURNAL_FILE), { force: true }));
+  retryWhileBusySync(() => rmSync(join(folder, JOURNAL_FILE), { force: true }));
 }
 
 /**

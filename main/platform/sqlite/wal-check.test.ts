@@ -27,7 +27,7 @@ beforeAll(async () => {
     return opened.value;
   });
   const log = makeLog(COUNT);
-  await driver.store.saveFacts(facts);
+  await driver.store.saveMetadata(facts);
   await driver.store.saveGroup(group, log[0] ?? null);
   driver.write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
   for (const entry of log.slice(1)) {

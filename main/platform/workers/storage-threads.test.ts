@@ -42,7 +42,7 @@ test('folders on one disk share a few threads, and none minds how another one en
   // Windows lets nobody remove a folder that is open.
   if (process.platform !== 'win32') {
     rmSync(join(root, 'abandoned'), { recursive: true });
-    await failing.saveFacts(facts);
+    await failing.saveMetadata(facts);
     expect(failures).toEqual(['DISK']);
   }
   await failing.close();
@@ -53,7 +53,7 @@ test('folders on one disk share a few threads, and none minds how another one en
   await elsewhere.closed;
 
   for (const [at, store] of healthy.entries()) {
-    await store.saveFacts({ ...facts, name: `peer ${at}` });
+    await store.saveMetadata({ ...facts, name: `peer ${at}` });
     await store.saveGroup(group, null);
   }
   const [first, ...others] = healthy;
@@ -61,7 +61,7 @@ test('folders on one disk share a few threads, and none minds how another one en
   expect(countThreads()).toBe(1);
   await first?.close();
   const again = await open('healthy-5');
-  expect(again.stored.facts?.name).toBe('peer 5');
+  expect(again.stored.metadata?.name).toBe('peer 5');
   await again.close();
   expect(countThreads()).toBe(0);
 }, 120_000);

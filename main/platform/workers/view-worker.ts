@@ -1,11 +1,11 @@
 /** The view thread: all views of the app live here, so that neither a search nor an old history delays anybody else. */
 import { parentPort } from 'node:worker_threads';
 import { assertNever, must } from '../../../shared/assert.ts';
-import { Follower, nothingFor } from '../../peer/view/projector.ts';
+import { Projector, nothingFor } from '../../peer/view/projector.ts';
 import type { ViewReply, ViewRequest } from '../../peer/view/view-messages.ts';
 
 const port = must(parentPort, 'this file runs as a worker');
-const followers = new Map<number, Follower>();
+const followers = new Map<number, Projector>();
 
 function reply(message: ViewReply): void {
   port.postMessage(message);
@@ -43,8 +43,8 @@ function serve(request: ViewRequest): void {
   }
 }
 
-function follow({ view, ...source }: Extract<ViewRequest, { kind: 'open' }>): Follower {
-  return new Follower(source, {
+function follow({ view, ...source }: Extract<ViewRequest, { kind: 'open' }>): Projector {
+  return new Projector(source, {
     wants: (from) => reply({ kind: 'wants', view, from }),
     changed: (change) => reply({ kind: 'changed', view, change }),
     rebuilds: (why) => reply({ kind: 'rebuilds', view, why }),

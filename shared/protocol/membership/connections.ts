@@ -13,7 +13,7 @@ import { disconnect, noteAddressChange, noteStatusChange, send } from '../output
 import { PeerState } from '../peers.ts';
 import { hearOfNumber } from '../election/promise.ts';
 import { VOTERS_MAX } from '../../model.ts';
-import type { Disconnect, KnownPeer, LinkedPeer } from '../ready.ts';
+import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
 import { type State, isListed, newestList } from '../state.ts';
 import { leaderRoute, resubmit, stopAsking } from '../replication/submission.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
@@ -36,7 +36,7 @@ const ADDRESSES_MAX = 256;
 const STRANGERS_MAX = VOTERS_MAX;
 
 /** An authenticated link is up. */
-export function onLinkUp(s: State, peer: LinkedPeer): void {
+export function onLinkUp(s: State, peer: ConnectedPeer): void {
   const reason = refusalOf(s, peer);
   if (reason !== null) {
     const known = s.peers.get(peer.id);
@@ -90,7 +90,7 @@ function askAgain(s: State, peer: PeerId): void {
 }
 
 /** Why a link must not come up; null if it may. */
-export function refusalOf(s: State, peer: LinkedPeer): Disconnect['reason'] | null {
+export function refusalOf(s: State, peer: ConnectedPeer): Disconnect['reason'] | null {
   if (peer.id === s.self.id) return 'ID_TAKEN';
   const met = s.peers.get(peer.id);
   if (met?.diverged === true && met.nonce === peer.nonce) return 'DIVERGED';
@@ -101,7 +101,7 @@ export function refusalOf(s: State, peer: LinkedPeer): Disconnect['reason'] | nu
  * Why a peer that proved who it is must not be let in, by what is remembered of it and of others; null if it may be.
  */
 export function objectionTo(
-  peer: LinkedPeer,
+  peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
 ): 'ID_TAKEN' | 'ROLLED_BACK' | null {
   const holder = holderOf(known, peer.id);
@@ -127,7 +127,11 @@ function greet(s: State, peer: PeerId): void {
 }
 
 /** Remembers the highest promise that a voter reported, and where that peer is. */
-export function noteReported(s: State, peer: Omit<LinkedPeer, 'promised'>, promised: Epoch): void {
+export function noteReported(
+  s: State,
+  peer: Omit<ConnectedPeer, 'promised'>,
+  promised: Epoch,
+): void {
   const { id, key, name, address, nonce } = peer;
   if (isPossible(s, promised, s.peers.get(id))) hearOfNumber(s, promised.number);
   const known = s.known.get(key);

@@ -10,7 +10,7 @@ function trickle(stage: Stage, ms: number, seq: number): number {
   const entries = { kind: 'entries', from: 1, to: 2 } as const;
   let arrives = Infinity;
   const begun = stage.now;
-  while (stage.replica(2).inspect().mark < seq && stage.now < begun + 300_000) {
+  while (stage.replica(2).inspect().commitIndex < seq && stage.now < begun + 300_000) {
     stage.run(10);
     if (stage.held.length > 0 && arrives === Infinity) arrives = stage.now + ms;
     if (stage.now < arrives) continue;
@@ -28,7 +28,7 @@ test('a joiner gets through though each batch takes twice as long as it is first
   stage.run(1_000);
   for (let i = 0; i < 160; i++) stage.send(1, `m${i}`, 10);
   stage.run(1_000);
-  const batches = stage.replica(1).inspect().mark / 16;
+  const batches = stage.replica(1).inspect().commitIndex / 16;
   stage.addRule('hold', { kind: 'entries', from: 1, to: 2 });
   stage.startPeer(2);
   const ms = 2 * defaultConfig.syncMs;

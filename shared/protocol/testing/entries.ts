@@ -82,7 +82,7 @@ function fieldsOf(content: Content, of: Epoch, seq: number): Message & Pick<Entr
 export function durable(entries: readonly Entry[], mark: number): DurableState {
   return {
     promised: entries.at(-1)?.epoch ?? EPOCH_ZERO,
-    mark,
+    commitIndex: mark,
     tail: entries,
     tailPrev: { position: POSITION_ZERO, hash: hashZero },
     lists: [],

@@ -376,7 +376,7 @@ export class Interaction {
     for (const [i, state] of states.entries()) {
       const same = state.entryAt(state.last.seq)?.hash;
       const equal = hash !== undefined && same !== undefined && bytesEqual(hash, same);
-      const allFinal = state.mark === state.last.seq && [...state.pending].length === 0;
+      const allFinal = state.commitIndex === state.last.seq && [...state.pending].length === 0;
       assert(equal && allFinal, `${ids[i]} does not agree: ${stage.describe(ids[i] as PeerId)}`);
     }
     const { hosts } = stage;

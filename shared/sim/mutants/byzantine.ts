@@ -1,7 +1,7 @@
 /** Variants in which a lie has an effect that it must not have. Each schedule has a hostile program. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const lieVariants: readonly Variant[] = [
+export const lieVariants: readonly Mutant[] = [
   {
     name: 'comes-along-though-there-is-a-quorum',
     breaks: 'Nobody follows a member who has gone on while a quorum is up.',

@@ -1,7 +1,7 @@
 /** Variants in which elections do harm, keep out a peer that could lead, or wait for the wrong one. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const electionVariants: readonly Variant[] = [
+export const electionVariants: readonly Mutant[] = [
   {
     name: 'no-look',
     breaks: 'A candidate looks first and asks for promises later (E2).',

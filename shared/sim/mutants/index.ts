@@ -6,11 +6,11 @@ import { livenessVariants } from './liveness.ts';
 import { membershipVariants } from './membership.ts';
 import { orderVariants } from './order.ts';
 import { safetyVariants } from './safety.ts';
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export type { Edit, Variant } from './mutant.ts';
+export type { Edit, Mutant } from './mutant.ts';
 
-export const variants: readonly Variant[] = [
+export const mutants: readonly Mutant[] = [
   ...safetyVariants,
   ...orderVariants,
   ...livenessVariants,

@@ -1,7 +1,7 @@
 /** Variants in which something outlives what it was true for, or is believed of somebody else. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const lifetimeVariants: readonly Variant[] = [
+export const lifetimeVariants: readonly Mutant[] = [
   {
     name: 'answer-for-an-earlier-process',
     breaks: 'What is read for a FETCH is for the process that asked, with the mark of then.',

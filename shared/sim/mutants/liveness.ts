@@ -1,7 +1,7 @@
 /** Variants that leave a group that has its quorum without a leader, or with the wrong one. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const livenessVariants: readonly Variant[] = [
+export const livenessVariants: readonly Mutant[] = [
   {
     name: 'no-reunion',
     breaks: 'A peer that leads or follows provisionally stands when it hears a quorum (E1).',

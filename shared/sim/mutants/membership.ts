@@ -1,7 +1,7 @@
 /** Variants that put peers on the list, or take them off it, when the remaining voters cannot carry that. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const membershipVariants: readonly Variant[] = [
+export const membershipVariants: readonly Mutant[] = [
   {
     name: 'three-become-one',
     breaks: 'Nobody comes off a list of three by goodbyes and evictions (E13).',

@@ -18,7 +18,7 @@ export interface Edit {
 }
 
 /** One broken core. */
-export interface Variant {
+export interface Mutant {
   /** Kebab-case, says what is wrong. */
   readonly name: string;
   /** The rule that is missing, and what it costs. */

@@ -1,7 +1,7 @@
 /** Variants that break author order, lose an accepted message, or take one twice. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const orderVariants: readonly Variant[] = [
+export const orderVariants: readonly Mutant[] = [
   {
     name: 'no-deduplication',
     breaks: 'A message whose id is in the log is dropped.',

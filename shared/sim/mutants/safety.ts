@@ -1,7 +1,7 @@
 /** Variants that lose or change a final entry, or come close to it. */
-import type { Variant } from './mutant.ts';
+import type { Mutant } from './mutant.ts';
 
-export const safetyVariants: readonly Variant[] = [
+export const safetyVariants: readonly Mutant[] = [
   {
     name: 'old-copy-stays-out',
     breaks: 'An old copy of the data goes on as another voter (S11).',
@@ -29,7 +29,7 @@ export const safetyVariants: readonly Variant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: 'return newest.seq <= s.mark ? [newest] : lists.slice(-2);',
+        find: 'return newest.seq <= s.commitIndex ? [newest] : lists.slice(-2);',
         replace: 'return [newest];',
       },
     ],

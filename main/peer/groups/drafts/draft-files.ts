@@ -14,8 +14,8 @@ import {
 } from '../../../../shared/ipc/draft-files.ts';
 import type { Answers, COMPUTER_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { saveAs } from '../../../export/atomic-write.ts';
-import { patiently } from '../../../platform/fs/retry-busy.ts';
-import type { Groups } from '../settings-store.ts';
+import { retryWhileBusy } from '../../../platform/fs/retry-busy.ts';
+import type { SettingsStore } from '../settings-store.ts';
 
 /** Copies leave this much of the disk to the conversations. */
 const RESERVE_BYTES = 1024 ** 3;
@@ -28,7 +28,7 @@ type DraftFileAnswers = Pick<
 >;
 
 export function createDraftFiles(
-  groups: Pick<Groups, 'folderOf' | 'group' | 'groups'>,
+  groups: Pick<SettingsStore, 'folderOf' | 'group' | 'groups'>,
 ): DraftFileAnswers {
   let queue: Promise<unknown> = Promise.resolve();
 
@@ -122,5 +122,5 @@ async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraft
 
 /** What another program holds open goes at the next start. */
 async function remove(path: string): Promise<void> {
-  await patiently(() => rm(path, { force: true })).catch(() => undefined);
+  await retryWhileBusy(() => rm(path, { force: true })).catch(() => undefined);
 }

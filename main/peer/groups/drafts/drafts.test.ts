@@ -2,17 +2,17 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { SendOutcome } from '../../../../shared/model.ts';
 import { err, ok } from '../../../../shared/result.ts';
-import { Unsent } from './drafts.ts';
+import { Drafts } from './drafts.ts';
 
 const refusal = err({ code: 'NOT_READY', message: 'closing', fatal: false } as const);
 
 let stored: string;
-let unsent: Unsent;
+let unsent: Drafts;
 
 beforeEach(() => {
   stored = '';
   const drafts = { draft: () => 'begun', saveDraft: (_: string, text: string) => (stored = text) };
-  unsent = new Unsent(drafts, '/group');
+  unsent = new Drafts(drafts, '/group');
 });
 
 /** A send whose outcome the test decides. */

@@ -6,11 +6,11 @@
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../../shared/model.ts';
-import type { Groups } from '../settings-store.ts';
+import type { SettingsStore } from '../settings-store.ts';
 
 /** The unsent words of one topic, or of a group's view of all topics. */
-export class Unsent {
-  readonly #drafts: Pick<Groups, 'draft' | 'saveDraft'>;
+export class Drafts {
+  readonly #drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>;
   readonly #group: GroupRef;
   readonly #topic: TopicId | undefined;
   readonly #leaving: string[] = [];
@@ -18,7 +18,11 @@ export class Unsent {
   #returned: readonly string[] = [];
   #words: string;
 
-  constructor(drafts: Pick<Groups, 'draft' | 'saveDraft'>, group: GroupRef, topic?: TopicId) {
+  constructor(
+    drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>,
+    group: GroupRef,
+    topic?: TopicId,
+  ) {
     this.#drafts = drafts;
     this.#group = group;
     this.#topic = topic;

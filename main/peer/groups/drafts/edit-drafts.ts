@@ -2,7 +2,7 @@
 import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { foldWaiting } from '../../../../shared/view/changes.ts';
-import type { Groups } from '../settings-store.ts';
+import type { SettingsStore } from '../settings-store.ts';
 import type { OpenGroup } from '../open-group.ts';
 
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
@@ -14,7 +14,10 @@ export function mayBringDeletion(event: GroupEvent): boolean {
 }
 
 /** Removes such drafts from all topics of a group; they are off the disk when this resolves. */
-export async function dropDeletedEdits(groups: Groups, group: OpenGroup | null): Promise<void> {
+export async function dropDeletedEdits(
+  groups: SettingsStore,
+  group: OpenGroup | null,
+): Promise<void> {
   if (group === null) return;
   const { ref } = group;
   for (const topic of groups.draftTopics(ref)) {

@@ -7,11 +7,11 @@ import { FIRST_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { err } from '../../../../shared/result.ts';
 import { createLogger } from '../../../platform/logger.ts';
-import { type Groups, openGroups } from '../settings-store.ts';
-import type { Home } from '../group-manager.ts';
+import { type SettingsStore, openSettingsStore } from '../settings-store.ts';
+import type { GroupManager } from '../group-manager.ts';
 import { atHome } from '../testing/group-fixture.ts';
 import { FakeNode, ready, statusAt } from '../testing/fake-node.ts';
-import type { Viewer } from '../window/window-session.ts';
+import type { WindowSession } from '../window/window-session.ts';
 
 const log = createLogger({ level: 'silent' });
 const group = 'club';
@@ -20,9 +20,9 @@ const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' }
 
 let root: string;
 let node: FakeNode;
-let groups: Groups;
-let home: Home;
-let viewer: Viewer;
+let groups: SettingsStore;
+let home: GroupManager;
+let viewer: WindowSession;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-drafts-'));
@@ -52,7 +52,7 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
   node = new FakeNode();
   node.early = [ready];
   node.status = (commit) => ({ ...statusAt(commit), topics });
-  groups = openGroups(root, log);
+  groups = openSettingsStore(root, log);
   ({ home, viewer } = atHome(node.open, groups));
   await home.openAll();
   await expect.poll(() => home.get(group)?.phase.kind).toBe('open');

@@ -121,9 +121,9 @@ export class FakeNode {
       files: NO_FILES,
       decidedFrom: () => NOTHING_DECIDED,
       clocks: NO_CLOCKS,
-      show: (presence) => this.shown.push(presence),
+      sendPresence: (presence) => this.shown.push(presence),
       status: () => this.status(this.stored.length),
-      testWays: () => Promise.resolve([]),
+      diagnose: () => Promise.resolve([]),
       watch: () => {},
       leave: end,
       close: end,
@@ -147,7 +147,7 @@ export const NO_FILES: Node['files'] = {
 };
 
 /** What a node says of who belongs to its group, where nobody comes or goes. It has one own invite, with this link. */
-export function quietDoor(link: () => string): Node['belonging'] {
+export function quietDoor(link: () => string): Node['membership'] {
   const invite = { key: keyOf(8), maker: keyOf(7), until: 0, uses: 0, used: 0, isRevoked: false };
   const done = ok('01900000-0000-7000-8000-00000000000f');
   return {

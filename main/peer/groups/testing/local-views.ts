@@ -1,5 +1,5 @@
 /** Views without a thread of their own, for tests of the app. */
-import { Follower } from '../../view/projector.ts';
+import { Projector } from '../../view/projector.ts';
 import type { View, ViewOptions, Views } from '../../view/views.ts';
 
 export const localViews: Pick<Views, 'open'> = {
@@ -11,7 +11,7 @@ export const localViews: Pick<Views, 'open'> = {
         if (isOpen) tell();
       });
     };
-    const follower = new Follower(source, {
+    const follower = new Projector(source, {
       wants: (from) => {
         void read(from).then((part) => later(() => follower.take(part)));
       },

@@ -2,16 +2,16 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PageEvent } from '../../../../shared/ipc/contract.ts';
 import type { WaitingMessage } from '../../../../shared/model.ts';
 import type { Row } from '../../../../shared/view/row.ts';
-import { FRAME_MS, Outbox } from './event-batcher.ts';
+import { FRAME_MS, EventBatcher } from './event-batcher.ts';
 
 let sent: string[][];
-let outbox: Outbox;
+let outbox: EventBatcher;
 
 beforeEach(() => {
   vi.useFakeTimers();
   vi.advanceTimersByTime(1_000);
   sent = [[]];
-  outbox = new Outbox((event) => sent.at(-1)?.push(describeEvent(event)));
+  outbox = new EventBatcher((event) => sent.at(-1)?.push(describeEvent(event)));
 });
 
 afterEach(() => {

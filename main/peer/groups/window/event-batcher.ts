@@ -18,7 +18,7 @@ const REPLACED: ReadonlySet<PageEvent['kind']> = new Set([
 ]);
 
 /** Gathers events and passes them on once a frame. */
-export class Outbox {
+export class EventBatcher {
   readonly #send: (event: PageEvent) => void;
   #queue: PageEvent[] = [];
   #timer: NodeJS.Timeout | null = null;

@@ -32,21 +32,21 @@ import { parseInvite } from '../../keys/invite.ts';
 import { draftKey } from '../drafts/draft-keys.ts';
 import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
-import type { Groups, JoinRecord } from '../settings-store.ts';
-import type { Home } from '../group-manager.ts';
+import type { SettingsStore, JoinRecord } from '../settings-store.ts';
+import type { GroupManager } from '../group-manager.ts';
 import type { Neighbours } from '../discovery.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { groupOf, type Opening, seedsOf, type Through, toJoin, toStart } from '../opening.ts';
-import { Outbox } from './event-batcher.ts';
+import { EventBatcher } from './event-batcher.ts';
 import { FIRST_PORT } from '../../../platform/network/free-port.ts';
 import { EVERYWHERE, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
-import { Unsent } from '../drafts/drafts.ts';
+import { Drafts } from '../drafts/drafts.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 
 /** What a viewer needs around it. */
-export interface ViewerOptions {
-  readonly home: Home;
-  readonly groups: Groups;
+export interface WindowSessionOptions {
+  readonly home: GroupManager;
+  readonly groups: SettingsStore;
   /** Others in the same network. */
   readonly neighbours: Pick<
     Neighbours,
@@ -79,11 +79,11 @@ const NEWS: ReadonlySet<GroupEvent['kind']> = new Set([
   'rows-changed',
 ]);
 
-export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
-  readonly #options: ViewerOptions;
-  readonly #outbox: Outbox;
+export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
+  readonly #options: WindowSessionOptions;
+  readonly #outbox: EventBatcher;
   /** By {@link draftKey}. */
-  readonly #drafts = new Map<string, Unsent>();
+  readonly #drafts = new Map<string, Drafts>();
   /** Errors that came while their group was not on screen. */
   readonly #notices = new Map<GroupRef, NodeError>();
   #selected: GroupRef | null;
@@ -97,10 +97,10 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   #stopPolling: (() => void) | null = null;
   #soon: NodeJS.Timeout | null = null;
 
-  constructor(options: ViewerOptions) {
+  constructor(options: WindowSessionOptions) {
     const { groups, home, prefill, send, version } = options;
     this.#options = options;
-    this.#outbox = new Outbox(send);
+    this.#outbox = new EventBatcher(send);
     this.#selected = [...groups.groups(), ...groups.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
     const proposed = { id: null, name: '', host: EVERYWHERE, port: FIRST_PORT };
@@ -178,7 +178,7 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
   }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
     const participant = this.#options.home.get(ref)?.participant ?? null;
     if (participant === null) return REQUESTS.sendMessage.unanswered(t.errors.notOpen);
-    const sent = participant.ask(({ speech }) =>
+    const sent = participant.ask(({ messages: speech }) =>
       speech.sendMessage(text, { re: re ?? undefined, topic }),
     );
     // An answer goes into the topic of its message, also when it is written in the view of all topics.
@@ -502,9 +502,9 @@ export class Viewer implements Answers<typeof VIEWER_REQUESTS> {
     return proposed;
   }
 
-  #draftOf(ref: GroupRef, topic: TopicId | undefined): Unsent {
+  #draftOf(ref: GroupRef, topic: TopicId | undefined): Drafts {
     const key = draftKey(ref, topic);
-    const known = this.#drafts.get(key) ?? new Unsent(this.#options.groups, ref, topic);
+    const known = this.#drafts.get(key) ?? new Drafts(this.#options.groups, ref, topic);
     this.#drafts.set(key, known);
     return known;
   }

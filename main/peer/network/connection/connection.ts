@@ -13,7 +13,7 @@ import {
   type Presence,
   PRESENCE_KINDS_FROM,
 } from '../../../../shared/protocol/presence.ts';
-import type { LinkedPeer } from '../../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Channel } from '../transport.ts';
 import { type Credentials, decodeCredentials } from './credentials.ts';
 import { HEADER_BYTES } from './frame-codec.ts';
@@ -246,7 +246,7 @@ export class Connection {
   }
 
   /** The peer at the other end. Only from state `proven` on. */
-  get peer(): LinkedPeer | null {
+  get peer(): ConnectedPeer | null {
     if (this.#hello === null) return null;
     const { id, key, name, address, promised, nonce } = this.#hello;
     return { id, key, name, address, promised, nonce };

@@ -13,7 +13,7 @@ import {
   WORK_AT_ONCE,
 } from '../limits.ts';
 import { FrameReader } from './frame-reader.ts';
-import { createLinks } from '../connection-manager.ts';
+import { createConnections } from '../connection-manager.ts';
 import { numbered, TestPeer } from '../connections.acceptance.ts';
 import { RawPeer } from '../testing/raw-peer.ts';
 
@@ -25,7 +25,7 @@ afterEach(async () => {
 });
 
 async function listening(): Promise<TestPeer> {
-  const peer = new TestPeer(createLinks, { id: 1, group });
+  const peer = new TestPeer(createConnections, { id: 1, group });
   opened.push({ close: () => peer.links.close() });
   return peer.listen();
 }

@@ -28,7 +28,7 @@ import {
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
 import type { Refusal } from '../connections.ts';
-import { createTlsCarrier } from '../../../platform/network/tls-transport.ts';
+import { createTlsTransport } from '../../../platform/network/tls-transport.ts';
 
 /** How a raw peer differs from an honest one. */
 export interface RawPeerOptions {
@@ -62,7 +62,7 @@ export class RawPeer {
 
   /** Opens the channel, and says nothing yet. */
   static async dial(options: RawPeerOptions): Promise<RawPeer> {
-    const channel = await createTlsCarrier().dial({ host: '127.0.0.1', port: options.port });
+    const channel = await createTlsTransport().dial({ host: '127.0.0.1', port: options.port });
     if (!channel.ok) throw new Error(channel.error.why);
     return new RawPeer(options, channel.value);
   }

@@ -9,7 +9,7 @@ const options = ['Tent', 'Stove'].map((label) => ({ label, seats: 0 }));
 
 function newList(peer: Peer): Promise<MessageId> {
   const list = { text: 'Who brings what?', look: 'list', isSingle: false, options } as const;
-  return finalAt(peer, peer.speech.sendList(list));
+  return finalAt(peer, peer.messages.sendList(list));
 }
 
 function pick(peer: Peer, message: MessageId, option: number): Promise<SendOutcome> {
@@ -71,7 +71,7 @@ test('without a quorum it does not either, and what waits counts, also after a r
   expect(await workFor(peer, open)).toBeLessThan(20);
   valueOf(await peer.lists.addOption({ message: open, label: 'Rope', seats: 0 }));
   valueOf(await peer.lists.closeList({ message: closed }));
-  valueOf(await peer.speech.hideMessage({ message: hidden, isHidden: true }));
+  valueOf(await peer.messages.hideMessage({ message: hidden, isHidden: true }));
   const answersOf = (at: Peer) =>
     Promise.all([pick(at, open, 3), pick(at, closed, 1), pick(at, hidden, 1)].map(answerTo));
   const answers = ['accepted', 'that list is closed', 'that message is no list'];

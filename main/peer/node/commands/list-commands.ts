@@ -24,7 +24,7 @@ import {
   PICK,
   REMOVAL,
 } from '../../../../shared/record/record.ts';
-import { saidBy, saidIn, waitingOf } from '../../../../shared/record/payload.ts';
+import { saidBy, payloadOf, waitingOf } from '../../../../shared/record/payload.ts';
 import { foldWaiting, type MessageChange, whatAfter } from '../../../../shared/view/changes.ts';
 import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
@@ -52,7 +52,7 @@ const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
 /** and those that can take it away. Once these are final, the log and the roster tell. */
 const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING]);
 
-export class Lists {
+export class ListCommands {
   readonly #peer: Needs;
   /** The number of the option that this process has added last to a list. Its record may not be stored yet. */
   readonly #added = new Map<MessageId, number>();
@@ -181,7 +181,7 @@ export class Lists {
     const kinds = ['acts', { editsBy: list.author }] as const;
     const read = await Promise.all(kinds.map((only) => this.#read(only, list.seq, to)));
     return read.flat().filter(({ body }) => {
-      const said = saidIn(body);
+      const said = payloadOf(body);
       return 'message' in said
         ? said.message === list.id
         : body[0] === DEPARTURE || body[0] === REMOVAL;
@@ -227,6 +227,6 @@ function isFinal(message: Entry | Message): message is Entry {
 
 /** The message that a record of {@link SHAPING} or {@link REMOVING} is about; null for other records. */
 function targetOf({ body }: Message): MessageId | null {
-  const said = SHAPING.has(body[0]) || REMOVING.has(body[0]) ? saidIn(body) : null;
+  const said = SHAPING.has(body[0]) || REMOVING.has(body[0]) ? payloadOf(body) : null;
   return said !== null && 'message' in said ? said.message : null;
 }

@@ -42,7 +42,7 @@ interface Removing {
   readonly endsInvites?: boolean | undefined;
 }
 
-export class Belonging {
+export class MembershipCommands {
   readonly #peer: Needs;
 
   constructor(peer: Needs) {

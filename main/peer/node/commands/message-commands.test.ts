@@ -2,7 +2,7 @@
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import type { MessageId } from '../../../../shared/model.ts';
-import { Speech } from './message-commands.ts';
+import { MessageCommands } from './message-commands.ts';
 import { finalAt, joinPeer, startPeer, temporaryFolder, until, valueOf } from '../testing/peers.ts';
 
 /** A member has edited three messages after a backup of its folder, and is gone. */
@@ -10,7 +10,7 @@ async function editedAfterBackup() {
   const leader = (await startPeer(3)).peer;
   await joinPeer(2, leader);
   const { data, peer } = await joinPeer(1, leader);
-  const send = (text: string) => finalAt(peer, peer.speech.sendMessage(text));
+  const send = (text: string) => finalAt(peer, peer.messages.sendMessage(text));
   const messages = [await send('one'), await send('two'), await send('three')] as const;
   await peer.close();
   const backup = temporaryFolder();
@@ -18,7 +18,7 @@ async function editedAfterBackup() {
   const newer = (await startPeer(1, { data })).peer;
   const edits: MessageId[] = [];
   for (const message of messages) {
-    edits.push(await finalAt(newer, newer.speech.editMessage({ message, text: 'edited' })));
+    edits.push(await finalAt(newer, newer.messages.editMessage({ message, text: 'edited' })));
   }
   await newer.close();
   const erasedAtLeader = () => Promise.all(edits.map((id) => leader.history.isErased(id)));
@@ -28,18 +28,18 @@ async function editedAfterBackup() {
 test('a restored folder deletes the edits that it catches up with, after the deletion or before it', async () => {
   const { backup, erasedAtLeader, lastEdit, messages } = await editedAfterBackup();
   const { peer } = await startPeer(1, { data: backup });
-  valueOf(await peer.speech.deleteMessage({ message: messages[0] }));
+  valueOf(await peer.messages.deleteMessage({ message: messages[0] }));
   await finalAt(peer, lastEdit);
-  valueOf(await peer.speech.deleteMessage({ message: messages[1] }));
+  valueOf(await peer.messages.deleteMessage({ message: messages[1] }));
   await until(async () => expect(await erasedAtLeader()).toEqual([true, true, false]));
 }, 60_000);
 
 test('a start deletes the edits that an earlier run has left behind', async () => {
   const { backup, erasedAtLeader, lastEdit, messages } = await editedAfterBackup();
-  const deaf = vi.spyOn(Speech.prototype, 'hear').mockReturnValue();
+  const deaf = vi.spyOn(MessageCommands.prototype, 'hear').mockReturnValue();
   const { peer } = await startPeer(1, { data: backup });
   await finalAt(peer, lastEdit);
-  await finalAt(peer, peer.speech.deleteMessage({ message: messages[1] }));
+  await finalAt(peer, peer.messages.deleteMessage({ message: messages[1] }));
   await peer.close();
   deaf.mockRestore();
   expect(await erasedAtLeader()).toEqual([false, false, false]);

@@ -47,12 +47,12 @@ import {
   REFERRING_TEXT,
   TEXT,
 } from '../../../../shared/record/record.ts';
-import { saidIn } from '../../../../shared/record/payload.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import type { Wish } from '../../record/record-writer.ts';
+import type { RecordRequest } from '../../record/record-writer.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import { badCommand, refused } from './outbox.ts';
-import type { WantedTopic } from './topic-commands.ts';
+import type { TopicRef } from './topic-commands.ts';
 import type { Parts } from '../parts.ts';
 import { wrongName } from '../peer-options.ts';
 
@@ -72,25 +72,25 @@ type Needs = Pick<
 >;
 
 /** Where a new message stands. */
-export interface Context {
+export interface MessageContext {
   /** The message that it answers. */
   readonly re?: MessageId | undefined;
-  readonly topic?: WantedTopic | undefined;
+  readonly topic?: TopicRef | undefined;
 }
 
 /** What is said with a file. */
-interface FileWords extends Context {
+interface FileWords extends MessageContext {
   readonly text: string;
   readonly callsNobody?: boolean;
 }
 
-type Content = Result<Pick<Wish, 'type' | 'content'>, NodeError>;
+type Content = Result<Pick<RecordRequest, 'type' | 'content'>, NodeError>;
 
 interface Named {
   readonly name: string;
 }
 
-export class Speech {
+export class MessageCommands {
   readonly #peer: Needs;
   /**
    * The user's edits, added options and previews by the message that they are about: they are deleted with it. A preview
@@ -107,20 +107,20 @@ export class Speech {
   /**
    * Sends a message: answered by `accepted` with `ref`, or by an `error` with `ref`. Names behind an `@` mention those who bear them now.
    */
-  send(text: string, ref: unknown, { re, topic }: Context = {}): void {
+  send(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
     const said = this.#filed(this.#saying(text, re), topic);
     if (said.ok) this.#peer.own.say(said.value, { ref, settle: null });
     else this.#peer.tell({ kind: 'error', error: said.error, ref });
   }
 
   /** The same; resolves once the disk has the message, or with the reason why it was refused. */
-  sendMessage(text: string, { re, topic }: Context = {}): Promise<SendOutcome> {
+  sendMessage(text: string, { re, topic }: MessageContext = {}): Promise<SendOutcome> {
     return this.#say(this.#filed(this.#saying(text, re), topic));
   }
 
   /** Sends a list; the text is its question. Resolves like {@link sendMessage}. */
   sendList(
-    { text, topic, ...list }: NewList & Pick<Context, 'topic'> & { readonly text: string },
+    { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
     return this.#say(this.#filed(this.#withList(text, list), topic), ref);
@@ -134,7 +134,7 @@ export class Speech {
   }
 
   /** Says the record that puts a message into its topic, unless the message is refused. */
-  #filed(said: Content, topic: Context['topic']): Content {
+  #filed(said: Content, topic: MessageContext['topic']): Content {
     const filed = said.ok ? this.#peer.topics.file(topic) : said;
     return filed.ok ? said : filed;
   }
@@ -287,7 +287,7 @@ export class Speech {
   note({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
     const deleted = deletedBy(body);
     if (deleted !== null) this.#deleted.add(deleted);
-    const said = isAddition(body) ? saidIn(body) : null;
+    const said = isAddition(body) ? payloadOf(body) : null;
     if (said === null || !('message' in said)) return deleted;
     const additions = this.#additions.get(said.message) ?? new Map<MessageId, string | null>();
     additions.set(id, said.kind === 'link-preview' ? said.preview.address : null);

@@ -3,21 +3,21 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
 import { err, ok } from '../../../../shared/result.ts';
-import { OwnMessages } from './outbox.ts';
-import type { Submission, Wish } from '../../record/record-writer.ts';
+import { Outbox } from './outbox.ts';
+import type { SignedSubmission, RecordRequest } from '../../record/record-writer.ts';
 
 const closing: NodeError = { code: 'NOT_READY', message: 'words', fatal: false };
 
 /** The peer goes on, and the test says when a turn ends. */
 const running = { isEnding: () => false, added: () => undefined };
 
-let own: OwnMessages;
+let own: Outbox;
 /** What the core was given and what was told, in order. */
 let told: string[];
 
 beforeEach(() => {
   told = [];
-  own = new OwnMessages({
+  own = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
     accepted: ({ author, id, n }, ref) =>
@@ -32,12 +32,12 @@ function add(...ids: readonly string[]): void {
   own.flush();
 }
 
-function wish(id: string): Pick<Wish, 'type' | 'content'> {
+function wish(id: string): Pick<RecordRequest, 'type' | 'content'> {
   return { type: 1, content: Buffer.from(id) };
 }
 
 /** Records whose ids are what they say. */
-function write(wishes: readonly Wish[]): readonly Submission[] {
+function write(wishes: readonly RecordRequest[]): readonly SignedSubmission[] {
   return wishes.map(({ content }) => {
     const id = Buffer.from(content).toString();
     return { kind: 'submit', id, after: null, sentAt: 1, body: content };
@@ -113,7 +113,7 @@ describe('who waits for the outcome', () => {
 test('giving up what is held leaves what the core has, and nothing to submit later', () => {
   open();
   add('a');
-  const joiner = new OwnMessages({
+  const joiner = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
     accepted: () => told.push('accepted'),

@@ -12,7 +12,7 @@ import type {
 } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import type { Submission, Wish } from '../../record/record-writer.ts';
+import type { SignedSubmission, RecordRequest } from '../../record/record-writer.ts';
 import { wallNow } from '../../clock.ts';
 import { waitingOf } from '../../../../shared/record/payload.ts';
 
@@ -34,7 +34,7 @@ export function badCommand(message: string): Promise<SendOutcome> {
 }
 
 /** The caller that asked for a message. */
-export interface Asked {
+export interface SendRequest {
   /** Comes back with the answer. */
   readonly ref: unknown;
   /** Told the outcome instead of events about refusals; null: events only. */
@@ -44,25 +44,25 @@ export interface Asked {
 }
 
 /** What the caller is asked and told. */
-export interface OwnMessagesHandlers {
+export interface OutboxHandlers {
   /** The peer is leaving, or has ended: nothing more can be said. */
   readonly isEnding: () => boolean;
-  /** There is something to {@link OwnMessages.flush}. */
+  /** There is something to {@link Outbox.flush}. */
   readonly added: () => void;
-  readonly submit: (submission: Submission) => void;
+  readonly submit: (submission: SignedSubmission) => void;
   readonly accepted: (message: WaitingMessage, ref: unknown) => void;
   readonly refused: (error: NodeError, ref: unknown) => void;
 }
 
 /** The sends of one process. */
-export class OwnMessages {
-  readonly #handlers: OwnMessagesHandlers;
-  readonly #asked = new Map<MessageId, Asked>();
-  #held: { readonly wish: Wish; readonly asked: Asked }[] = [];
-  #write: ((wishes: readonly Wish[]) => readonly Submission[]) | null = null;
+export class Outbox {
+  readonly #handlers: OutboxHandlers;
+  readonly #asked = new Map<MessageId, SendRequest>();
+  #held: { readonly wish: RecordRequest; readonly asked: SendRequest }[] = [];
+  #write: ((wishes: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #drained: (() => void) | null = null;
 
-  constructor(handlers: OwnMessagesHandlers) {
+  constructor(handlers: OutboxHandlers) {
     this.#handlers = handlers;
   }
 
@@ -72,7 +72,7 @@ export class OwnMessages {
   }
 
   /** Takes a message, which goes to the core with the next {@link flush}. */
-  say(what: Pick<Wish, 'type' | 'content'>, asked: Asked): void {
+  say(what: Pick<RecordRequest, 'type' | 'content'>, asked: SendRequest): void {
     if (this.#handlers.isEnding()) {
       this.#refuse(asked, NOT_READY);
       return;
@@ -97,7 +97,7 @@ export class OwnMessages {
   }
 
   /** The core is there, and records can be made. */
-  open(write: (wishes: readonly Wish[]) => readonly Submission[]): void {
+  open(write: (wishes: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
     this.#write = write;
   }
 
@@ -154,7 +154,7 @@ export class OwnMessages {
     if (asked !== undefined) this.#refuse(asked, error);
   }
 
-  #refuse(asked: Asked, error: NodeError): void {
+  #refuse(asked: SendRequest, error: NodeError): void {
     if (asked.settle === null) this.#handlers.refused(error, asked.ref);
     else asked.settle(err(error));
   }

@@ -24,11 +24,11 @@ import { wrongName } from '../peer-options.ts';
 type Needs = Pick<Parts, 'history' | 'isAdmin' | 'isSelf' | 'own' | 'people'>;
 
 /** A topic by its id, or by its name. A name that no topic has opens one. */
-export type WantedTopic = TopicId | { readonly name: string };
+export type TopicRef = TopicId | { readonly name: string };
 
 export const NO_TOPIC = 'the group has no such topic';
 
-export class OwnTopics {
+export class TopicCommands {
   readonly #peer: Needs;
   /** Topics that this user opens, until the disk has their acts. */
   readonly #opening = new Map<TopicId, Promise<SendOutcome>>();
@@ -74,7 +74,7 @@ export class OwnTopics {
   }
 
   /** Puts this user's next record into a topic. The caller has to say that record at once. */
-  file(wanted: WantedTopic | undefined): Result<unknown, NodeError> {
+  file(wanted: TopicRef | undefined): Result<unknown, NodeError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#target(wanted);
     if (topic.ok) void this.#peer.own.act(FILING, encodeFiling({ topic: topic.value }));
@@ -105,7 +105,7 @@ export class OwnTopics {
 
   /** Moves a message to another topic, or out of all; its author and admins can. Resolves once the disk has it. */
   async moveMessage(
-    move: { readonly message: MessageId; readonly topic: WantedTopic | null },
+    move: { readonly message: MessageId; readonly topic: TopicRef | null },
     ref?: unknown,
   ): Promise<SendOutcome> {
     const { history, isAdmin, isSelf, own } = this.#peer;
@@ -119,7 +119,7 @@ export class OwnTopics {
   }
 
   /** The id of a topic that a message can go into. */
-  #target(wanted: WantedTopic): Result<TopicId, NodeError> {
+  #target(wanted: TopicRef): Result<TopicId, NodeError> {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);

@@ -14,7 +14,7 @@ import { createInvite, type Ticket, ticketOf, useTicket } from '../../keys/invit
 import { founder, testGroup, ticketBy } from '../../keys/testing/groups.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { Refusal } from '../../network/connections.ts';
-import { Door } from './admission.ts';
+import { AdmissionControl } from './admission.ts';
 
 /** What a door asks its peer, in a test that changes it. */
 interface Situation {
@@ -22,8 +22,8 @@ interface Situation {
   isCatchingUp: boolean;
 }
 
-function doorIn(now: Situation): Door {
-  return new Door(testGroup, {
+function doorIn(now: Situation): AdmissionControl {
+  return new AdmissionControl(testGroup, {
     isProven: () => true,
     mark: () => 1,
     hasQuorum: () => now.hasQuorum,
@@ -35,7 +35,7 @@ function doorIn(now: Situation): Door {
 
 /** Somebody comes who says that a member has let them in with this invite. */
 async function comes(
-  door: Door,
+  door: AdmissionControl,
   { ticket, voucher, theirs = testGroup.id }: Coming,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;

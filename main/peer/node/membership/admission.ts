@@ -6,7 +6,7 @@ import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
-import type { LinkedPeer } from '../../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import {
   type Admission,
@@ -15,7 +15,7 @@ import {
 } from '../../../../shared/record/membership.ts';
 import { ADMISSION } from '../../../../shared/record/record.ts';
 import { type EntryProblem, Roster } from '../../../../shared/record/roster.ts';
-import { saidIn } from '../../../../shared/record/payload.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import { encodeClosing } from '../../keys/invite-closure.ts';
 import { createCode, keysOfCode, parseCode } from '../../keys/join-code.ts';
 import { branchesOf, encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
@@ -61,7 +61,7 @@ const UNHEARD_OF_MAX = 16;
 const EVIDENCE_BYTES_MAX = 60 * 1024;
 
 /** What a door asks and tells its peer. */
-export interface DoorOwner {
+export interface AdmissionOwner {
   /** Whether a message is signed by its author. */
   readonly isProven: (message: Message) => boolean;
   /** Up to here this peer has read the log. */
@@ -71,7 +71,7 @@ export interface DoorOwner {
   /** This peer is reading a part of the log that the others have read before. */
   readonly isCatchingUp: () => boolean;
   /** Somebody else has the id with which they come, or another reason keeps this very peer out. */
-  readonly isRefused: (peer: LinkedPeer) => boolean;
+  readonly isRefused: (peer: ConnectedPeer) => boolean;
   /** This peer says something; resolves once that is on its disk, false if it can't be. */
   readonly say: (type: number, content: Uint8Array) => Promise<boolean>;
 }
@@ -107,8 +107,8 @@ const NOT_INVITED: Refusal = {
 };
 
 /** Knows the members of the group of one peer, and decides who comes in. */
-export class Door {
-  readonly #owner: DoorOwner;
+export class AdmissionControl {
+  readonly #owner: AdmissionOwner;
   readonly #group: Group;
   readonly #roster: Roster;
   /** By the time at which they end. */
@@ -125,7 +125,7 @@ export class Door {
   /** Since then the log could have told of them; null while it can't. */
   #settlingSince: number | null = null;
 
-  constructor(group: Group, owner: DoorOwner) {
+  constructor(group: Group, owner: AdmissionOwner) {
     this.#group = group;
     this.#owner = owner;
     const { isProven } = owner;
@@ -229,7 +229,7 @@ export class Door {
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
     const isNews = this.#roster.noteFinal(message);
     if (isNews && message.body[0] === ADMISSION) {
-      const said = saidIn(message.body);
+      const said = payloadOf(message.body);
       if (said.kind === 'admission') this.#decided.get(said.who)?.();
     }
     return isNews;
@@ -374,7 +374,7 @@ export class Door {
     { body, sentAt }: Message,
     isHere: (who: PeerKey) => boolean,
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
-    const said = body[0] === ADMISSION ? saidIn(body) : null;
+    const said = body[0] === ADMISSION ? payloadOf(body) : null;
     if (said?.kind !== 'admission' || !isHere(said.who)) return null;
     if (this.#roster.isFinalMember(said.who) || this.#roster.isMember(said.who)) return null;
     const problem = this.#roster.finalProblemWith(said, sentAt);

@@ -28,14 +28,17 @@ import type { EntryRange, LogStore } from '../../storage/log-store.ts';
 import { wallNow } from '../../clock.ts';
 
 /** How to go on. */
-export type GoingOn =
+export type ForkRequest =
   /** Without the others, as the first. */
   | { readonly kind: 'alone' }
   /** With a group that has gone on; `roots` are what it is made of, as one of its members has shown them. */
   | { readonly kind: 'along'; readonly roots: Uint8Array };
 
 /** What somebody has decided; null if they want to come along, and no member has shown with what. */
-export function decisionOf(how: GoingOn['kind'], shown: Uint8Array | null): GoingOn | null {
+export function forkDecisionOf(
+  how: ForkRequest['kind'],
+  shown: Uint8Array | null,
+): ForkRequest | null {
   if (how === 'alone') return { kind: how };
   return shown === null ? null : { kind: how, roots: shown };
 }
@@ -44,8 +47,8 @@ export function decisionOf(how: GoingOn['kind'], shown: Uint8Array | null): Goin
 const READ_BYTES = 1024 * 1024;
 
 /** Changes the data of a peer that does not run yet; the error says in words why they stay as they are. */
-export async function goOn(store: LogStore, how: GoingOn): Promise<Result<null, string>> {
-  const { durable, facts, group } = store.stored;
+export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Result<null, string>> {
+  const { durable, metadata: facts, group } = store.stored;
   const roots = group === null ? null : decodeRoots(group.roots);
   if (group === null || durable === null || facts === null || roots === null) {
     return err('this peer belongs to no group');
@@ -58,7 +61,7 @@ export async function goOn(store: LogStore, how: GoingOn): Promise<Result<null, 
   if (!next.ok) return next;
   const { branch } = next.value.roots;
   if (branch === null) return err('that group has not gone on');
-  const keep = Math.min(durable.mark, branch.from - 1, (roots.branch?.from ?? Infinity) - 1);
+  const keep = Math.min(durable.commitIndex, branch.from - 1, (roots.branch?.from ?? Infinity) - 1);
   const hash = await hashAt(store, durable, keep);
   if (keep === branch.from - 1 && (hash === null || !bytesEqual(hash, branch.hash))) {
     return err('the history here is another one');
@@ -90,13 +93,13 @@ export async function goOn(store: LogStore, how: GoingOn): Promise<Result<null, 
   ];
   await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
   // The new group's history is this folder's by definition.
-  if (how.kind === 'alone' && facts.stale) await store.saveFacts({ ...facts, stale: null });
+  if (how.kind === 'alone' && facts.stale) await store.saveMetadata({ ...facts, stale: null });
   return ok(null);
 }
 
 function branchAt(
   present: Group,
-  { mark, tail, tailPrev }: DurableState,
+  { commitIndex: mark, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
 ): Result<Group, string> {
   const maker = identityWith(privateKey);
@@ -109,7 +112,7 @@ function branchAt(
 }
 
 function alongWith(present: Group, shown: Uint8Array): Result<Group, string> {
-  const next = branchIn(present, shown);
+  const next = forkIn(present, shown);
   return next === null ? err('that is no group with the same history') : ok(next);
 }
 
@@ -117,7 +120,7 @@ function alongWith(present: Group, shown: Uint8Array): Result<Group, string> {
  * The group that a peer has shown when this one asked for it under an earlier id; null if it is none with this
  * history.
  */
-export function branchIn(present: Group, shown: Uint8Array): Group | null {
+export function forkIn(present: Group, shown: Uint8Array): Group | null {
   const r = new ByteReader(shown);
   const roots = readRoots(r);
   if (r.error !== null || roots.branch === null) return null;

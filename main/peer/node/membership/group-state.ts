@@ -22,7 +22,7 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { Arrival, Refusal } from '../../network/connections.ts';
 import { Signatures } from '../../record/verification.ts';
-import { Door } from './admission.ts';
+import { AdmissionControl } from './admission.ts';
 import type { Parts } from '../parts.ts';
 import { refusalFor } from '../runtime/refusals.ts';
 
@@ -31,11 +31,11 @@ type Needs = Pick<
   'core' | 'identity' | 'isSigned' | 'options' | 'own' | 'store' | 'tickets'
 >;
 
-export class OwnGroup {
+export class GroupState {
   readonly #peer: Needs;
   readonly #inviteStore: InviteStore;
   #group: Group | null = null;
-  #door: Door | null = null;
+  #door: AdmissionControl | null = null;
   #signatures: Signatures | null = null;
   #secret: Uint8Array | null = null;
   /** The credentials with which this peer joined; null for a founder. */
@@ -55,7 +55,7 @@ export class OwnGroup {
     return this.#group;
   }
 
-  get door(): Door | null {
+  get door(): AdmissionControl | null {
     return this.#door;
   }
 
@@ -87,9 +87,9 @@ export class OwnGroup {
     const { core, isSigned, own } = this.#peer;
     this.#group = group;
     this.#signatures = new Signatures(group.origin);
-    this.#door = new Door(group, {
+    this.#door = new AdmissionControl(group, {
       isProven: isSigned,
-      mark: () => core.replica?.inspect().mark ?? 0,
+      mark: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
       isRefused: (peer) => refusalFor(peer, core.known) !== null,

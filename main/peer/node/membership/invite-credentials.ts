@@ -14,11 +14,11 @@ import { type Invitation, useTicket } from '../../keys/invite.ts';
 import type { KeptInvite, InviteStore } from '../../keys/invite-store.ts';
 import { type Credentials, leadsTo } from '../../network/connection/credentials.ts';
 import { KNOCK_KEYS_MAX } from '../../network/connection/handshake.ts';
-import type { Arrival, LinkRefused, Refusal } from '../../network/connections.ts';
+import type { Arrival, ConnectionRefused, Refusal } from '../../network/connections.ts';
 import { Signatures } from '../../record/verification.ts';
 
 /** The invite or the code that this user was given. */
-export interface Given {
+export interface GivenInvite {
   readonly invite: Invitation | null;
   /** In the form of `parseCode`. */
   readonly code: string | null;
@@ -30,15 +30,15 @@ const NO_MEMBER: Refusal = {
 };
 
 /** The invites and codes with which this peer can join. */
-export class Tickets {
-  readonly #given: Given;
+export class InviteCredentials {
+  readonly #given: GivenInvite;
   readonly #store: InviteStore;
   readonly #who: PeerKey;
   #kept: readonly KeptInvite[] = [];
   #code: Promise<CodeKeys> | null = null;
   #codeKeys: CodeKeys | null = null;
 
-  constructor({ publicKey }: Identity, given: Given, store: InviteStore) {
+  constructor({ publicKey }: Identity, given: GivenInvite, store: InviteStore) {
     this.#who = publicKey;
     this.#given = given;
     this.#store = store;
@@ -89,7 +89,7 @@ export class Tickets {
    * Whether a refusal is true, whoever says it: this peer sees by itself that what it joins with counts no more. `now`:
    * milliseconds since 1970.
    */
-  isOver({ code, evidence }: Pick<LinkRefused, 'code' | 'evidence'>, now: number): boolean {
+  isOver({ code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>, now: number): boolean {
     const { invite } = this.#given;
     if (invite !== null && code === 'INVITE_EXPIRED') {
       const { until } = invite.ticket.invite;

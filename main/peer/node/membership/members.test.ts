@@ -2,11 +2,11 @@
 import { expect, test, vi } from 'vitest';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { Parts } from '../parts.ts';
-import { People } from './members.ts';
+import { Members } from './members.ts';
 
-function peopleWith(expectPeers: (ids: readonly number[]) => void): People {
+function peopleWith(expectPeers: (ids: readonly number[]) => void): Members {
   const links = () => ({ expect: expectPeers });
-  return new People({ identity: { publicKey: keyOf(1) }, options: {}, links } as unknown as Parts);
+  return new Members({ identity: { publicKey: keyOf(1) }, options: {}, links } as unknown as Parts);
 }
 
 test('a peer expects those whom a linked member hears', () => {

@@ -13,16 +13,16 @@ import type {
   ReplicaStatus,
   TopicView,
 } from '../../../../shared/model.ts';
-import type { LinkedPeer } from '../../../../shared/protocol/ready.ts';
+import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
-import { GroupState } from '../../../../shared/record/group-state.ts';
+import { GroupProfile } from '../../../../shared/record/group-state.ts';
 import { FEATURES, isAct } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topics.ts';
-import type { LinkRefused, Refusal } from '../../network/connections.ts';
-import { commonNow } from '../../clock.ts';
+import type { ConnectionRefused, Refusal } from '../../network/connections.ts';
+import { monotonicNow } from '../../clock.ts';
 import { decodeEvidence, WAIT } from './admission.ts';
-import { branchIn } from './fork.ts';
+import { forkIn } from './fork.ts';
 import type { Parts } from '../parts.ts';
 import { fatal } from '../runtime/refusals.ts';
 import { membersOf } from '../runtime/status.ts';
@@ -44,11 +44,11 @@ type Needs = Pick<
   | 'tell'
 >;
 
-export class People {
+export class Members {
   readonly #peer: Needs;
   readonly #self: PeerKey;
   /** What the group and its people are called. */
-  readonly #state: GroupState;
+  readonly #state: GroupProfile;
   readonly #topics: Topics;
   /** The keys of the linked peers, by their ids. */
   readonly #linked = new Map<PeerId, PeerKey>();
@@ -62,7 +62,7 @@ export class People {
   /** Those of whom the core knows that they will never come back. */
   #gone: ReadonlySet<PeerKey> = new Set();
   /** Since when this peer sees no quorum; null while there is one. */
-  #withoutQuorumSince: number | null = commonNow();
+  #withoutQuorumSince: number | null = monotonicNow();
   /** The voters while there is no quorum; else nobody. */
   #missed: readonly PeerId[] = [];
   /** The group has gone on without this peer, as members say. */
@@ -74,7 +74,7 @@ export class People {
     this.#peer = peer;
     this.#self = peer.identity.publicKey;
     this.#greetedWith.set(this.#self, readingIn(peer.options.features ?? OWN_FEATURES));
-    this.#state = new GroupState(peer.isSigned);
+    this.#state = new GroupProfile(peer.isSigned);
     this.#topics = new Topics(peer.isSigned);
   }
 
@@ -152,7 +152,7 @@ export class People {
     };
   }
 
-  linkUp({ id, key }: LinkedPeer, features: Features): void {
+  linkUp({ id, key }: ConnectedPeer, features: Features): void {
     this.#greetedWith.set(key, readingIn(features));
     this.#linked.set(id, key);
   }
@@ -160,7 +160,7 @@ export class People {
   /** Returns whose link it was. */
   linkDown(id: PeerId): PeerKey | null {
     const key = this.#linked.get(id) ?? null;
-    if (key !== null) this.#partedAt.set(key, commonNow());
+    if (key !== null) this.#partedAt.set(key, monotonicNow());
     this.#linked.delete(id);
     this.#heard.delete(id);
     return key;
@@ -241,7 +241,7 @@ export class People {
    * Takes what others show when they refuse a link: that an admin has removed this peer, or that the group has gone on
    * without it. False if they refuse it for another reason.
    */
-  hearRefusal({ code, evidence }: LinkRefused): boolean {
+  hearRefusal({ code, evidence }: ConnectionRefused): boolean {
     if (evidence === undefined) return false;
     if (code === 'GONE_ON') this.#onGoneOn(evidence);
     else if (code !== 'REMOVED' || !this.#isRemovedBy(evidence)) return false;
@@ -252,11 +252,11 @@ export class People {
   #onGoneOn(evidence: Uint8Array): void {
     const group = this.#peer.group();
     if (group === null) return;
-    const branch = branchIn(group, evidence)?.roots.branch;
+    const branch = forkIn(group, evidence)?.roots.branch;
     if (!branch || this.#peer.door()?.isBranchOfMember(branch.by, evidence) !== true) return;
     const { by, from } = branch;
     if (this.#toldOf.has(by)) return;
-    const heardAt = commonNow();
+    const heardAt = monotonicNow();
     const since = this.#offer?.by === by ? this.#offer.since : heardAt;
     this.#offer = { by, from, roots: evidence, since, heardAt };
     this.considerOffer();
@@ -266,7 +266,7 @@ export class People {
   noteQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {
     this.#missed = established ? [] : lists.flat();
     if (established) this.#withoutQuorumSince = null;
-    else this.#withoutQuorumSince ??= commonNow();
+    else this.#withoutQuorumSince ??= monotonicNow();
   }
 
   /** Without a quorum this peer goes on calling the voters often: the end of a partition tells nobody. */
@@ -279,7 +279,7 @@ export class People {
     if (this.#offer === null) return;
     const { by, roots } = this.#offer;
     const reaction = reactionTo(this.#offer, {
-      now: commonNow(),
+      now: monotonicNow(),
       withoutQuorumSince: this.#withoutQuorumSince,
       partedAt: this.#partedAt.get(by) ?? null,
       status: () => this.#peer.status(),
@@ -331,7 +331,7 @@ export class People {
 
   /** Closes the links of those who said without a quorum that they belong to the group, if the log knows nothing of them. */
   endPretenders(): void {
-    const pretenders = this.#peer.door()?.pretenders(commonNow()) ?? [];
+    const pretenders = this.#peer.door()?.pretenders(monotonicNow()) ?? [];
     if (pretenders.length === 0) return;
     for (const [id, key] of this.#linked) if (pretenders.includes(key)) this.#disconnect(id, WAIT);
   }

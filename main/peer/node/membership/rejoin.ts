@@ -5,15 +5,15 @@
  */
 import { type Epoch, compareEpochs } from '../../../../shared/protocol/types.ts';
 import type { LogStore } from '../../storage/log-store.ts';
-import type { OwnFacts } from '../folder-metadata.ts';
+import type { MetadataStore } from '../folder-metadata.ts';
 import { newcomerId } from './ids.ts';
 
 /**
  * Changes the data of a peer that has stopped. `known` is its own promise, `heard` that of the member who refused it: older
  * apps compare promises whatever the id is.
  */
-export async function takeNewVote(
-  { facts, store }: { readonly facts: OwnFacts; readonly store: LogStore },
+export async function rejoinWithNewId(
+  { facts, store }: { readonly facts: MetadataStore; readonly store: LogStore },
   known: Epoch,
   heard: Epoch,
 ): Promise<void> {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { ClockCheck } from './clock-skew.ts';
+import { ClockSkew } from './clock-skew.ts';
 
 const DAY = 86_400_000;
 
 test('a clock is wrong if two others agree that it is, and that is told once', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   expect(check.note('ada', 5 * DAY, 0)).toBeNull();
   expect(check.note('ben', 5 * DAY + 2_000, 0)).toBe(5 * DAY + 2_000);
   expect(check.note('cleo', 5 * DAY, 0)).toBeNull();
@@ -17,7 +17,7 @@ test('a clock is wrong if two others agree that it is, and that is told once', (
 });
 
 test('whoever has a wrong clock tells nobody else that theirs is', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   for (const who of ['ada', 'ben', 'cleo']) expect(check.note(who, 1_000, 0)).toBeNull();
   expect(check.note('dan', 9 * DAY, 0)).toBeNull();
   expect(check.note('eve', 9 * DAY, 0)).toBeNull();
@@ -27,7 +27,7 @@ test('whoever has a wrong clock tells nobody else that theirs is', () => {
 });
 
 test('the clock of a newcomer counts as soon as they are a member', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   check.note('ada', 5 * DAY, 0);
   expect(check.note('ben', 5 * DAY, 0, false)).toBeNull();
   expect(check.note('cleo', 5 * DAY, 0, false)).toBeNull();
@@ -40,7 +40,7 @@ test('the clock of a newcomer counts as soon as they are a member', () => {
 const HOUR = 3_600_000;
 
 test('of two people each takes their own clock for the right one', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   check.note('ada', -3 * HOUR, 0);
   expect(check.all('me', 100)).toEqual({ now: 100, ahead: { me: 0, ada: -3 * HOUR } });
   // What they wrote before they went may still come.
@@ -49,7 +49,7 @@ test('of two people each takes their own clock for the right one', () => {
 });
 
 test('with others who agree, it is known whose clock is wrong', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   check.note('ada', 3 * HOUR, 0);
   check.note('ben', 3 * HOUR + 2_000, 0);
   check.note('cleo', 5_000, 0, false);
@@ -59,7 +59,7 @@ test('with others who agree, it is known whose clock is wrong', () => {
 });
 
 test('a clock that somebody sets is noticed once, and nothing is made of other clocks until they are heard again', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   check.note('ada', -3 * HOUR, 0);
   const looks = [0, 1_000, 3 * HOUR, 3 * HOUR + 500].map((own, steady) =>
     check.hasJumped(own, steady),
@@ -69,7 +69,7 @@ test('a clock that somebody sets is noticed once, and nothing is made of other c
 });
 
 test('the fastest clock is a member’s, also one who has left, and never a newcomer’s', () => {
-  const check = new ClockCheck();
+  const check = new ClockSkew();
   check.note('ada', 60_000, 0);
   check.note('ben', -DAY, 0);
   check.note('cleo', 9 * DAY, 0, false);

@@ -16,7 +16,7 @@ interface FastClock {
   readonly aheadMs: number;
 }
 
-export class ClockCheck {
+export class ClockSkew {
   /** How far the clocks of others are ahead of this one, milliseconds. */
   readonly #ahead = new Map<PeerKey, number>();
   /** Those of them that say whether this one is wrong. */

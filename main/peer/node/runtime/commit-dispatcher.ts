@@ -28,7 +28,7 @@ type Needs = Pick<
   | 'tell'
 >;
 
-export class News {
+export class CommitDispatcher {
   readonly #peer: Needs;
   /** The status may have changed since it was told last. */
   #isStatusOld = false;

@@ -7,10 +7,10 @@ import type { PeerId, PeerKey } from '../../../../shared/model.ts';
 import type { Input, KnownPeer, Read, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../../shared/protocol/replica.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import { Alarm, commonNow, wallNow } from '../../clock.ts';
+import { Alarm, monotonicNow, wallNow } from '../../clock.ts';
 import { NOT_READY } from '../commands/outbox.ts';
 import type { Parts } from '../parts.ts';
-import type { Recorder } from './tracer.ts';
+import type { Tracer } from './tracer.ts';
 
 type Needs = Pick<Parts, 'facts' | 'links' | 'news' | 'own' | 'store'>;
 
@@ -20,7 +20,7 @@ export class CoreRunner {
   readonly #known = new Map<PeerKey, KnownPeer>();
   #replica: Replica | null = null;
   /** Null while nobody looks: then nothing is recorded. */
-  #recorder: Recorder | null = null;
+  #recorder: Tracer | null = null;
   #inbox: Input[] = [];
   #isScheduled = false;
   #isStopped = false;
@@ -66,7 +66,7 @@ export class CoreRunner {
   }
 
   /** From now on tells what the core is given and what it decides; null when nobody looks any more. */
-  watch(recorder: Recorder | null): void {
+  watch(recorder: Tracer | null): void {
     this.#recorder = recorder;
     if (this.#replica !== null) recorder?.begin(this.#replica);
   }
@@ -101,7 +101,7 @@ export class CoreRunner {
     this.#isScheduled = false;
     const replica = this.#replica;
     if (replica === null || this.#isStopped) return;
-    const now = commonNow();
+    const now = monotonicNow();
     this.#peer.own.flush();
     const inbox = this.#inbox;
     this.#inbox = [];
@@ -181,7 +181,7 @@ export class CoreRunner {
   /** Hears of durable writes only, and does nothing that follows from them. */
   #acceptStored(upTo: number): void {
     if (this.#replica === null) return;
-    this.#replica.step(commonNow(), { kind: 'persisted', upTo });
+    this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
       if (event.kind === 'accepted') this.#peer.own.accepted(event.message);
     }

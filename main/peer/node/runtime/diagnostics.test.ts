@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { answerAt, computersOf } from './diagnostics.ts';
+import { probeAddress, computersOf } from './diagnostics.ts';
 
 test('a computer with several addresses is one, whatever stands between them', () => {
   const seeds = ['7:10.0.0.5:6001', '8:10.0.0.6:6001', '7:[fd00::5]:6001', '10.0.0.9:6001'];
@@ -12,5 +12,5 @@ test('a computer with several addresses is one, whatever stands between them', (
 
 test('an address that this peer has itself belongs to a computer in another network', async () => {
   const place = { host: '192.0.2.7', port: 6001 };
-  expect(await answerAt(place, place)).toBe('other-network');
+  expect(await probeAddress(place, place)).toBe('other-network');
 });

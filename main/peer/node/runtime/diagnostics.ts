@@ -14,7 +14,7 @@ import {
   isOwn,
   parseAddressList,
 } from '../../network/addresses.ts';
-import { examine } from '../../../platform/network/port-probe.ts';
+import { probePort } from '../../../platform/network/port-probe.ts';
 import { commandToLetIn } from '../../../platform/network/firewall.ts';
 import type { Parts } from '../parts.ts';
 
@@ -53,10 +53,10 @@ interface Missed {
 }
 
 /** A computer that listens for itself only tells others an address that leads them to their own. */
-export async function answerAt(place: Address, listening: Address | null): Promise<Answer> {
+export async function probeAddress(place: Address, listening: Address | null): Promise<Answer> {
   // Many homes have the same addresses, and this peer would answer itself.
   const isThisPeer = listening !== null && isOwn(place, listening);
-  const answer = isThisPeer ? 'other-network' : await examine(place);
+  const answer = isThisPeer ? 'other-network' : await probePort(place);
   return isForItself(place) && answer !== 'answers' ? 'for-itself' : answer;
 }
 
@@ -71,7 +71,7 @@ export function computersOf(seeds: readonly string[]): readonly string[] {
   return [...byComputer.values()].map((addresses) => addresses.join());
 }
 
-export class Ways {
+export class Diagnostics {
   readonly #peer: Needs;
   /** When this peer last called a member that asked for it. */
   #calledAt = -Infinity;
@@ -136,7 +136,7 @@ export class Ways {
     const answers = await Promise.all(
       places.map(async (place) => ({
         place: formatAddress(place),
-        answer: await answerAt(place, this.#peer.listening()),
+        answer: await probeAddress(place, this.#peer.listening()),
       })),
     );
     const [best] = answers.toSorted(
@@ -188,7 +188,7 @@ export class Ways {
     if (member === undefined || now - this.#calledAt < CALLS_APART_MS) return;
     this.#calledAt = now;
     const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
-    const answers = await Promise.all(places.map((place) => examine(place)));
+    const answers = await Promise.all(places.map((place) => probePort(place)));
     this.#peer.show({ kind: 'called', isReached: answers.includes('answers') }, member.id);
   }
 }

@@ -7,7 +7,7 @@ import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
 import { DEPARTURE } from '../../../../shared/record/record.ts';
 import { err, type Result } from '../../../../shared/result.ts';
 import { NOT_READY } from '../commands/outbox.ts';
-import { takeNewVote } from '../membership/rejoin.ts';
+import { rejoinWithNewId } from '../membership/rejoin.ts';
 import type { Parts } from '../parts.ts';
 
 /** How long a leave may wait for the group, milliseconds; closing takes the rest of three seconds. */
@@ -36,7 +36,7 @@ type Needs = Pick<
   | 'store'
 >;
 
-export class Life {
+export class Lifecycle {
   readonly #peer: Needs;
   readonly #onEvent: (event: NodeEvent) => void;
   #hasBegun = false;
@@ -190,7 +190,7 @@ export class Life {
     await files.close();
     await ownLinks.close();
     if (this.#heardPromise !== null) {
-      await takeNewVote(this.#peer, ownLinks.promised, this.#heardPromise);
+      await rejoinWithNewId(this.#peer, ownLinks.promised, this.#heardPromise);
     }
     await store.close();
     own.refuseAll(UNKNOWN);

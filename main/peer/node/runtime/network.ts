@@ -12,15 +12,15 @@ import { type Epoch, EPOCH_ZERO, type Member } from '../../../../shared/protocol
 import { must } from '../../../../shared/assert.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Group } from '../../keys/group-id.ts';
-import type { Carrier, Listening } from '../../network/transport.ts';
-import { createDhtCarrier } from '../../../platform/network/dht-transport.ts';
-import { joinCarriers } from '../../network/combined-transport.ts';
-import { createLinks } from '../../network/connection-manager.ts';
-import type { LinkHandlers, Links } from '../../network/connections.ts';
-import { createTlsCarrier } from '../../../platform/network/tls-transport.ts';
+import type { Transport, Listening } from '../../network/transport.ts';
+import { createDhtTransport } from '../../../platform/network/dht-transport.ts';
+import { combineTransports } from '../../network/combined-transport.ts';
+import { createConnections } from '../../network/connection-manager.ts';
+import type { ConnectionHandlers, Connections } from '../../network/connections.ts';
+import { createTlsTransport } from '../../../platform/network/tls-transport.ts';
 import { incomplete } from '../../../platform/sqlite/addon-error.ts';
-import { ClockCheck, inviteIsOverFor, wrongClock } from './clock-skew.ts';
-import { commonNow, wallNow } from '../../clock.ts';
+import { ClockSkew, inviteIsOverFor, wrongClock } from './clock-skew.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
 import { takeMessage } from './incoming.ts';
 import type { Parts } from '../parts.ts';
 import { DEFAULT_HOST } from '../peer-options.ts';
@@ -30,13 +30,13 @@ import { join } from '../start.ts';
 /** How often it is asked who is no newcomer any more, milliseconds. There may be many. */
 const COUNT_MS = 5_000;
 
-export class OwnLinks {
+export class PeerNetwork {
   readonly #peer: Parts;
-  readonly #clocks = new ClockCheck();
+  readonly #clocks = new ClockSkew();
   #countedAt = 0;
   /** This user's invites that were reported as expired by another member's clock. */
   readonly #reportedInvites = new Set<PeerKey>();
-  #links: Links | null = null;
+  #links: Connections | null = null;
   #listening: Listening | null = null;
   #anywhere: Reachability;
   /** Nobody has been invited yet, and other computers are kept out: `opensLate` in the options. */
@@ -50,7 +50,7 @@ export class OwnLinks {
   }
 
   /** Null until this peer listens. */
-  get links(): Links | null {
+  get links(): Connections | null {
     return this.#links;
   }
 
@@ -77,15 +77,15 @@ export class OwnLinks {
 
   /** Tells others the time again if somebody has set this computer's clock, and compares it with those of new members. */
   lookAtClock(): void {
-    if (this.#clocks.hasJumped(wallNow(), commonNow())) {
-      this.#links?.show({ kind: 'clock', at: wallNow() });
+    if (this.#clocks.hasJumped(wallNow(), monotonicNow())) {
+      this.#links?.sendPresence({ kind: 'clock', at: wallNow() });
     }
-    if (commonNow() - this.#countedAt >= COUNT_MS) this.compareClocks();
+    if (monotonicNow() - this.#countedAt >= COUNT_MS) this.compareClocks();
   }
 
   /** Warns if this computer's clock looks wrong, or spoils an invite of this user. */
   compareClocks(): void {
-    this.#countedAt = commonNow();
+    this.#countedAt = monotonicNow();
     this.#tellWrongClock(this.#clocks.count(this.#peer.isNewcomer));
   }
 
@@ -177,7 +177,7 @@ export class OwnLinks {
     await this.#links?.close();
   }
 
-  #makeLinks(port: number): Links {
+  #makeLinks(port: number): Connections {
     const {
       checked,
       core,
@@ -193,7 +193,7 @@ export class OwnLinks {
     } = this.#peer;
     const { name, selfId } = facts.now;
     const host = this.#isShut ? DEFAULT_HOST : facts.now.host;
-    const links = createLinks(
+    const links = createConnections(
       {
         self: { id: selfId, name, identity },
         nonce,
@@ -223,14 +223,14 @@ export class OwnLinks {
     return links;
   }
 
-  #makeCarrier(): Carrier {
-    const near = createTlsCarrier();
+  #makeCarrier(): Transport {
+    const near = createTlsTransport();
     const { checked, facts, group, identity, options } = this.#peer;
     if (!facts.now.anywhere) return near;
     const { bootstrap = null } = options;
     const sought = (): Uint8Array | null => group()?.id ?? checked.invite?.group ?? null;
     const { privateKey } = identity;
-    return joinCarriers(near, createDhtCarrier({ privateKey, bootstrap, group: sought }));
+    return combineTransports(near, createDhtTransport({ privateKey, bootstrap, group: sought }));
   }
 
   /** What this peer has promised for good. */
@@ -240,19 +240,19 @@ export class OwnLinks {
     return core.replica?.inspect().durablePromised ?? stored;
   }
 
-  #handlers(): LinkHandlers {
+  #handlers(): ConnectionHandlers {
     const { core, facts, files, options, people, refusals, store, tell } = this.#peer;
     return {
       groupLearned: (group: Group) => void join(this.#peer, group),
-      linkUp: (peer, features) => {
+      connected: (peer, features) => {
         people.linkUp(peer, features);
         files.linkUp(peer);
         core.input({ kind: 'link-up', peer });
-        this.#links?.show({ kind: 'clock', at: wallNow() }, peer.id);
+        this.#links?.sendPresence({ kind: 'clock', at: wallNow() }, peer.id);
         const seq = options.presence?.readTo() ?? 0;
-        if (seq > 0) this.#links?.show({ kind: 'has-read', seq }, peer.id);
+        if (seq > 0) this.#links?.sendPresence({ kind: 'has-read', seq }, peer.id);
       },
-      linkDown: (peer, refused) => {
+      disconnected: (peer, refused) => {
         const who = people.linkDown(peer);
         files.linkDown(peer);
         if (who !== null) this.#clocks.forget(who);
@@ -261,14 +261,14 @@ export class OwnLinks {
       bytes: (from) => core.input({ kind: 'bytes', from }),
       message: (from, message, key) => takeMessage(this.#peer, { from, message, key }),
       presence: (who, presence) => this.#takePresence(who, presence),
-      linkRefused: (refused) => {
+      refused: (refused) => {
         if (!people.hearRefusal(refused)) refusals.take(refused);
       },
       found: (isFound, missing) => this.#onFound(isFound, missing),
       moved: (address) => this.#onMoved(address),
       // An address at which this peer has listened before comes back; a new one may be a typing error.
       hostMissing:
-        facts.now.host === store.stored.facts?.host ? () => this.#onHostMissing() : undefined,
+        facts.now.host === store.stored.metadata?.host ? () => this.#onHostMissing() : undefined,
       seedUnreachable: (address, deadEnd, why) => {
         tell({ kind: 'error', error: unreachable(address, deadEnd, why) });
       },

@@ -2,21 +2,21 @@
 import { describe, expect, test } from 'vitest';
 import { keyOf, memberOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { NodeError } from '../../../../shared/model.ts';
-import type { KnownPeer, LinkedPeer } from '../../../../shared/protocol/ready.ts';
+import type { KnownPeer, ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import {
-  endingOf,
-  type Judgement,
-  mayStop,
+  fatalErrorFor,
+  type RefusalContext,
+  isTrustedToRefuse,
   refusalFor,
-  type Standing,
+  type JoinStage,
   versionError,
 } from './refusals.ts';
-import type { LinkRefused, RefusalCode } from '../../network/connections.ts';
+import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
 
 /** All members who answer say so, and their word counts. */
-const sure: Judgement = { counts: true, isOver: false, allSayNo: true };
+const sure: RefusalContext = { counts: true, isOver: false, allSayNo: true };
 
-function refused(code: RefusalCode, fields: Partial<LinkRefused> = {}): LinkRefused {
+function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): ConnectionRefused {
   return {
     code,
     message: 'why',
@@ -33,7 +33,7 @@ function refused(code: RefusalCode, fields: Partial<LinkRefused> = {}): LinkRefu
 }
 
 describe('endingOf', () => {
-  test.each<[string, LinkRefused, Standing, NodeError['code'] | null]>([
+  test.each<[string, ConnectionRefused, JoinStage, NodeError['code'] | null]>([
     [
       'a proven peer says that this is a copy',
       refused('ID_IN_USE', { proven: true }),
@@ -81,26 +81,30 @@ describe('endingOf', () => {
     ['another version, says a stranger', refused('TOO_OLD', { seed: true }), 'joining', null],
     ['garbage', refused('BAD_FRAME', { seed: true }), 'joining', null],
   ])('%s', (_what, refusal, standing, code) => {
-    expect(endingOf(refusal, standing, { ...sure, isOver: false })?.code ?? null).toBe(code);
+    expect(fatalErrorFor(refusal, standing, { ...sure, isOver: false })?.code ?? null).toBe(code);
   });
 
   test('somebody who never had a vote stops nobody', () => {
     const refusal = refused('ROLLED_BACK', { proven: true });
-    expect(endingOf(refusal, 'bound', { ...sure, counts: false })).toBeNull();
+    expect(fatalErrorFor(refusal, 'bound', { ...sure, counts: false })).toBeNull();
   });
 
   test.each(['NOT_INVITED', 'INVITE_EXPIRED'] as const)(
     'one member who says %s may be wrong: the others are asked, too',
     (code) => {
       const refusal = refused(code, { seed: true, proven: true });
-      expect(endingOf(refusal, 'joining', { ...sure, allSayNo: false })).toBeNull();
-      expect(endingOf(refusal, 'joining', sure)?.code).toBe(code);
+      expect(fatalErrorFor(refusal, 'joining', { ...sure, allSayNo: false })).toBeNull();
+      expect(fatalErrorFor(refusal, 'joining', sure)?.code).toBe(code);
     },
   );
 
   test('a newcomer sees by itself that its invite counts no more, whoever says so', () => {
     const refusal = refused('INVITE_REVOKED', { seed: true });
-    const ending = endingOf(refusal, 'joining', { counts: false, isOver: true, allSayNo: false });
+    const ending = fatalErrorFor(refusal, 'joining', {
+      counts: false,
+      isOver: true,
+      allSayNo: false,
+    });
     expect(ending).toMatchObject({ code: 'INVITE_REVOKED', fatal: true });
     expect(ending?.message).not.toContain(refusal.message);
   });
@@ -126,16 +130,16 @@ test.each<[string, number, readonly number[], boolean]>([
     keyOf(id),
     { member: memberOf(id), bound: true, promised: { number: 0, leader: 0 }, nonce: 1 },
   ]);
-  expect(mayStop(keyOf(by), keyOf(1), new Map(known))).toBe(counts);
+  expect(isTrustedToRefuse(keyOf(by), keyOf(1), new Map(known))).toBe(counts);
 });
 
 describe('refusalFor', () => {
   const key = keyOf(1);
   const member = { id: 2, key, name: 'b', address: 'b:1' };
   const known: KnownPeer = { member, bound: true, promised: { number: 5, leader: 3 }, nonce: 7 };
-  const peer: LinkedPeer = { ...member, promised: { number: 5, leader: 3 }, nonce: 8 };
+  const peer: ConnectedPeer = { ...member, promised: { number: 5, leader: 3 }, nonce: 8 };
 
-  test.each<[string, LinkedPeer, KnownPeer | undefined, RefusalCode | null]>([
+  test.each<[string, ConnectedPeer, KnownPeer | undefined, RefusalCode | null]>([
     ['never met', peer, undefined, null],
     ['as it was', peer, known, null],
     ['another key', { ...peer, key: keyOf(2) }, known, 'ID_TAKEN'],

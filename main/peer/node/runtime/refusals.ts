@@ -6,9 +6,9 @@
 import { assertNever } from '../../../../shared/assert.ts';
 import type { DeadEnd, FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
 import { objectionTo } from '../../../../shared/protocol/membership/connections.ts';
-import type { KnownPeer, LinkedPeer } from '../../../../shared/protocol/ready.ts';
-import type { LinkRefused, Refusal, RefusalCode } from '../../network/connections.ts';
-import { commonNow, wallNow } from '../../clock.ts';
+import type { KnownPeer, ConnectedPeer } from '../../../../shared/protocol/ready.ts';
+import type { ConnectionRefused, Refusal, RefusalCode } from '../../network/connections.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
 import type { Parts } from '../parts.ts';
 
 /** So many peers are named whose program, or this one, needs an update. */
@@ -54,7 +54,7 @@ const OLD_COPY: NodeError = {
 };
 
 /** How firmly a peer belongs to its group. */
-export type Standing =
+export type JoinStage =
   /** No list has it, as far as it knows. */
   | 'joining'
   /** A list that is not final has it. */
@@ -66,7 +66,7 @@ export type Standing =
  * True if a refusal by the holder of `key` can stop the peer `self`: it has had a vote, or is a copy of this very
  * peer. A peer that knows no other voter believes anybody, because its data may be older than all of them.
  */
-export function mayStop(
+export function isTrustedToRefuse(
   key: PeerKey | null,
   self: PeerKey,
   known: ReadonlyMap<PeerKey, KnownPeer>,
@@ -77,8 +77,8 @@ export function mayStop(
 }
 
 /** What this peer knows by itself about a refusal. */
-export interface Judgement {
-  /** See {@link mayStop}. */
+export interface RefusalContext {
+  /** See {@link isTrustedToRefuse}. */
   readonly counts: boolean;
   /** What it joins with lets nobody in any more. */
   readonly isOver: boolean;
@@ -87,10 +87,10 @@ export interface Judgement {
 }
 
 /** The error that ends this peer because of a refusal; null when it goes on. */
-export function endingOf(
-  refused: LinkRefused,
-  standing: Standing,
-  { allSayNo, counts, isOver }: Judgement,
+export function fatalErrorFor(
+  refused: ConnectionRefused,
+  standing: JoinStage,
+  { allSayNo, counts, isOver }: RefusalContext,
 ): NodeError | null {
   const { code, by, proven, seed } = refused;
   const joining = standing === 'joining';
@@ -108,7 +108,13 @@ export function endingOf(
 }
 
 /** Which of two members' programs needs an update, in words; null if that is not why the link was refused. */
-export function versionError({ code, by, peer, name, proven }: LinkRefused): NodeError | null {
+export function versionError({
+  code,
+  by,
+  peer,
+  name,
+  proven,
+}: ConnectionRefused): NodeError | null {
   if (!proven || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
   const isOurs = (code === 'TOO_OLD') === (by === 'them');
   const who = name === '' ? `peer ${peer ?? 'there'}` : name;
@@ -174,9 +180,9 @@ export class Refusals {
     this.#peer = peer;
   }
 
-  take(refused: LinkRefused): void {
+  take(refused: ConnectionRefused): void {
     if (refused.code === 'WAIT') this.#refusedSince = null;
-    else if (refused.proven) this.#refusedSince ??= commonNow();
+    else if (refused.proven) this.#refusedSince ??= monotonicNow();
     const ending = this.#leadsNowhere(refused) ? fatal('NOT_INVITED') : this.#endingOf(refused);
     const apart = versionError(refused);
     if (ending?.code === 'ROLLED_BACK') this.#peer.life.losesVote(ending, refused.promised);
@@ -188,13 +194,13 @@ export class Refusals {
     }
   }
 
-  #endingOf(refused: LinkRefused): NodeError | null {
+  #endingOf(refused: ConnectionRefused): NodeError | null {
     const { core, identity, tickets } = this.#peer;
-    const counts = mayStop(refused.key, identity.publicKey, core.known);
+    const counts = isTrustedToRefuse(refused.key, identity.publicKey, core.known);
     const isOver = tickets.isOver(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
-    const allSayNo = commonNow() - since >= ALL_SAY_NO_MS;
-    const ending = endingOf(refused, this.#standing(), { counts, isOver, allSayNo });
+    const allSayNo = monotonicNow() - since >= ALL_SAY_NO_MS;
+    const ending = fatalErrorFor(refused, this.#standing(), { counts, isOver, allSayNo });
     const until = this.#peer.checked.invite?.ticket.invite.until;
     if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
     // An end that lies before the day on which the invite was sent shows that a clock is wrong.
@@ -207,7 +213,7 @@ export class Refusals {
    * code are wrong. An invite link is right whoever answers at its addresses. Homes have the same ones, and its maker may
    * come back. So with a link this peer goes on looking.
    */
-  #leadsNowhere({ address, code, proven, seed }: LinkRefused): boolean {
+  #leadsNowhere({ address, code, proven, seed }: ConnectionRefused): boolean {
     const { checked, group } = this.#peer;
     const { invite, seeds } = checked;
     if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group() !== null) {
@@ -217,7 +223,7 @@ export class Refusals {
     return this.#astray.size >= seeds.length;
   }
 
-  #standing(): Standing {
+  #standing(): JoinStage {
     if (this.#peer.isBound()) return 'bound';
     const { key, members } = this.#peer.status();
     return members.find((member) => member.key === key)?.voter === true ? 'listed' : 'joining';
@@ -233,7 +239,7 @@ export class Refusals {
 
 /** Why a peer that proved who it is is not let in, by what is known of others; null lets it in. */
 export function refusalFor(
-  peer: LinkedPeer,
+  peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
 ): Refusal | null {
   const code = objectionTo(peer, known);

@@ -8,7 +8,7 @@ import type { Replica } from '../../../../shared/protocol/replica.ts';
 import type { Entry, Member, Message } from '../../../../shared/protocol/types.ts';
 import { decodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { textIn } from '../../../../shared/record/record.ts';
-import { saidIn } from '../../../../shared/record/payload.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import { SIGNS, type Telling } from '../../../../shared/trace/events.ts';
 import {
   beginningOf,
@@ -18,10 +18,10 @@ import {
   tellingsOf,
 } from '../../../../shared/trace/instrument.ts';
 import { fitLength } from '../../../../shared/markup/truncate.ts';
-import { commonNow } from '../../clock.ts';
+import { monotonicNow } from '../../clock.ts';
 
 /** Takes what a node tells of one turn. */
-export type PeerWitness = (told: readonly Telling[]) => void;
+export type PeerTraceListener = (told: readonly Telling[]) => void;
 
 /** Final entries that somebody who begins to look is told at most: nobody reads more of them in a diagram. */
 const LOG_MAX = 200;
@@ -31,10 +31,10 @@ interface Watched {
   readonly self: () => Member;
   /** People go by the names that they have chosen last. */
   readonly namesOf: (status: ReplicaStatus) => NodeStatus;
-  readonly witness: PeerWitness;
+  readonly witness: PeerTraceListener;
 }
 
-export class Recorder {
+export class Tracer {
   readonly #watched: Watched;
   #members = '';
   #replica: Replica | null = null;
@@ -49,7 +49,7 @@ export class Recorder {
     this.#replica = replica;
     const look = replica.inspect();
     const log: Entry[] = [];
-    const first = Math.max(look.tailFrom, Math.min(look.mark + 1, look.last.seq - LOG_MAX));
+    const first = Math.max(look.tailFrom, Math.min(look.commitIndex + 1, look.last.seq - LOG_MAX));
     for (let seq = first; seq <= look.last.seq; seq++) {
       const entry = look.entryAt(seq);
       if (entry !== undefined) log.push(entry);
@@ -60,9 +60,9 @@ export class Recorder {
       if (message !== undefined) pending.push(message);
     }
     const self = this.#watched.self();
-    const [at, peer] = [commonNow(), self.id];
+    const [at, peer] = [monotonicNow(), self.id];
     const status = replica.status();
-    const beginning = beginningOf(self, { log, mark: look.mark, pending }, readText);
+    const beginning = beginningOf(self, { log, commitIndex: look.commitIndex, pending }, readText);
     this.#watched.witness([
       { at, peer, ...beginning },
       ...this.#acquaintances(status, { at, peer }),
@@ -72,7 +72,7 @@ export class Recorder {
 
   /** One turn of the node. */
   record(inputs: readonly Input[], ready: Ready): void {
-    const now = { at: commonNow(), peer: this.#watched.self().id };
+    const now = { at: monotonicNow(), peer: this.#watched.self().id };
     const told = tellingsOf(now, { inputs, ready }, readText);
     const known = ready.status === null ? [] : this.#acquaintances(ready.status, now);
     const all = [...known, ...told, ...this.#hearing(now)];
@@ -110,7 +110,7 @@ function wordsIn(body: Uint8Array): string {
   // Most are plain texts, and reading all of a record takes longer.
   const text = textIn(body);
   if (text !== null) return decodeUtf8(text) ?? '…';
-  const said = saidIn(body);
+  const said = payloadOf(body);
   switch (said.kind) {
     case 'text':
       return said.text;

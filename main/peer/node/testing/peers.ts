@@ -52,12 +52,12 @@ export async function startPeer(id: number, given: Partial<PeerOptions> = {}): P
   return { peer, data, events };
 }
 
-export async function linkOf(host: Pick<Peer, 'belonging'>): Promise<string> {
-  return valueOf(await host.belonging.makeInvite({ until: 0, uses: 1 })).link ?? '';
+export async function linkOf(host: Pick<Peer, 'membership'>): Promise<string> {
+  return valueOf(await host.membership.makeInvite({ until: 0, uses: 1 })).link ?? '';
 }
 
 /** Resolves once the newcomer has a final vote. */
-export async function joinPeer(id: number, host: Pick<Peer, 'belonging'>): Promise<TestPeer> {
+export async function joinPeer(id: number, host: Pick<Peer, 'membership'>): Promise<TestPeer> {
   const joined = await startPeer(id, { invite: await linkOf(host) });
   await until(() => {
     const { established, lists } = joined.peer.status();
