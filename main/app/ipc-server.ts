@@ -24,7 +24,7 @@ import {
 } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { UserCommands } from '../peer/groups/user-commands.ts';
-import type { Logger } from '../platform/logger.ts';
+import type { Logger } from '../peer/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 
 /** A group; while it is open, its participant answers, too. */

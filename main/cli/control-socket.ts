@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { NodeStatus, Seq, WaitingMessage } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import type { Logger } from '../platform/logger.ts';
+import type { Logger } from '../peer/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 import { noteOn } from './terminal/membership-commands.ts';
 import { peerLines, statusLines } from './terminal/status-lines.ts';

@@ -6,7 +6,7 @@
 import type { MessageId, NodeError, NodeEvent, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { CommandLine } from './options.ts';
-import type { Logger } from '../platform/logger.ts';
+import type { Logger } from '../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/node/membership/fork.ts';
 import { type Leaving, openPeer, type Peer, type PeerOptions } from '../peer/node/peer.ts';
 import type { Input } from './input.ts';

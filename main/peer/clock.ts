@@ -2,6 +2,7 @@
  * Time as the node sees it: a monotonic clock for everything that is measured, the wall clock for what
  * people read, and one alarm that wakes the replica. The core gets both as numbers and reads neither.
  */
+import type { Timer } from '#platform/runtime';
 
 /**
  * Milliseconds since 1970 that never go back while a process runs. By them peers on one computer can be compared. Peers
@@ -22,7 +23,7 @@ export function wallNow(): number {
  */
 export class Alarm {
   readonly #ring: () => void;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #at = Number.POSITIVE_INFINITY;
 
   constructor(ring: () => void) {

@@ -7,6 +7,7 @@
  * a text has a bounded length, and no character in it can begin a line or confuse a terminal.
  */
 import { writeSync } from 'node:fs';
+import type { LogFields, Logger } from '../peer/logger.ts';
 
 /** Lines a minute of one event; then the log counts, and says so at the end of the minute. */
 const LINES_A_MINUTE = 100;
@@ -22,19 +23,6 @@ export const LOG_LEVELS = ['debug', 'info', 'warn', 'error', 'silent'] as const;
 
 /** How important an event is; also the least important one that is written. */
 export type LogLevel = (typeof LOG_LEVELS)[number];
-
-/** Values that a field may have; bytes are the caller's to turn into hex. */
-export type LogFields = Readonly<Record<string, string | number | boolean | null | undefined>>;
-
-/** Writes events that matter enough. */
-export interface Logger {
-  readonly debug: (event: string, fields?: LogFields) => void;
-  readonly info: (event: string, fields?: LogFields) => void;
-  readonly warn: (event: string, fields?: LogFields) => void;
-  readonly error: (event: string, fields?: LogFields) => void;
-  /** A logger whose events carry these fields too. */
-  readonly with: (fields: LogFields) => Logger;
-}
 
 /** Where and what to log. */
 export interface LoggerOptions {

@@ -5,7 +5,7 @@
  */
 import { app, dialog } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 
 /** Exit code after a bug, told apart from one that a person caused. */
 const bugExitCode = 70;

@@ -6,7 +6,8 @@ import { renameSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
-import { createLogger, isLogLevel, LOG_LEVELS, type Logger } from '../../platform/logger.ts';
+import { createLogger, isLogLevel, LOG_LEVELS } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 
 /** A log file that has reached this size is set aside, bytes. Both files together stay below one megabyte. */
 const logBytesMax = 480 * 1024;

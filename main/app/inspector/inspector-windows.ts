@@ -14,7 +14,7 @@ import { language, t } from '../../../shared/i18n/texts.ts';
 import { saveAs } from '../../export/atomic-write.ts';
 import { decodeAct } from '../../lab/action.ts';
 import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 import { record, type Scene } from './trace-recording.ts';
 import { confine, pagePreferences, SIGHT_URL } from '../security/hardening.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';

@@ -21,7 +21,7 @@ import {
 } from 'electron';
 import { fitLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 import { externalLink, loggable, pageFile } from './url-allowlist.ts';
 import { noteClicks, takeClick, takePress } from './user-activation.ts';
 import { answerFile, type FindFile } from '../files/file-protocol.ts';

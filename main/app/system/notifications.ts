@@ -3,7 +3,7 @@ import { Notification } from 'electron';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Announcement } from '../../peer/groups/notifier.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 
 /** Brings a group to the person who clicks, and the message if it is about one. */
 type Open = (group: GroupRef, message: MessageId | null) => void;

@@ -8,7 +8,7 @@
  * process ends in whatever way.
  */
 import { spawn } from 'node:child_process';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 
 /** Lets the computer sleep. */
 export type Release = () => void;

@@ -2,7 +2,7 @@
  * When the computer sleeps and wakes: the group is left before and opened again after. It decides from what
  * the system says, and doubts a sleep that never comes.
  */
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 import type { Release } from './sleep-inhibitor.ts';
 import type { SuspendablePeer } from '../../peer/groups/suspendable-peer.ts';
 

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { app } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 import type { CommandLine } from '../command-line.ts';
 
 /** With this option the app opens no window at first. */

@@ -1,6 +1,6 @@
 /** The library that fetches and starts new versions, as this app uses it. */
 import updates from 'electron-updater';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 import { UpdaterRequests } from './updater-requests.ts';
 import type { Updater } from './updates.ts';
 

@@ -5,7 +5,7 @@
 import type { AppUpdater } from 'electron-updater';
 import type { Update } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 
 /** The first question waits until the app has started, milliseconds. */
 const FIRST_MS = 10_000;

@@ -1,6 +1,6 @@
 /** A page that died is loaded again, for the node lives in the main process and has lost nothing by it. */
 import type { BrowserWindow } from 'electron';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 
 /** A page that dies more often than this in a minute is broken, and is not loaded again. */
 const reloadsMax = 3;

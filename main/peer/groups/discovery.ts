@@ -4,7 +4,7 @@
  */
 import type { GroupRef, NearbyView } from '../../../shared/ipc/contract.ts';
 import { oneLine } from '../../../shared/sanitize-line.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import { askToJoin, type Asker } from '../../platform/mdns/join-request.ts';
 import { type Nearby, openNearby, type Seeker } from '../../platform/mdns/discovery.ts';
 

@@ -5,7 +5,7 @@
  */
 import { readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 
 /** The folder of a group that was left ends like this. No other one does. */

@@ -43,7 +43,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import { isElsewhere, isForItself } from '../network/addresses.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import type { MembershipCommands } from '../node/commands/membership-commands.ts';
 import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
 import type { FileSharing } from '../files/file-sharing.ts';

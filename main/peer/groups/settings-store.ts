@@ -34,7 +34,7 @@ import type { PeerId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
 import { decodeJsonText } from '../../platform/fs/text-file.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
 import type { Through } from './opening.ts';
 

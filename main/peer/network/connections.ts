@@ -12,7 +12,7 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { TransportOwner, Listening } from './transport.ts';

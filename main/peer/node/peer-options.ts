@@ -11,7 +11,7 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import type { Nearby } from '../../platform/mdns/discovery.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { parseAddress } from '../network/addresses.ts';

@@ -5,7 +5,7 @@
  */
 import { assertNever } from '../../../shared/assert.ts';
 import type { NodeError, Seq } from '../../../shared/model.ts';
-import { asBuffer } from '../bytes.ts';
+import { asBuffer } from '../../platform/buffer.ts';
 import { BackgroundCheck } from './integrity-check.ts';
 import { corrupt, type LogDatabase, readingError, storageError } from './database.ts';
 import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';

@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { assertNever } from '../../../shared/assert.ts';
 import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
-import type { Logger } from '../../platform/logger.ts';
+import type { Logger } from '../logger.ts';
 import type {
   Answers,
   LogPart,

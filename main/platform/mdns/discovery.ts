@@ -9,7 +9,7 @@ import { hexOf } from '../../peer/bytes.ts';
 import { random } from '../../peer/keys/identity.ts';
 import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../../peer/logger.ts';
 import { answerAsker, type Asker } from './join-request.ts';
 import { Members, type Seeker } from './member-beacons.ts';
 import { Quota } from './rate-limit.ts';

@@ -4,7 +4,7 @@
  */
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { asBuffer } from '../../peer/bytes.ts';
+import { asBuffer } from '../buffer.ts';
 
 /** Types of records. */
 export const POINTER = 12;

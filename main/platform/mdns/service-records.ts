@@ -3,7 +3,8 @@
  * type `_lockstep._tcp` (RFC 6763), so that every version sees those of every other.
  */
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { asBuffer, hexOf } from '../../peer/bytes.ts';
+import { hexOf } from '../../peer/bytes.ts';
+import { asBuffer } from '../buffer.ts';
 import {
   type DnsRecord,
   POINTER,

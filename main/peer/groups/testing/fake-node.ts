@@ -95,7 +95,7 @@ export class FakeNode {
     };
     for (const event of this.early) onEvent(event);
     return ok({
-      speech: {
+      messages: {
         sendMessage: (text) => {
           this.said.push(text);
           return this.outcome;
@@ -112,7 +112,7 @@ export class FakeNode {
         nameSelf: () => this.outcome,
       },
       ...together(() => this.outcome),
-      belonging: quietDoor(() => this.invite),
+      membership: quietDoor(() => this.invite),
       history: {
         packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
         entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),

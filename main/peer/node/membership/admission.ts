@@ -2,6 +2,7 @@
  * The door of a member: who belongs to the group, and who may come in. With a quorum the order of the log decides, so an
  * invite for one person lets in one. Without a quorum any member lets a newcomer in for now, and the log decides later.
  */
+import { compareBytes } from '../../bytes.ts';
 import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
@@ -168,7 +169,7 @@ export class AdmissionControl {
     const { id, roots } = this.#group;
     const isFormer = roots.branch?.former.some((one) => bytesEqual(one.id, theirs)) === true;
     // Of two groups that have both gone on, one makes the offer.
-    const isFirst = roots.branch !== null && Buffer.compare(id, theirs) < 0;
+    const isFirst = roots.branch !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
     const message = 'the group has gone on without this peer, which may come along';
     return { code: 'GONE_ON', message, evidence: this.#evidenceOfBranch() };

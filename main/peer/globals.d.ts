@@ -1,0 +1,14 @@
+/** The globals that Node and browser workers both have. The peer is compiled with these, and with neither platform's types. */
+
+interface TimerHandle {
+  readonly brand?: 'timer';
+}
+declare function setTimeout(task: () => void, ms?: number): TimerHandle;
+declare function clearTimeout(timer: TimerHandle | undefined): void;
+declare function setInterval(task: () => void, ms: number): TimerHandle;
+declare function clearInterval(timer: TimerHandle | undefined): void;
+declare function queueMicrotask(task: () => void): void;
+declare function structuredClone<T>(value: T): T;
+declare function atob(base64: string): string;
+declare function btoa(latin1: string): string;
+declare const performance: { readonly timeOrigin: number; now(): number };

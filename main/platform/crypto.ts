@@ -1,0 +1,66 @@
+/** `Crypto` on node:crypto. */
+import {
+  createHmac,
+  createPrivateKey,
+  createPublicKey,
+  hash,
+  randomFillSync,
+  randomInt,
+  randomUUID,
+  scrypt,
+  sign,
+  subtle,
+  timingSafeEqual,
+  verify,
+} from 'node:crypto';
+import type { Crypto, SigningKey } from '../peer/platform/crypto.ts';
+
+const DIGEST_BYTES = 32;
+/** DER around a raw Ed25519 private key (RFC 8410). */
+const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
+/** DER around a raw Ed25519 public key (RFC 8410). */
+const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
+
+function signingKey(seed: Uint8Array): SigningKey {
+  const der = Buffer.concat([PKCS8_PREFIX, seed]);
+  const key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
+  const spki = createPublicKey(key).export({ type: 'spki', format: 'der' });
+  return {
+    publicKey: new Uint8Array(spki.subarray(SPKI_PREFIX.length)),
+    sign: (message) => new Uint8Array(sign(null, message, key)),
+  };
+}
+
+export const crypto: Crypto = {
+  sha256(bytes, into = new Uint8Array(DIGEST_BYTES)) {
+    // A string result takes a third of the time of a Buffer, which is allocated outside the heap.
+    const digits = hash('sha256', bytes, 'binary');
+    for (let i = 0; i < DIGEST_BYTES; i++) into[i] = digits.charCodeAt(i);
+    return into;
+  },
+  sha256Async: async (bytes) => new Uint8Array(await subtle.digest('SHA-256', bytes)),
+  hmacSha256: (key, bytes) => new Uint8Array(createHmac('sha256', key).update(bytes).digest()),
+  signingKey,
+  verify(publicKey, message, signature) {
+    try {
+      const der = Buffer.concat([SPKI_PREFIX, publicKey]);
+      const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
+      return verify(null, message, key, signature);
+    } catch {
+      // Not every 32 bytes are a point on the curve; such a key has signed nothing.
+      return false;
+    }
+  },
+  timingSafeEqual: (a, b) => a.length === b.length && timingSafeEqual(a, b),
+  randomFill: (bytes) => randomFillSync(bytes),
+  randomInt: (min, max) => randomInt(min, max),
+  randomUuid: () => randomUUID(),
+  scrypt: (password, salt, { length, N, p, r }) =>
+    new Promise((resolve, reject) => {
+      // Twice what RFC 7914 needs: Node refuses a limit without headroom.
+      scrypt(password, salt, length, { N, r, p, maxmem: 256 * N * r }, (error, bytes) => {
+        if (error === null) resolve(new Uint8Array(bytes));
+        else reject(error);
+      });
+    }),
+};
