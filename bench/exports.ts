@@ -10,7 +10,7 @@ import { GROUP_ID, lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
 import { verifyFile } from '../main/cli/commands/verify.ts';
 import { jsonOf } from '../main/export/json.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
-import { saveAs } from '../main/export/atomic-write.ts';
+import { saveAs } from '../main/platform/fs/atomic-write.ts';
 import type { Source } from '../main/export/source.ts';
 import { webPageOf } from '../main/export/web-page.ts';
 import { createLogger } from '../main/platform/logger.ts';

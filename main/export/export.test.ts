@@ -33,7 +33,7 @@ import { packEntries } from '../peer/storage/write-codec.ts';
 import { jsonOf } from './json.ts';
 import { sourceOfLog } from './log-source.ts';
 import { plainTextOf } from './plain-text.ts';
-import { saveAs } from './atomic-write.ts';
+import { saveAs } from '../platform/fs/atomic-write.ts';
 import { Interrupted, type Source } from './source.ts';
 import { webPageOf } from './web-page.ts';
 

@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { fitLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { FORMS } from '../../export/formats.ts';
-import { saveAs } from '../../export/atomic-write.ts';
+import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { Interrupted, type Source } from '../../export/source.ts';
 
 /** Asks where a conversation of this name shall be saved; null if nowhere. */

@@ -6,7 +6,7 @@ import { savedNameOf } from '../../../shared/files/names.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { saveAs } from '../../export/atomic-write.ts';
+import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { quarantine } from '../../platform/fs/quarantine.ts';
 import { piecesOf, type CompleteFile } from '../../peer/files/complete-file.ts';
 

@@ -11,7 +11,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { Fact } from '../../../shared/trace/events.ts';
 import { isRecording, recordingOf } from '../../../shared/trace/recording.ts';
 import { language, t } from '../../../shared/i18n/texts.ts';
-import { saveAs } from '../../export/atomic-write.ts';
+import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { decodeAct } from '../../lab/action.ts';
 import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
 import type { Logger } from '../../peer/logger.ts';

@@ -8,7 +8,7 @@ import { speak } from '../../../shared/i18n/texts.ts';
 import { parseCommandLine } from '../options.ts';
 import { FORMS } from '../../export/formats.ts';
 import { type Log, sourceOfLog } from '../../export/log-source.ts';
-import { saveAs } from '../../export/atomic-write.ts';
+import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { Interrupted } from '../../export/source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { Signatures } from '../../peer/record/verification.ts';

@@ -13,7 +13,7 @@ import {
   type StoredDraftFile,
 } from '../../../../shared/ipc/draft-files.ts';
 import type { Answers, COMPUTER_REQUESTS } from '../../../../shared/ipc/requests.ts';
-import { saveAs } from '../../../export/atomic-write.ts';
+import { saveAs } from '../../../platform/fs/atomic-write.ts';
 import { retryWhileBusy } from '../../../platform/fs/retry-busy.ts';
 import type { SettingsStore } from '../settings-store.ts';
 

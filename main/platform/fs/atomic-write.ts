@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { retryWhileBusy } from '../platform/fs/retry-busy.ts';
+import { retryWhileBusy } from './retry-busy.ts';
 
 /** Throws what the system says, or what the pieces throw. */
 export async function saveAs(
