@@ -1,6 +1,6 @@
 /**
- * Every number the protocol uses: unit, why this value, what it must relate to. `validateConfig` checks
- * the relations at start, so that a bad combination is an error with a name and not a slow group.
+ * The protocol's tunable parameters, each with its unit and rationale. `validateConfig` checks the constraints between
+ * them at startup, so a bad combination fails with a named error instead of slowing the group down.
  */
 import { err, ok, type Result } from '../result.ts';
 import type { PeerId } from './types.ts';
@@ -9,83 +9,86 @@ import type { PeerId } from './types.ts';
 export interface ProtocolConfig {
   /** Milliseconds between heartbeats to the leader, from it, and to ids above it. */
   readonly heartbeatMs: number;
-  /** A quiet link has this many times fewer heartbeats: in a quiet group, and between followers of a large one. */
+  /** Factor by which heartbeats slow down in an idle group, and between followers of a large group. */
   readonly quietFactor: number;
-  /** A group is quiet once nothing but heartbeats has come or gone for this long, milliseconds. */
+  /** A group is idle once only heartbeats have been exchanged for this long, milliseconds. */
   readonly quietAfterMs: number;
-  /** Number of members from which followers are quiet towards each other. */
+  /** Number of voters from which followers send each other heartbeats at the slower rate. */
   readonly largeGroup: number;
   /** Suspicion at this phi: 8 is about one false suspicion in 10^8 (Hayashibara et al. 2004). */
   readonly phiThreshold: number;
   /** Never suspect before this many heartbeat intervals of silence. */
   readonly floorIntervals: number;
-  /** How long a suspicion that was wrong makes this peer slower to suspect the same one again. */
+  /** How long a false suspicion widens the failure detector's timeout for that peer, milliseconds. */
   readonly widenedForMs: number;
-  /** Wait per connected listed peer above before standing, milliseconds; above a LAN round trip. */
+  /** Election delay per connected voter with a higher id, milliseconds; longer than a LAN round trip. */
   readonly rankWaitMs: number;
-  /** How long an ELECTION waits for silent peers, milliseconds. */
+  /** Pre-vote timeout: how long a candidate waits for replies to its ELECTION, milliseconds. */
   readonly lookMs: number;
   /** How long a candidate waits for promises, and a peer that gave one for the COORDINATOR, milliseconds. */
   readonly prepareMs: number;
   /** How long a synchronising winner may make no progress, milliseconds. */
   readonly syncMs: number;
-  /** Pause before the next try after one that failed, milliseconds; as much again at random. */
+  /** Base backoff after a failed election attempt, milliseconds; jitter adds up to as much again. */
   readonly retryMs: number;
-  /** How long a refusal for a higher promise must last before the leader prepares above it. */
+  /** How long a leader is rejected for a higher promise before it prepares a higher epoch, milliseconds. */
   readonly reprepareMs: number;
-  /** First wait of a peer that lost the lead before it takes over again; doubles to `yieldMaxMs`. */
+  /** Flap damping: initial delay before a peer that lost leadership takes over again; doubles up to `yieldMaxMs`. */
   readonly yieldMs: number;
   readonly yieldMaxMs: number;
-  /** Quiet time after which `yieldMs` counts from the start again. */
+  /** Time without a loss of leadership after which the delay resets to `yieldMs`. */
   readonly yieldResetMs: number;
-  /** A voter is a newcomer for this long after its first vote, milliseconds: time for the members to notice and remove it. */
+  /**
+   * A peer counts as a newcomer for this long after it first becomes a voter, milliseconds: time for the members to
+   * notice and remove it.
+   */
   readonly newcomerMs: number;
-  /** The id that the app gives a founder who chooses none. In such a group nobody has planned who leads (E17). */
+  /** The founder's id if the user chooses none. In such a group the ids express no intended leader (E17). */
   readonly appFounderId: PeerId;
   /**
-   * A voter takes the lead from nobody for this long after its first vote, milliseconds (E17). Null: `newcomerMs` in a
-   * group that `appFounderId` has founded, and no time in any other.
+   * A new voter does not displace a leader for this long, milliseconds (E17). Null: `newcomerMs` in a group founded by
+   * `appFounderId`, no delay in any other.
    */
   readonly leadAfterMs: number | null;
-  /** How often messages that are not final are offered to the leader again. */
+  /** Interval at which pending messages are resubmitted to the leader, milliseconds. */
   readonly resubmitMs: number;
-  /** A member unheard by every connected member for this long is taken off the list. */
+  /** A voter that no connected voter has heard for this long is evicted from the voter set, milliseconds. */
   readonly evictAfterMs: number;
   readonly evictMaxMs: number;
   /**
-   * A peer that comes back after a long time may know nobody any more. Then everybody who is here is a stranger to it,
-   * and they have the history that it missed. After so long with strangers alone it believes them, milliseconds.
+   * After a long absence a peer may know none of the present peers, although they have the history that it missed. If
+   * it reaches only unknown peers for this long, it trusts them, milliseconds.
    */
   readonly aloneMs: number;
   /** A peer this close to the leader's last seq counts as caught up, entries. */
   readonly caughtUpEntries: number;
-  /** A peer this far behind neither answers nor stands while a better one is up, entries. */
+  /** A peer this many entries behind neither answers nor campaigns while a more up-to-date peer is up. */
   readonly farBehindEntries: number;
-  /** Bytes of entries or messages in one frame, which holds one of any size; the frame limit is 256 KiB. */
+  /** Bytes of entries or messages per frame; a frame always takes at least one. The frame limit is 256 KiB. */
   readonly batchBytes: number;
-  /** Entries in one frame, so that tiny messages do not make a huge one. */
+  /** Entries per frame, which bounds a batch of tiny messages. */
   readonly batchEntries: number;
-  /** Entries that may be unacknowledged at one follower before it is served slower. */
+  /** Flow control: the most unacknowledged entries in flight to one follower. */
   readonly windowEntries: number;
   /**
-   * The same in bytes of bodies. Nor is more than this sent at once of the messages that wait. A link holds back far
-   * more for a slow peer before it is closed.
+   * The same window in payload bytes; also caps the pending messages sent in one burst. A connection buffers far more
+   * for a slow peer before it closes.
    */
   readonly windowBytes: number;
-  /** Final entries kept in memory behind the mark, for followers that are a little behind. */
+  /** Final entries cached in memory below the commit index, for followers that lag slightly. */
   readonly tailEntries: number;
   /**
-   * The same at a leader while a peer catches up from a log on disk. At full speed the log grows by hundreds of
-   * entries before that peer can report that it has reached the end.
+   * The same limit at a leader while a peer catches up from disk. At full speed the log grows by hundreds of entries
+   * before that peer can report that it has reached the end.
    */
   readonly tailEntriesForLaggards: number;
-  /** The most that is kept in memory behind the mark, in bytes of bodies. */
+  /** Limit of that cache in payload bytes. */
   readonly tailBytes: number;
-  /** Pending up to this many bytes is submitted whole to a new leader, more is offered by id. */
+  /** Pending messages up to this many bytes are submitted in full to a new leader; more are offered by id. */
   readonly offerBytes: number;
 }
 
-/** What a peer uses unless told otherwise; chosen for a LAN. */
+/** The defaults, tuned for a LAN. */
 export const defaultConfig: ProtocolConfig = {
   heartbeatMs: 250,
   quietFactor: 4,
@@ -122,15 +125,15 @@ export const defaultConfig: ProtocolConfig = {
   offerBytes: 32 * 1024,
 };
 
-/** Nobody is asked for signs of life more often than this, milliseconds. */
+/** Lower bound of the heartbeat interval, milliseconds. */
 export const HEARTBEAT_MS_MIN = 20;
 
-/** How long a new voter waits before it takes the lead from others, in a group that this id has founded (E17). */
+/** How long a new voter waits before it may displace a leader, given the id of the group's founder (E17). */
 export function leadWaitMs(config: ProtocolConfig, founderId: PeerId | null): number {
   return config.leadAfterMs ?? (founderId === config.appFounderId ? config.newcomerMs : 0);
 }
 
-/** Other peers may announce a longest time between heartbeats of this much. Their interval may be the default one. */
+/** The longest heartbeat interval that another peer may announce; that peer may run with the default interval. */
 export function slowestMs({ heartbeatMs, quietFactor }: ProtocolConfig): number {
   return Math.max(heartbeatMs, defaultConfig.heartbeatMs) * quietFactor;
 }
@@ -155,7 +158,7 @@ export function configFor(
   };
 }
 
-/** Checks every relation between the numbers; the error names the first that does not hold. */
+/** Checks the constraints between the parameters; the error names the first one violated. */
 export function validateConfig(config: ProtocolConfig): Result<ProtocolConfig, string> {
   const rules: readonly (readonly [boolean, string])[] = [
     [

@@ -1,7 +1,6 @@
 /**
- * Frames, entries and states as stable one-line text, for scripts, logs and the simulator. The text says
- * who, which epoch and which places; it never contains what a person wrote or a key, so it may be logged.
- * It decides nothing and is not parsed by anybody.
+ * Formats frames, entries and states as stable one-line text for protocol scripts, logs and the simulator. The text
+ * names peers, epochs and log positions but never message content or keys, so it is safe to log. Nothing parses it.
  */
 import { assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
@@ -10,7 +9,7 @@ import type { Electorate, LogView, ProtocolMessage, Run } from './messages.ts';
 import type { CoreEvent, Inspection, WriteOp } from './ready.ts';
 import { type Entry, type Epoch, type MessageId, type Position, compareEpochs } from './types.ts';
 
-/** How message ids are written; a script knows them by the names in its story. */
+/** Formats a message id; protocol scripts substitute their own message names. */
 export type NameOf = (id: MessageId) => string;
 
 /** The last digits of an id: enough to tell messages of one run apart. */
@@ -23,12 +22,12 @@ export function describeEpoch({ number, leader }: Epoch): string {
   return `e${number}.${leader}`;
 }
 
-/** `7@e4.3`: the place with number 7, whose entry is of epoch 4 led by 3. */
+/** `7@e4.3`: seq 7, whose entry is of epoch 4 led by peer 3. */
 export function describePosition({ seq, epoch }: Position): string {
   return `${seq}@${describeEpoch(epoch)}`;
 }
 
-/** What stands in an entry: a message by name, a list by its ids, or `leader`. */
+/** An entry's content: a message by name, a voter set by its ids, or `leader`. */
 export function describeContent(entry: Entry, nameOf: NameOf = shortId): string {
   switch (entry.kind) {
     case 'message':
@@ -76,7 +75,7 @@ export function describeEntries(
   return text;
 }
 
-/** One line for a frame: its kind, then what matters in it. */
+/** One line for a frame: its kind, then its significant fields. */
 export function describeMessage(message: ProtocolMessage, nameOf: NameOf = shortId): string {
   const details = describeDetails(message, nameOf);
   return details === '' ? message.kind : `${message.kind} ${details}`;
@@ -221,8 +220,8 @@ export function describeRole({ role }: Pick<Inspection, 'role'>): string {
 }
 
 /**
- * One line for a replica: role, promise where it is above the last entry, end of its log, what is final,
- * what waits (`2:m1` has provisional place 2), and the lists in effect (two while a change is not final).
+ * One line for a replica: role, promise (if above the last entry's epoch), end of the log, commit index, pending
+ * messages (`2:m1` has provisional position 2) and the active voter sets (two during joint consensus).
  */
 export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId): string {
   const { promised, last, commitIndex: mark, lists } = inspection;
@@ -242,7 +241,6 @@ export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId
   ].join(', ');
 }
 
-/** One line for a status as hosts see it. */
 export function describeStatus(status: ReplicaStatus): string {
   const { role, leader, established, epoch, voters, commit, pending, peers } = status;
   const lead = leader === null ? 'none' : `${leader}${established ? '' : ' (provisional)'}`;
@@ -257,7 +255,6 @@ export function describeStatus(status: ReplicaStatus): string {
   );
 }
 
-/** One line for what people and the host are told. */
 export function describeEvent(event: CoreEvent, nameOf: NameOf = shortId): string {
   switch (event.kind) {
     case 'accepted':
@@ -278,7 +275,6 @@ export function describeEvent(event: CoreEvent, nameOf: NameOf = shortId): strin
   }
 }
 
-/** One line for a durable change. */
 export function describeWriteOp(op: WriteOp, nameOf: NameOf = shortId): string {
   switch (op.kind) {
     case 'cut':

@@ -1,7 +1,7 @@
 /**
- * The invariants of one replica (README.md has the table) as checks over what it lets us see: of a state,
- * and of the change since an earlier state. They answer with the first broken one in words, never throw,
- * and change nothing. What needs more than one replica to judge (G1 … G7) is the simulator's.
+ * Checks the invariants of a single replica (listed in README.md), on one state and on the transition between two
+ * states. The checks return a description of the first violation, never throw and have no side effects. The simulator
+ * checks the guarantees that span replicas (G1 … G7).
  */
 import { describeEntry, describeEpoch, describePosition, shortId } from './describe.ts';
 import type { Inspection } from './ready.ts';
@@ -14,12 +14,12 @@ import {
   compareEpochs,
 } from './types.ts';
 
-/** What is remembered of a state so that a later one can be compared with it. */
+/** The parts of a state that a later state is compared with. */
 export interface Snapshot {
   readonly promised: Inspection['promised'];
   readonly durablePromised: Inspection['durablePromised'];
   readonly mark: Seq;
-  /** The entry at the mark; undefined at the start. */
+  /** The entry at the commit index; undefined at the start. */
   readonly final: Entry | undefined;
 }
 
@@ -29,12 +29,12 @@ export function snapshotOf(replica: Inspection): Snapshot {
   return { promised, durablePromised, mark, final: replica.entryAt(mark) };
 }
 
-/** The first invariant that does not hold in this state, in words; null when all hold. */
+/** Describes the first invariant that this state violates; null if all hold. */
 export function checkState(replica: Inspection, chainHash: ChainHash): string | null {
   return new InvariantWatch(chainHash).check(replica);
 }
 
-/** The first invariant that the step from `before` to `after` of one process broke; null when none. */
+/** Describes the first invariant violated by one process's transition from `before` to `after`; null if none is. */
 export function checkDelta(before: Snapshot, after: Inspection): string | null {
   const { promised, durablePromised, commitIndex: mark } = after;
   if (compareEpochs(promised, before.promised) < 0) {
@@ -88,7 +88,7 @@ function checkLists({ lists, role, commitIndex: mark }: Inspection): string | nu
     }
   }
   if (role.kind !== 'leading') return null;
-  // Of two adopted lists the earlier is final, though a leader that has restarted may not know it yet.
+  // Of two adopted voter sets the earlier is final, though a restarted leader may not know it yet.
   const open = lists.filter(({ seq }) => seq > mark && seq > role.leaderSeq);
   if (open.length > 1) return `I9: the lists at ${open.map(({ seq }) => seq).join(', ')} are open`;
   const own = open.find(({ seq }) => seq > role.leaderSeq);
@@ -98,16 +98,16 @@ function checkLists({ lists, role, commitIndex: mark }: Inspection): string | nu
 }
 
 /**
- * Watches one process from its start, cheaply enough to be asked after every step: each call looks only
- * at entries that are new since the call before, and at pending only when it or the log changed.
+ * Incremental invariant checker for one process, cheap enough to run after every step: it examines only new entries,
+ * and the pending messages only if they or the log changed.
  */
 export class InvariantWatch {
   readonly #chainHash: ChainHash;
   #before: Snapshot | null = null;
-  /** The log as it was seen, from the first entry that was in memory at the start. */
+  /** The entries observed so far, from the first one that was in memory at the start. */
   readonly #seen: Entry[] = [];
   readonly #seqs = new Map<MessageId, Seq>();
-  /** The log was seen from entry 1 on, so that what is not in it is nowhere. */
+  /** The log was observed from entry 1, so a message that is not in `#seqs` is not in the log. */
   #complete = true;
   #pendingCount = -1;
 
@@ -115,7 +115,7 @@ export class InvariantWatch {
     this.#chainHash = chainHash;
   }
 
-  /** The first invariant that is broken now or was broken by the last step; null when none. */
+  /** Describes the first invariant violated now or by the last step; null if none is. */
   check(replica: Inspection): string | null {
     if (this.#before !== null) {
       const broken = checkDelta(this.#before, replica);
@@ -130,7 +130,7 @@ export class InvariantWatch {
     let changed = false;
     for (let top = this.#seen.at(-1); top !== undefined; top = this.#seen.at(-1)) {
       if (top.seq < tailFrom) {
-        // Everything that was in memory has gone through it since: nothing seen can be compared.
+        // All observed entries have since been evicted from memory, so none can be compared.
         this.#forgetAll();
         break;
       }

@@ -1,8 +1,7 @@
 /**
- * The end of this peer's log, as far as the core keeps it in memory: entries, their ids, the last
- * message of each author, and the lists of voters. It is what has been *queued* for the disk; the disk
- * follows in the same order. Older entries are looked up by the host. It never decides what may be
- * appended or cut; it asserts that what it is told keeps seq and order.
+ * The in-memory tail of the replicated log, with indexes of message ids, each author's last message and the voter sets.
+ * It reflects what has been *queued* for the disk, which follows in the same order. The host looks up older entries.
+ * Callers decide what to append or truncate; this class only asserts that seqs and epochs stay in order.
  */
 import { assert, must } from '../assert.ts';
 import { decodeVoters } from './wire/codec.ts';
@@ -19,15 +18,14 @@ import {
   compareEpochs,
 } from './types.ts';
 
-/** Lists kept: the two that can be in effect and one for a cut that takes the newest back. */
+/** Voter sets retained: the two that can be active, and one more in case the newest is truncated. */
 const LISTS_MAX = 3;
 
-/** The in-memory tail of the log. */
 export class Log {
   #entries: Entry[];
-  /** For each entry of a message: the author's message before it; undefined if not known here. */
+  /** For each message entry, its author's previous message in the log; undefined if unknown. */
   #earlier: (MessageId | null | undefined)[] = [];
-  /** The place and hash before the first entry in memory. */
+  /** Position and chain hash just before the first entry in memory. */
   #before: { readonly position: Position; readonly hash: Uint8Array };
   #bytes = 0;
   readonly #seqs = new Map<MessageId, Seq>();
@@ -62,12 +60,12 @@ export class Log {
     return this.#before.position.seq + 1;
   }
 
-  /** Bytes of bodies in memory. */
+  /** Total payload bytes in memory. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Lists of voters in the order of the log, the newest last; empty only before the first one that counts. */
+  /** Voter sets in log order, the newest last; empty only before the first one that applies. */
   get lists(): readonly VoterList[] {
     return this.#lists;
   }
@@ -100,7 +98,7 @@ export class Log {
     return this.at(seq)?.hash;
   }
 
-  /** The place of `seq` where its epoch is known. */
+  /** The position at `seq`; undefined if its epoch is unknown. */
   positionAt(seq: Seq): Position | undefined {
     const epoch = this.epochAt(seq);
     return epoch === undefined ? undefined : { epoch, seq };
@@ -145,7 +143,7 @@ export class Log {
     if (entry.kind === 'voters') this.#pushList(entry);
   }
 
-  /** Removes every entry after `seq` and returns them, ascending. */
+  /** Truncates the log after `seq` and returns the removed entries in order. */
   cut(seq: Seq): readonly Entry[] {
     assert(seq >= this.#before.position.seq, 'a cut stays in memory: final entries are never cut');
     const keep = seq - this.#before.position.seq;
@@ -156,7 +154,7 @@ export class Log {
     return removed;
   }
 
-  /** Drops final entries from memory beyond the given numbers; `mark` itself stays known. */
+  /** Evicts final entries beyond the limits in `keep`. The position and hash at the commit index stay known. */
   trim(mark: Seq, keep: { readonly entries: number; readonly bytes: number }): void {
     let count = 0;
     let bytes = this.#bytes;
@@ -165,7 +163,7 @@ export class Log {
       bytes -= (this.#entries[count] as Entry).body.length;
       count++;
     }
-    // Trimming in big steps keeps the cost per entry constant.
+    // Evicting in large steps keeps the amortised cost per entry constant.
     if (count < Math.max(16, this.#entries.length / 8)) return;
     const removed = this.#entries.splice(0, count);
     this.#earlier.splice(0, count);

@@ -1,16 +1,16 @@
 /**
- * The wire union: every message that one replica sends to another once their link is authenticated. The specification
- * (README.md) has a table of them: from whom to whom, and why. Encoding and strict decoding are codec.ts; the
- * handshake before the first of these belongs to the links.
+ * The wire messages that replicas exchange over an authenticated connection. The specification (README.md) lists
+ * sender, recipient and purpose of each. codec.ts encodes and strictly decodes them; the preceding handshake belongs to
+ * the network layer.
  */
 import type { Entry, Epoch, Member, Message, MessageId, PeerId, Position, Seq } from './types.ts';
 
-/** A list of voters as it travels in votes: ids and keys. */
+/** A voter set as sent in election messages: only ids and keys. */
 export type Electorate = readonly Pick<Member, 'id' | 'key'>[];
 
 /**
- * What a peer's log looks like to a candidate: its end, what is final in it, and the lists in effect
- * (one, or two while a change is not final; the newest last).
+ * Summary of a peer's log for a candidate: last position, commit index and active voter sets (one, or two during joint
+ * consensus; the newest last).
  */
 export interface LogView {
   readonly last: Position;
@@ -18,24 +18,23 @@ export interface LogView {
   readonly lists: readonly Electorate[];
 }
 
-/** One period of provisional leading: a process (by nonce) counts its runs. */
+/** One period of provisional leadership, identified by the leader's process (`nonce`) and a counter. */
 export interface Run {
   readonly leader: PeerId;
   readonly nonce: number;
   readonly counter: number;
 }
 
-/** True for one and the same period of provisional leading. */
 export function sameRun(a: Run, b: Run): boolean {
   return a.leader === b.leader && a.nonce === b.nonce && a.counter === b.counter;
 }
 
-/** Sign of life, both ways on every link. */
+/** Liveness signal and status, sent in both directions on every connection. */
 export interface Heartbeat {
   readonly kind: 'heartbeat';
   /** The leader that the sender follows, or the sender itself if it leads; null while it has no leader. */
   readonly leader: PeerId | null;
-  /** The sender leads as established leader, or hears one itself; never said at second hand. */
+  /** The sender is the established leader or follows it directly; false for an indirect follower. */
   readonly established: boolean;
   /** Epoch of the established leader last led or followed. */
   readonly epoch: Epoch;
@@ -43,15 +42,15 @@ export interface Heartbeat {
   readonly run: Run | null;
   readonly last: Position;
   readonly mark: Seq;
-  /** Chain hash at `mark`. */
+  /** Chain hash at the commit index. */
   readonly markHash: Uint8Array;
   /** The peers that the sender hears now, ascending. */
   readonly hears: readonly PeerId[];
-  /** The sender knows the receiver from a list of voters, so the receiver's word counts there (V8). */
+  /** The sender knows the recipient as a voter, and so trusts it (V8). */
   readonly knowsYou: boolean;
-  /** The sender won promises and is fetching what it lacks: seq reached so far; null otherwise. */
+  /** The seq reached so far while the sender, having won an election, fetches missing entries; otherwise null. */
   readonly synchronising: Seq | null;
-  /** The sender is about to leave: it neither stands nor answers. */
+  /** The sender is leaving, and neither campaigns nor answers. */
   readonly leaving: boolean;
   /** Sender's monotonic clock, milliseconds, for the round trip. */
   readonly stamp: number;
@@ -61,31 +60,31 @@ export interface Heartbeat {
   readonly echo: { readonly stamp: number; readonly heldMs: number } | null;
 }
 
-/** Look before promise: asks everyone, stores nothing anywhere. */
+/** Pre-vote request (Raft §9.6). Neither side persists anything. */
 export interface Election {
   readonly kind: 'election';
-  /** Distinguishes tries of one process, so that a late reply to an older one is not counted. */
+  /** Numbers the attempts of one process, so that late replies to an earlier one are ignored. */
   readonly round: number;
   readonly last: Position;
-  /** The newest list in the sender's log. */
+  /** The newest voter set in the sender's log. */
   readonly list: Electorate;
 }
 
-/** A higher peer that can win stands itself. */
+/** Bully's answer: the sender is higher, can win, and campaigns itself. */
 export interface Answer {
   readonly kind: 'answer';
   readonly round: number;
 }
 
-/** This peer would promise; what its log looks like. */
+/** Pre-vote granted, with a summary of the sender's log. */
 export interface Support extends LogView {
   readonly kind: 'support';
   readonly round: number;
 }
 
 /**
- * There is a leader that the candidate should follow instead, if need be at second hand, or a winner that
- * makes progress.
+ * Pre-vote refused in favour of a leader, which the candidate should follow (indirectly if necessary), or of a winner
+ * that is making progress.
  */
 export interface Refuse {
   readonly kind: 'refuse';
@@ -99,7 +98,7 @@ export interface Prepare {
   readonly epoch: Epoch;
 }
 
-/** The promise, durable before it leaves; describes the log with every write queued before it. */
+/** The promise, durable before it is sent. Its log summary includes every write queued before it. */
 export interface PromiseGranted extends LogView {
   readonly kind: 'promise';
   readonly epoch: Epoch;
@@ -111,7 +110,7 @@ export interface Reject {
   readonly epoch: Epoch;
   /** The sender's promise. */
   readonly promised: Epoch;
-  /** The established leader or winner for whose sake a PREPARE was refused; null: the promise was the reason. */
+  /** The established leader or winner in whose favour a PREPARE was rejected; null if the promise was the reason. */
   readonly leader: PeerId | null;
 }
 
@@ -123,29 +122,29 @@ export interface Coordinator {
     | { readonly kind: 'provisional'; readonly run: Run };
 }
 
-/** Messages for the leader, in order, relayed by a follower that hears it; also the answer to a WANT. */
+/** Messages for the leader, in order, possibly forwarded by a direct follower; also the reply to a WANT. */
 export interface Submit {
   readonly kind: 'submit';
   readonly messages: readonly Message[];
 }
 
-/** Ids of messages that the sender holds in pending, in order; the receiver asks for what it lacks. */
+/** Ids of the sender's pending messages, in order; the recipient requests those that it lacks. */
 export interface Offer {
   readonly kind: 'offer';
   readonly ids: readonly MessageId[];
 }
 
-/** Asks for the bodies of messages. */
+/** Requests messages by id. */
 export interface Want {
   readonly kind: 'want';
   readonly ids: readonly MessageId[];
 }
 
-/** The sequencer's order; without entries it carries the mark alone. */
+/** Replicates entries, like Raft's AppendEntries. Without entries it only carries the commit index. */
 export interface Accept {
   readonly kind: 'accept';
   readonly epoch: Epoch;
-  /** The place before the first entry; the receiver's log must match there. */
+  /** The position before the first entry; the recipient's log must match there. */
   readonly prev: Position;
   readonly entries: readonly Entry[];
   readonly mark: Seq;
@@ -158,7 +157,9 @@ export interface Ack {
   readonly seq: Seq;
 }
 
-/** An ACCEPT did not match: where this log ends and what is final in it (so surely equal). */
+/**
+ * Reply to an ACCEPT that did not match: the sender's last position and its commit index, up to which the logs agree.
+ */
 export interface Behind {
   readonly kind: 'behind';
   readonly epoch: Epoch;
@@ -166,7 +167,7 @@ export interface Behind {
   readonly mark: Seq;
 }
 
-/** A provisional leader's order: places n, n+1, … of its run. */
+/** A provisional leader's order: the messages at positions `from`, `from` + 1, … of its run. */
 export interface Tentative {
   readonly kind: 'tentative';
   readonly run: Run;
@@ -179,7 +180,7 @@ export interface Fetch {
   readonly kind: 'fetch';
   readonly request: number;
   readonly after: Position;
-  /** Of a synchronising winner: the epoch it was promised, which opens the whole log; null: final ones. */
+  /** A synchronising winner sends its promised epoch and may read the whole log; null requests only final entries. */
   readonly epoch: Epoch | null;
 }
 
@@ -187,15 +188,15 @@ export interface Fetch {
 export interface Entries {
   readonly kind: 'entries';
   readonly request: number;
-  /** `after` of the request where it matches; otherwise `matched` is false and there are no entries. */
+  /** Whether the log matched at the request's `after`. If not, there are no entries. */
   readonly matched: boolean;
   readonly prev: Position;
   readonly entries: readonly Entry[];
-  /** The sender's commit mark. */
+  /** The sender's commit index. */
   readonly mark: Seq;
 }
 
-/** A peer that is not listed asks for membership; a listed one may tell a new name or address. */
+/** A non-voter asks to become a voter, or a voter reports a new name or address. */
 export interface Join {
   readonly kind: 'join';
   readonly member: Member;
@@ -207,18 +208,17 @@ export interface JoinRefused {
   readonly code: 'ID_TAKEN';
 }
 
-/** Asks the leader to take the sender off the list. */
+/** Asks the leader to remove the sender from the voter set. */
 export interface Leave {
   readonly kind: 'leave';
 }
 
-/** What others are called, and where they were last seen; sent when a link comes up. An address may be empty. */
+/** Names and last known addresses of other peers, sent on a new connection. An address may be empty. */
 export interface Addresses {
   readonly kind: 'addresses';
   readonly members: readonly Member[];
 }
 
-/** Every message of the protocol. */
 export type ProtocolMessage =
   | Heartbeat
   | Election
@@ -245,7 +245,7 @@ export type ProtocolMessage =
 
 const NONE: readonly Message[] = [];
 
-/** What a frame brings of the history, final or not. */
+/** The chat messages or entries that a frame carries, final or not. */
 export function messagesIn(frame: ProtocolMessage): readonly Message[] {
   switch (frame.kind) {
     case 'submit':

@@ -1,9 +1,9 @@
 /**
- * What this peer hands to its host: writes, reads, frames, final entries and events. They are collected while
- * inputs are dealt with, and the host takes all of them at once (`takeReady` in replica.ts).
+ * The replica's output buffer: writes, reads, frames, final entries and events accumulate while inputs are handled, and
+ * the host takes them in one batch (`takeReady` in replica.ts).
  *
- * This file also keeps a promise about order. A frame that speaks for a promise, for stored entries or for an
- * own message leaves only when the disk has stored them (I12).
+ * This file also enforces persist-before-send: a frame that depends on a promise, on stored entries or on an own
+ * message is held until that write is durable (I12).
  */
 import { framedBytes } from './wire/entry-codec.ts';
 import type { ProtocolMessage, Run, Submit, Tentative } from './messages.ts';
@@ -11,15 +11,15 @@ import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
 import type { State } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
 
-/** What is collected for the host until it takes it. */
+/** Output accumulated since the host's last `takeReady`. */
 export interface OutputBuffer {
   ops: WriteOp[];
   urgent: boolean;
   sends: { to: PeerId; message: ProtocolMessage }[];
-  /** The frame of messages for the leader that was begun last, and its size. */
+  /** The latest SUBMIT frame, which further messages may be batched into, and its size. */
   submit: Submit | null;
   submitBytes: number;
-  /** The provisional order that was broadcast last, and the bytes of all that was broadcast. */
+  /** The latest TENTATIVE broadcast, and the payload bytes of all such broadcasts in this buffer. */
   tentative: Tentative | null;
   tentativeBytes: number;
   reads: Read[];
@@ -30,7 +30,7 @@ export interface OutputBuffer {
   addressesChanged: boolean;
 }
 
-/** What is done once a write is on disk. */
+/** An action deferred until a write is durable. */
 export type AfterWrite =
   | { readonly kind: 'send'; readonly to: PeerId; readonly message: ProtocolMessage }
   | { readonly kind: 'own-stored'; readonly epoch: Epoch; readonly seq: Seq }
@@ -39,7 +39,7 @@ export type AfterWrite =
   | { readonly kind: 'own-promise'; readonly epoch: Epoch }
   | { readonly kind: 'accepted'; readonly message: Message };
 
-/** The writes that the host has taken, and what waits for them. */
+/** Progress of the writes handed to the host, and the actions deferred until they are durable. */
 export interface Writes {
   /** Number of the last write. */
   last: number;
@@ -50,7 +50,6 @@ export interface Writes {
   after: { readonly write: number; readonly action: AfterWrite }[];
 }
 
-/** An outbox with nothing in it. */
 export function emptyOutput(): OutputBuffer {
   return {
     ops: [],
@@ -69,14 +68,14 @@ export function emptyOutput(): OutputBuffer {
   };
 }
 
-/** The host takes what was collected since the last time. */
+/** Returns the accumulated output and starts a new buffer. */
 export function takeOutput(s: State): OutputBuffer {
   const out = s.out as OutputBuffer;
   (s as { out: State['out'] }).out = emptyOutput();
   return out;
 }
 
-/** Gives the next number to the write that the host takes now; null if there is nothing to write. */
+/** Turns the buffered operations into the next numbered write; null if there are none. */
 export function numberWrite(s: State, { ops, urgent }: OutputBuffer): Write | null {
   if (ops.length === 0) return null;
   const writes = s.writes as Writes;
@@ -91,7 +90,7 @@ export function noteStored(s: State, upTo: number): void {
   writes.stored = Math.max(writes.stored, upTo);
 }
 
-/** Does what waited for writes that are on disk now, in order. */
+/** Runs, in order, the deferred actions whose writes are now durable. */
 export function doWhatWaited(s: State, perform: (s: State, action: AfterWrite) => void): void {
   const writes = s.writes as Writes;
   let done = 0;
@@ -104,20 +103,20 @@ export function doWhatWaited(s: State, perform: (s: State, action: AfterWrite) =
   if (done > 0) writes.after.splice(0, done);
 }
 
-/** Queues a change for the disk. It is urgent unless nothing will ever wait for it. */
+/** Queues a write operation. Pass `urgent` = false only if no action will ever depend on it. */
 export function write(s: State, op: WriteOp, urgent = true): void {
   const out = s.out as OutputBuffer;
   out.ops.push(op);
   if (urgent) out.urgent = true;
 }
 
-/** Does `action` once everything urgent that was queued so far is on disk. */
+/** Defers `action` until all urgent writes queued so far are durable. */
 export function afterWrites(s: State, action: AfterWrite): void {
   const writes = s.writes as Writes;
   writes.after.push({ write: s.out.urgent ? writes.last + 1 : writes.lastUrgent, action });
 }
 
-/** Sends at once, if a link is up. If the link breaks and swallows the frame, the protocol makes up for it. */
+/** Sends at once if the peer has a connection. Delivery is best effort: the protocol recovers from lost frames. */
 export function send(s: State, to: PeerId, message: ProtocolMessage): void {
   if (s.peers.get(to)?.linked === true) (s.out as OutputBuffer).sends.push({ to, message });
 }
@@ -127,7 +126,7 @@ export function sendAfterWrites(s: State, to: PeerId, message: ProtocolMessage):
   afterWrites(s, { kind: 'send', to, message });
 }
 
-/** Entries after this seq are cut: an ACK that waits for the disk must not speak for them (S1). */
+/** Cancels deferred ACKs that cover entries after this seq, which are being truncated (S1). */
 export function takeBackAcks(s: State, after: Seq): void {
   const writes = s.writes as Writes;
   writes.after = writes.after.filter(
@@ -136,13 +135,13 @@ export function takeBackAcks(s: State, after: Seq): void {
   );
 }
 
-/** Sends to every peer with a link. */
+/** Sends to every peer that has a connection. */
 export function broadcast(s: State, message: ProtocolMessage): void {
   const { sends } = s.out as OutputBuffer;
   for (const peer of s.peers.values()) if (peer.linked) sends.push({ to: peer.id, message });
 }
 
-/** Sends a message towards the leader, in one frame with others of the same batch. */
+/** Sends a message towards the leader, batching consecutive messages into one SUBMIT frame. */
 export function sendSubmit(s: State, to: PeerId, message: Message): void {
   const out = s.out as OutputBuffer;
   const last = out.sends.at(-1);
@@ -161,8 +160,8 @@ export function sendSubmit(s: State, to: PeerId, message: Message): void {
 }
 
 /**
- * Tells everyone the place of a message in this peer's provisional run. False if that would be too much at
- * once for a link: then nothing is sent.
+ * Broadcasts a message's position in this peer's provisional run. Returns false and sends nothing if the burst would
+ * exceed the send window.
  */
 export function broadcastPlace(s: State, run: Run, n: number, message: Message): boolean {
   const out = s.out as OutputBuffer;
@@ -172,7 +171,7 @@ export function broadcastPlace(s: State, run: Run, n: number, message: Message):
   const goesOn = tentative?.run === run && tentative.from + tentative.messages.length === n;
   const small = goesOn && tentative.messages.length < 64 && message.body.length <= 1_024;
   if (small) {
-    // The last broadcast queued one and the same object for every peer, so one addition reaches all of them.
+    // The last broadcast queued the same object for every peer, so one push reaches all of them.
     (tentative.messages as Message[]).push(message);
     return true;
   }
@@ -181,39 +180,38 @@ export function broadcastPlace(s: State, run: Run, n: number, message: Message):
   return true;
 }
 
-/** Asks the disk for something. The answer comes as an input with the same number. */
+/** Queues a disk read. The result arrives as an input with the same request number. */
 export function read(s: State, question: Read): void {
   (s.out as OutputBuffer).reads.push(question);
 }
 
-/** A fresh number for a question to a peer or to the disk. */
+/** A new request number, for a peer or the disk. */
 export function nextRequest(s: State): number {
   (s as { requests: number }).requests += 1;
   return s.requests;
 }
 
-/** Closes the link to a peer. */
+/** Asks the host to close the connection to a peer. */
 export function disconnect(s: State, peer: PeerId, reason: Disconnect['reason']): void {
   (s.out as OutputBuffer).disconnects.push({ peer, reason });
 }
 
-/** Hands over entries that are final now, in order. */
+/** Delivers newly final entries to the host, in order. */
 export function deliver(s: State, entries: readonly Entry[]): void {
   const { delivered } = s.out as OutputBuffer;
   for (const entry of entries) delivered.push(entry);
 }
 
-/** Tells people something. */
 export function emit(s: State, event: CoreEvent): void {
   (s.out as OutputBuffer).events.push(event);
 }
 
-/** Something that the status shows has changed. */
+/** Includes the status in the next `Ready`. */
 export function noteStatusChange(s: State): void {
   (s.out as OutputBuffer).statusChanged = true;
 }
 
-/** Somebody is worth dialling who was not before, or at another address. */
+/** Includes the addresses to dial in the next `Ready`. */
 export function noteAddressChange(s: State): void {
   (s.out as OutputBuffer).addressesChanged = true;
 }

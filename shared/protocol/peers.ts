@@ -1,6 +1,6 @@
 /**
- * What this peer knows of each other peer it has a link with, or had one: the link, the failure
- * detector, the last heartbeat. It judges who is connected; it never acts on it.
+ * Volatile state for each current or previous connection: the peer's identity, failure detector and last heartbeat. It
+ * derives whether a peer is connected; other files act on that.
  */
 import type { Allowance } from '../token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
@@ -10,33 +10,33 @@ import type { ConnectedPeer } from './ready.ts';
 import type { State } from './state.ts';
 import type { Epoch, PeerId, PeerKey, Seq } from './types.ts';
 
-/** One other peer, since this process first met it. */
+/** State of one remote peer, kept since this process first met it. */
 export class PeerState {
   readonly id: PeerId;
   key: PeerKey;
   name: string;
   address: string;
   nonce: number;
-  /** A link is up: frames can be sent. */
+  /** A connection is open, so frames can be sent. */
   linked = true;
   suspected = false;
-  /** When this process first met that one. */
+  /** When this process first met the peer's current process. */
   metAt: number;
-  /** Its heartbeats say that it hears us; believed of a new link until one says otherwise. */
+  /** The peer's heartbeats report that it hears this one; assumed on a new connection until one says otherwise. */
   hearsUs = true;
-  /** Its history differs from ours: it is not counted. */
+  /** The peer's history differs from this one's, so it does not count towards quorums. */
   diverged = false;
   heartbeat: Heartbeat | null = null;
   heartbeatAt = 0;
   nextHeartbeatAt = 0;
-  /** The run of ours whose messages it was offered, since its link is up. */
+  /** This peer's provisional run whose messages were offered on the current connection. */
   offered: Run | null = null;
   rttMs: number | null = null;
-  /** As leader: what it had acknowledged at the last heartbeat. */
+  /** Leader only: the peer's match index at the previous heartbeat. */
   matchedBefore = 0;
-  /** Greatest commit mark heard from it. */
+  /** Highest commit index that the peer has reported. */
   mark: Seq = 0;
-  /** What it may submit without a vote when others have used up what there is for all; null until then. */
+  /** A non-voter's own token bucket, used when the shared one is empty; null until first needed. */
   allowance: Allowance | null = null;
   detector: FailureDetector;
   readonly #config: ProtocolConfig;
@@ -52,7 +52,7 @@ export class PeerState {
     this.detector = new FailureDetector(config, now);
   }
 
-  /** A new link to the same id: perhaps another process, in any case nothing is known of its state. */
+  /** Resets the state for a new connection under the same id, possibly from another process. */
   relink(peer: ConnectedPeer, now: number): void {
     this.key = peer.key;
     this.name = peer.name;
@@ -74,32 +74,34 @@ export class PeerState {
   }
 
   /**
-   * Heard, and hearing us. A link that broke without a refusal still counts until the detector says
-   * otherwise, because a reconnect takes milliseconds.
+   * Traffic flows in both directions. A dropped connection still counts until a redial is refused or the failure
+   * detector suspects the peer, because reconnecting takes milliseconds.
    */
   get connected(): boolean {
     return !this.suspected && this.hearsUs && !this.diverged;
   }
 
-  /** Connected, and a frame sent now has a link to travel on. */
+  /** Connected, and a connection is open right now. */
   get reachable(): boolean {
     return this.linked && this.connected;
   }
 
-  /** The established leader that it says it hears and follows, to be followed through it; null without one. */
+  /**
+   * The established leader that the peer follows directly, and that can be followed through it; null if there is none.
+   */
   get relayed(): { readonly id: PeerId; readonly epoch: Epoch; readonly via: PeerId } | null {
     if (this.heartbeat?.established !== true) return null;
     const { leader, epoch } = this.heartbeat;
     return leader === null || leader === this.id ? null : { id: leader, epoch, via: this.id };
   }
 
-  /** It has said that it is about to leave. */
+  /** The peer has announced a graceful leave. */
   get leaving(): boolean {
     return this.heartbeat?.leaving === true;
   }
 }
 
-/** Something about this peer has changed that others should hear now, not with the next regular heartbeat. */
+/** Makes all heartbeats due now, to announce a state change without waiting for the interval. */
 export function hurryHeartbeats({ peers, now }: State): void {
   for (const peer of peers.values()) peer.nextHeartbeatAt = now;
 }

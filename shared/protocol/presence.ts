@@ -1,7 +1,7 @@
 /**
- * What is true for a moment only: that somebody is writing, and how far they have read. A peer sends it straight to the
- * peers that it is linked with, for the screens of people. It is no part of the protocol: the core never hears of it,
- * nobody stores it or passes it on, and nothing is decided by it.
+ * Ephemeral presence frames: typing indicators, read receipts, reachability probes, clock readings and shared traces.
+ * They go directly to connected peers and are outside the consensus protocol: the core never sees them, and they are
+ * neither persisted nor forwarded.
  */
 import { assertNever } from '../assert.ts';
 import type { Seq } from '../model.ts';
@@ -9,27 +9,26 @@ import { ByteReader } from './wire/byte-reader.ts';
 import { ByteWriter } from './wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
 
-/** What one peer's user does now. */
 export type Presence =
   | Look
-  /** Said again every few seconds while it goes on. */
+  /** Typing indicator, repeated every few seconds while the user types. */
   | { readonly kind: 'writing'; readonly isWriting: boolean }
-  /** Everything up to this number has been on screen; 0 if they do not say. */
+  /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
   | { readonly kind: 'has-read'; readonly seq: Seq }
-  /** Asks the other peer to call this one where it listens, and to say whether it got through. */
+  /** Dial-back request: asks the recipient to dial the sender's listening address and report the result. */
   | { readonly kind: 'call-me' }
   | { readonly kind: 'called'; readonly isReached: boolean }
-  /** What the computer's clock shows, milliseconds since 1970: said when a link comes up. */
+  /** The sender's wall clock, milliseconds since 1970; sent on each new connection. */
   | { readonly kind: 'clock'; readonly at: number };
 
-/** Members can see each other's part in the protocol, if those who are seen allow it. */
+/** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
 export type Look =
-  /** Somebody would like to see it. Said again every few seconds while it goes on. */
+  /** Subscribes to the recipient's trace; repeated every few seconds while the subscription lasts. */
   | { readonly kind: 'looks'; readonly isLooking: boolean }
-  /** What has happened at a peer, as JSON of the facts of shared/trace, and what its clock shows. */
+  /** The sender's trace events (shared/trace) as JSON, and its clock. */
   | { readonly kind: 'shows'; readonly at: number; readonly facts: string };
 
-/** First of the kind bytes of presence. The links' own begin at 0xf0. */
+/** First kind byte of presence frames. Connection-level frames start at 0xf0. */
 export const PRESENCE_KINDS_FROM = 0xe0;
 
 const WRITING = 0xe0;
@@ -80,7 +79,7 @@ export function encodePresence(presence: Presence, headroom = 0): Uint8Array {
   return shared.take();
 }
 
-/** Null for what this version does not know, or what is damaged: it is not worth a link. */
+/** Returns null for an unknown or malformed frame, which is no reason to close the connection. */
 export function decodePresence(bytes: Uint8Array): Presence | null {
   const reader = new ByteReader(bytes);
   const presence = readPresence(reader);

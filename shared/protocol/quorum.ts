@@ -1,7 +1,7 @@
 /**
- * Quorum arithmetic, nothing else: when a set of members is a quorum of a list, and up to which seq a
- * quorum has stored. Majority, with the linear tie-break of dynamic linear voting (Jajodia and Mutchler
- * 1990): exactly half counts when it contains the highest member. Any two quorums of one list intersect.
+ * Quorum arithmetic: whether some members are a quorum of a voter set, and up to which seq a quorum has stored the log.
+ * A quorum is a majority, with the tie-break of dynamic linear voting (Jajodia and Mutchler 1990): exactly half
+ * suffices if it includes the highest id. Any two quorums of one voter set intersect.
  */
 import { assert } from '../assert.ts';
 import type { PeerId, Seq } from './types.ts';
@@ -43,6 +43,6 @@ export function quorumSeq<M extends { readonly id: PeerId }>(
   const half = members.length / 2;
   const majority = descending[Math.floor(half)] as Seq;
   if (!Number.isInteger(half)) return majority;
-  // With an even list, half of it including the highest member is enough.
+  // With an even number of voters, half of them suffice if they include the highest.
   return Math.max(majority, Math.min(descending[half - 1] as Seq, highestStored));
 }

@@ -1,11 +1,11 @@
 /**
- * The contract between the pure core and its host: the shell, the simulator or a script.
+ * The contract between the pure core and its host (the peer runtime, the simulator or a protocol script).
  *
- * The host calls `replica.step(now, input)` any number of times, then `replica.takeReady()` once, and
- * carries out what it got in this order: hand `write` to the one FIFO queue of writes, send `sends`,
- * start `reads`, tell people `events` and `delivered`. It reports each finished write with
- * `persisted`. The core itself holds back what must not leave before a write is on disk, so `sends`
- * may always go out at once; frames to one peer keep their order. `wakeAt` says when to `tick` next.
+ * The host calls `replica.step(now, input)` any number of times, then `replica.takeReady()` once, and processes the
+ * result in this order: enqueue `write` in the single FIFO write queue, send `sends`, start `reads`, emit `events` and
+ * `delivered`. It reports each finished write with `persisted`. The core itself holds back frames that depend on a
+ * write, so `sends` may always go out at once; frames to one peer keep their order. `wakeAt` is the time of the next
+ * `tick`.
  */
 import type { ReplicaStatus } from '../model.ts';
 import type { ProtocolConfig } from './config.ts';
@@ -25,7 +25,7 @@ import type {
   Seq,
 } from './types.ts';
 
-/** What the handshake proved about the peer at the other end of a link. */
+/** What the handshake established about the remote peer. */
 export interface ConnectedPeer {
   readonly id: PeerId;
   readonly key: PeerKey;
@@ -33,7 +33,7 @@ export interface ConnectedPeer {
   readonly address: string;
   /** The promise that its HELLO carried. */
   readonly promised: Epoch;
-  /** Identifies its process; a 32-bit number. */
+  /** A 32-bit number that identifies the peer's process. */
   readonly nonce: number;
 }
 
@@ -41,16 +41,16 @@ export interface ConnectedPeer {
 export type Input =
   /** Time passed; `wall` is the wall clock in milliseconds since 1970, for `sentAt` of own entries only. */
   | { readonly kind: 'tick'; readonly wall: number }
-  /** An authenticated link is up; a second one to the same peer replaces the first. */
+  /** An authenticated connection is open; a second one to the same peer replaces the first. */
   | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
-  /** The link is gone; `refused`: a redial was refused too, so nothing listens there any more. */
+  /** The connection closed. `refused`: a redial was refused too, so the peer is no longer listening. */
   | { readonly kind: 'link-down'; readonly peer: PeerId; readonly refused: boolean }
-  /** Bytes arrived, though perhaps no whole frame: a sign of life. */
+  /** Bytes arrived, perhaps less than a frame; feeds the failure detector. */
   | { readonly kind: 'bytes'; readonly from: PeerId }
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
   /** Every write up to this number is durable. */
   | { readonly kind: 'persisted'; readonly upTo: number }
-  /** A person's message; the core answers with `accepted` once it is durable. */
+  /** A message from the local user; the core emits `accepted` once it is durable. */
   | {
       readonly kind: 'submit';
       readonly id: MessageId;
@@ -69,21 +69,21 @@ export type Input =
       readonly request: number;
       readonly entries: readonly Entry[];
     }
-  /** `by` refuses this peer's links because their histories differ. */
+  /** `by` refuses this peer's connections because their histories have diverged. */
   | { readonly kind: 'refused-as-diverged'; readonly by: PeerId }
-  /** All members that have left the group for good, or were removed. Nobody waits for their votes. */
+  /** All members that have left permanently or were removed. Their votes are no longer awaited. */
   | { readonly kind: 'former'; readonly keys: ReadonlySet<PeerKey> }
-  /** This peer wants to leave the group; answered by a `left` event. */
+  /** Starts a graceful leave, which ends with a `left` event. */
   | { readonly kind: 'leave' }
   /** A new display name for this peer. */
   | { readonly kind: 'rename'; readonly name: string }
-  /** This peer's computer is in another network: others find it at another address. */
+  /** This peer's address has changed, for example on another network. */
   | { readonly kind: 'moved'; readonly address: string };
 
-/** What is remembered of a peer ever met: its binding, where it was, the highest promise it reported. */
+/** The persistent record of a peer: identity, last address and highest reported promise. */
 export interface KnownPeer {
   readonly member: Member;
-  /** It has been in a final list of voters, so its id is bound to its key for good. */
+  /** The peer has been in a final voter set, so its id is permanently bound to its key. */
   readonly bound: boolean;
   readonly promised: Epoch;
   /** Nonce of the process that reported `promised`. */
@@ -92,11 +92,11 @@ export interface KnownPeer {
 
 /** One change of durable state. */
 export type WriteOp =
-  /** Removes every entry after this seq; never at or below the commit mark. */
+  /** Truncates the log after this seq; never removes a final entry. */
   | { readonly kind: 'cut'; readonly after: Seq }
-  /** Appends entries at the end of the log. Those of their messages that are pending leave it. */
+  /** Appends entries to the log and removes their messages from the pending queue. */
   | { readonly kind: 'append'; readonly entries: readonly Entry[] }
-  /** Adds messages to pending, in this order, before or behind all others; known ids stay as they are. */
+  /** Adds messages, in order, to the front or back of the pending queue; ids already there are left alone. */
   | {
       readonly kind: 'add-pending';
       readonly messages: readonly Message[];
@@ -104,7 +104,7 @@ export type WriteOp =
     }
   | { readonly kind: 'promise'; readonly epoch: Epoch }
   | { readonly kind: 'mark'; readonly seq: Seq }
-  /** The id of the last message that this peer's own author made. */
+  /** The id of the local user's latest message. */
   | { readonly kind: 'last-own'; readonly id: MessageId }
   | { readonly kind: 'know'; readonly peer: KnownPeer };
 
@@ -113,13 +113,13 @@ export interface Write {
   /** 1, 2, 3, … in the order of the queue. */
   readonly number: number;
   readonly ops: readonly WriteOp[];
-  /** Something waits for it. One that is not urgent may wait for the next that is. */
+  /** An action depends on this write. A write that is not urgent may be delayed until the next urgent one. */
   readonly urgent: boolean;
 }
 
 /**
- * A look into the stored log for what the core no longer keeps in memory. It sees every write that was
- * handed over before it: reads and writes share the one queue.
+ * A read of log entries that the core no longer has in memory. Reads and writes share one queue, so a read sees every
+ * write handed over before it.
  */
 export type Read =
   | { readonly kind: 'find-ids'; readonly request: number; readonly ids: readonly MessageId[] }
@@ -130,21 +130,21 @@ export type Read =
       readonly from: Seq;
       /** Last seq wanted. */
       readonly to: Seq;
-      /** Stop before the entries take more than this many bytes in a frame, but give at least one. */
+      /** Limit on the entries' size in a frame, bytes; at least one entry is returned. */
       readonly bytesMax: number;
-      /** Only this message, if it stands in that range. */
+      /** Return only this message, if it is in the range. */
       readonly only?: { readonly message: MessageId };
     };
 
-/** What people and the host should know. */
+/** Events that the core emits to its host. */
 export type CoreEvent =
   /** An own message is durable. */
   | { readonly kind: 'accepted'; readonly message: Message }
   | { readonly kind: 'provisional'; readonly message: Message; readonly n: number }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
-  /** This peer is in a final list of voters for the first time in its life. */
+  /** This peer is in a final voter set for the first time ever. */
   | { readonly kind: 'listed' }
-  /** The leader said that this peer's id belongs to someone else; fatal while joining. */
+  /** The leader reported that this peer's id is bound to another key; fatal while joining. */
   | { readonly kind: 'join-refused'; readonly code: 'ID_TAKEN' }
   /** `peer`'s history differs from ours at final number `seq`. */
   | {
@@ -156,13 +156,13 @@ export type CoreEvent =
   /** The leave is complete as far as the group is concerned. */
   | { readonly kind: 'left' };
 
-/** A link that the host must close, and the reason the other side is told. */
+/** A connection that the host must close, and the reason to send to the peer. */
 export interface Disconnect {
   readonly peer: PeerId;
   readonly reason: 'ROLLED_BACK' | 'ID_TAKEN' | 'DIVERGED' | 'CROWDED';
 }
 
-/** What the host has to carry out; see the order above. */
+/** The output that the host must process, in the order given at the top of this file. */
 export interface Ready {
   readonly write: Write | null;
   readonly sends: readonly { readonly to: PeerId; readonly message: ProtocolMessage }[];
@@ -171,9 +171,9 @@ export interface Ready {
   /** Newly final entries, ascending, without gaps. */
   readonly delivered: readonly Entry[];
   readonly events: readonly CoreEvent[];
-  /** The new status where something people see has changed at once (role, leader, members …). */
+  /** The new status if a visible part of it changed (role, leader, members …); otherwise null. */
   readonly status: ReplicaStatus | null;
-  /** Everyone worth dialling, when that changed; never this peer itself. */
+  /** The peers to dial, excluding this one; null if unchanged. */
   readonly addresses: readonly Member[] | null;
   /** Monotonic time at which to `tick` at the latest, milliseconds. */
   readonly wakeAt: number;
@@ -184,21 +184,18 @@ export interface DurableState {
   readonly promised: Epoch;
   readonly commitIndex: Seq;
   /**
-   * The end of the log: at least every entry after `mark`, and as many before it as are cheap to keep.
-   * Contiguous, ascending.
+   * The log's tail, contiguous and ascending: every entry after the commit index, and as many earlier ones as are cheap
+   * to load.
    */
   readonly tail: readonly Entry[];
-  /** The place and hash before the first entry of `tail`; POSITION_ZERO and the group's hash 0 at the start. */
+  /** Position and hash before the first entry of `tail`; initially POSITION_ZERO and the group's hash 0. */
   readonly tailPrev: { readonly position: Position; readonly hash: Uint8Array };
-  /** The last two lists of voters in the log, ascending by seq; fewer where there are fewer. */
+  /** The last two voter sets in the log (or fewer), ascending by seq. */
   readonly lists: readonly VoterList[];
   readonly pending: readonly Message[];
   readonly lastOwn: MessageId | null;
   readonly known: readonly KnownPeer[];
-  /**
-   * Where the group has gone on without some of its members: lists before this entry don't count any more. Missing in a
-   * group that has lost nobody.
-   */
+  /** Seq of the entry at which the group forked; earlier voter sets no longer apply. Absent if it never forked. */
   readonly listsFrom?: Seq;
   /** The id of the group's founder, from entry 1. May be missing while that entry is in `tail`, or not stored. */
   readonly founderId?: PeerId;
@@ -206,7 +203,7 @@ export interface DurableState {
   readonly isStale?: boolean;
 }
 
-/** Everything a replica needs to exist. */
+/** Constructor arguments of a replica. */
 export interface ReplicaStart {
   readonly self: Member;
   /** Identifies this process; a 32-bit number that differs at every start. */
@@ -218,10 +215,10 @@ export interface ReplicaStart {
   readonly durable: DurableState;
 }
 
-/** A look inside for checkers and scripts; nothing in it may be changed. */
+/** A read-only view of a replica's internals, for checkers and protocol scripts. */
 export interface Inspection {
   readonly promised: Epoch;
-  /** The promise that surely is on disk: the one to report in a HELLO. */
+  /** The promise known to be durable, which is the one to report in a HELLO. */
   readonly durablePromised: Epoch;
   /** Epoch that this replica leads as established leader, else null. */
   readonly leading: Epoch | null;
@@ -232,11 +229,11 @@ export interface Inspection {
   /** First seq of the in-memory tail. */
   readonly tailFrom: Seq;
   readonly pending: Iterable<MessageId>;
-  /** The held message of this id. */
+  /** The pending message with this id. */
   readonly pendingMessage: (id: MessageId) => Message | undefined;
-  /** Place of a message in the present provisional run; null without one. */
+  /** A message's position in the current provisional run; null if it has none. */
   readonly pendingPlace: (id: MessageId) => number | null;
-  /** Lists of voters in the log, the newest last. */
+  /** Voter sets in the log, the newest last. */
   readonly lists: readonly VoterList[];
   readonly role: Readonly<RoleState>;
 }

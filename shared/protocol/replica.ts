@@ -1,8 +1,7 @@
 /**
- * The replica: one peer's part in the protocol as a pure, deterministic state machine. `step` takes one
- * input, `takeReady` hands out what has to be done about everything since the last call (ready.ts has
- * the contract). This file is the only dispatcher; what a message means is in the file of its subject.
- * README.md beside this file is the specification.
+ * The replica: one peer's side of the consensus protocol, as a pure, deterministic state machine. `step` takes one
+ * input, and `takeReady` returns the output accumulated since the last call (ready.ts has the contract). This file only
+ * dispatches; the handlers are in election/, replication/ and membership/. README.md is the specification.
  */
 import { assert, assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
@@ -103,7 +102,7 @@ import {
 } from './types.ts';
 import { hearsOfEstablished, yields } from './election/flap-damping.ts';
 
-/** The fields of the state that change here. */
+/** Mutable view of the state fields that this file owns. */
 interface Clock {
   now: number;
   wallOffset: number;
@@ -114,10 +113,10 @@ interface Clock {
 export class Replica {
   readonly #state: State;
   #lastStepAt: number | null = null;
-  /** When it was to be woken at the latest. */
+  /** The last `wakeAt` returned to the host. */
   #wakeAt = 0;
 
-  /** Starts from what the disk holds; nothing has happened yet. */
+  /** Starts from the persisted state. */
   constructor(start: ReplicaStart) {
     this.#state = new State(start);
     noteAddressChange(this.#state);
@@ -140,7 +139,7 @@ export class Replica {
     if (changesStanding(input)) judgeStanding(s);
   }
 
-  /** What has to be carried out now. */
+  /** Returns the output that the host must process now. */
   takeReady(): Ready {
     const s = this.#state;
     drainAfter(s);
@@ -162,43 +161,42 @@ export class Replica {
     };
   }
 
-  /** How this replica stands now. */
   status(): ReplicaStatus {
     return statusOf(this.#state);
   }
 
-  /** Why a peer that has proven who it is must not be linked; null lets it in. */
+  /** Why a connection to this authenticated peer is refused; null if it is allowed. */
   refusalOf(peer: ConnectedPeer): Disconnect['reason'] | null {
     return refusalOf(this.#state, peer);
   }
 
-  /** True if this is something that its sender may say: nothing else has to be looked at. */
+  /** True if the sender is entitled to this message. If not, the host need not examine it further. */
   heeds(from: PeerId, message: ProtocolMessage): boolean {
     const peer = this.#state.peers.get(from);
     return peer === undefined || isTalk(message) || counts(this.#state, peer);
   }
 
-  /** True if enough voters are left for a quorum without this one, and without those who have left for good. */
+  /** True if the voters other than `who` and the former members still form a quorum. */
   canDecideWithout(who: PeerKey): boolean {
     return canDecideWithout(this.#state, who);
   }
 
-  /** True for a peer that has had a vote for less than `newcomerMs`, whether or not it may lead meanwhile. */
+  /** True for a peer that has been a voter for less than `newcomerMs`, whether or not it may lead yet. */
   isNewcomer(who: PeerKey): boolean {
     return isNewerThan(this.#state, who, this.#state.config.newcomerMs);
   }
 
-  /** False if that peer says that it does not hear the other one. */
+  /** False if the heartbeat of `peer` reports that it does not hear `other`. */
   mayHear(peer: PeerId, other: PeerId): boolean {
     return this.#state.peers.get(peer)?.heartbeat?.hears.includes(other) !== false;
   }
 
-  /** A message that waits here for its place; undefined if none with this id does. */
+  /** The pending message with this id, if any. */
   waiting(id: MessageId): Message | undefined {
     return this.#state.pending.get(id);
   }
 
-  /** A look inside, for checkers and scripts. */
+  /** A read-only view of the internals, for checkers and protocol scripts. */
   inspect(): Inspection {
     const s = this.#state;
     const { epoch, seq } = s.log.last;
@@ -312,7 +310,7 @@ function onMessage(s: State, peer: PeerState, message: ProtocolMessage): void {
     case 'accept':
       return onAccept(s, from, message);
     case 'ack':
-      // Stored entries of an epoch say that it was promised, like a PROMISE does (S7).
+      // An ACK implies a promise for its epoch, just as a PROMISE does (S7).
       if (
         compareEpochs(message.epoch, s.known.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
         counts(s, peer)
@@ -342,12 +340,12 @@ function onMessage(s: State, peer: PeerState, message: ProtocolMessage): void {
   }
 }
 
-/** A candidate and a leader have stored the promise for their own epoch before they speak of it (S7). */
+/** A candidate or leader persists the promise for its own epoch before announcing it, so record that promise (S7). */
 function noteOwn(s: State, peer: PeerState, epoch: Epoch): void {
   if (epoch.leader === peer.id) noteReported(s, peer, epoch);
 }
 
-/** REJECT: of a PREPARE, or of this leader's epoch by a peer that has promised more (E2). */
+/** REJECT of a PREPARE, or of this leader's epoch by a peer with a higher promise (E2). */
 function onReject(s: State, from: number, reject: Reject): void {
   hearOfNumber(s, reject.promised.number);
   const { role } = s;
@@ -368,7 +366,7 @@ function onTick(s: State): void {
   if (s.now >= s.ordering.resubmitAt) resubmit(s);
 }
 
-/** Inputs of the hot path change nobody's standing. */
+/** Hot-path inputs never require the role to be re-evaluated. */
 function changesStanding(input: Input): boolean {
   switch (input.kind) {
     case 'tick':
@@ -387,7 +385,7 @@ function changesStanding(input: Input): boolean {
   }
 }
 
-/** Whether this peer still leads or follows, and whether it should stand. */
+/** Re-evaluates whether this peer still leads or follows, and whether it should campaign. */
 function judgeStanding(s: State): void {
   if (s.stopped) return;
   const { role } = s;
@@ -396,7 +394,7 @@ function judgeStanding(s: State): void {
       const at = s.peers.get(role.via ?? role.leader);
       if (at?.connected === true) break;
       becomeLeaderless(s);
-      // The others still speak of that leader. They are about to hear that it is gone.
+      // The other peers still report that leader, and are about to detect its failure.
       if (role.via === null && yields(s)) waitForNews(s);
       break;
     }
@@ -411,7 +409,7 @@ function judgeStanding(s: State): void {
       const { resumable } = role;
       if (resumable === null) break;
       if (isSuperseded(s, resumable.epoch)) {
-        // It may be told while it looks already, and then it does not prepare.
+        // This peer may learn of the other leader during its pre-vote, and then does not prepare.
         if (hearsOfEstablished(s)) giveUpEpoch(s, role);
       } else if (s.attempt === null && hearsQuorum(s)) {
         resumeLeading(s, resumable);
@@ -429,10 +427,10 @@ function judgeStanding(s: State): void {
   maybeLeave(s);
 }
 
-/** A group of one leads on alone when the guest that it has just listed is gone for good (E14). */
+/** A sole voter resumes leading alone if the second voter that it just added is gone (E14). */
 function maybeLeadAlone(s: State): void {
   if (s.role.kind === 'leading' || s.attempt !== null || hearsQuorum(s)) return;
-  // A stale peer can't know that the guest never used its vote.
+  // A stale peer cannot know that the second voter never voted.
   if (s.isStale) return;
   const guests = listOfLostGuest(s);
   if (guests === null) return;
@@ -440,14 +438,14 @@ function maybeLeadAlone(s: State): void {
   prepare(s);
 }
 
-/** A higher epoch was promised here, or heard of. If this peer took up its old one again, it would be refused. */
+/** A higher epoch was promised or seen here, so resuming `epoch` would be rejected. */
 function isSuperseded(s: State, epoch: Epoch): boolean {
   return compareEpochs(epoch, s.promised) < 0 || epoch.number < s.highestNumber;
 }
 
 /**
- * A leader that is still refused after a bounded wait leads on above the promise in its way (E2). Each time the wait
- * is longer: a peer that refuses again and again has no good reason.
+ * A leader that is still rejected after a bounded wait prepares an epoch above the blocking promise (E2). The wait
+ * doubles each time, because a peer that keeps rejecting has no legitimate reason.
  */
 function maybePrepareAbove(s: State): void {
   const { role } = s;
@@ -463,7 +461,7 @@ function maybePrepareAbove(s: State): void {
   prepare(s);
 }
 
-/** Sends what the present role owes to others for everything that happened since the last call. */
+/** Sends the batched frames that the current role owes for the inputs since the last call. */
 function flush(s: State): void {
   const { role } = s;
   serveFetches(s);
@@ -480,7 +478,7 @@ function flush(s: State): void {
   sendHeartbeats(s);
 }
 
-/** Does what waited for the disk. */
+/** Runs the actions that were waiting for the disk. */
 function drainAfter(s: State): void {
   doWhatWaited(s, perform);
   continueCatchUp(s);
@@ -510,10 +508,10 @@ function perform(s: State, action: AfterWrite): void {
 
 function wakeAt(s: State): number {
   const { attempt, config, now, peers, role } = s;
-  // In a quiet group nothing happens but heartbeats and silences that are too long.
+  // An idle group only needs to wake for heartbeats and failure detection.
   const isCalm = isQuiet(s) && attempt === null && role.kind !== 'leaderless';
   const soon = now + config.heartbeatMs / 4;
-  // Heartbeats that arrive put off no tick: what takes long is looked at by ticks alone.
+  // Incoming heartbeats must not postpone the tick: only ticks check the long timeouts.
   const nextLook = s.tickedAt + config.heartbeatMs * config.quietFactor;
   let at = isCalm ? Math.max(soon, nextLook) : soon;
   for (const peer of peers.values()) {

@@ -1,26 +1,25 @@
 /**
- * The roles a replica can have towards the order of messages, and the attempts at leading it can be in.
- * They are apart because a follower goes on following while it looks whether it could take over. Roles
- * change only in transitions.ts.
+ * A replica's replication roles, and the phases of its election attempt. They are separate because a follower keeps
+ * following during its pre-vote. Only transitions.ts changes the role.
  */
 import type { LogView, Run, Support } from './messages.ts';
 import type { Epoch, PeerId, Position, Seq } from './types.ts';
 
-/** What the established leader knows of one peer that it sends its order to. */
+/** The leader's replication progress for one follower. */
 export interface Progress {
   /** Next seq to send. */
   next: Seq;
-  /** Everything up to here is on the peer's disk and equal to the leader's log (S1). */
+  /** Match index: everything up to here is durable on the follower and equal to the leader's log (S1). */
   matched: Seq;
-  /** Surely equal at the peer, though perhaps not on its disk yet: where the window starts. */
+  /** Known to match on the follower, though perhaps not durable yet; the send window starts here. */
   known: Seq;
-  /** Mark last sent to it. */
+  /** Commit index last sent to the follower. */
   markSent: Seq;
-  /** Frames that are not acknowledged, oldest first: where each ends and its bytes. */
+  /** In-flight frames, oldest first, with the last seq and the size of each. */
   readonly open: { readonly end: Seq; readonly bytes: number }[];
   /** Sum of their bytes. */
   openBytes: number;
-  /** It lags behind what memory holds and catches up by FETCH; only the mark is sent to it. */
+  /** The follower needs entries that are no longer in memory and catches up by FETCH; it is sent no entries. */
   lagging: boolean;
 }
 
@@ -29,12 +28,12 @@ export interface Leaderless {
   readonly kind: 'leaderless';
 }
 
-/** Follows an established leader, directly or at second hand through a peer that hears it. */
+/** Follows an established leader, directly or through a forwarding peer. */
 export interface Following {
   readonly kind: 'following';
   readonly leader: PeerId;
   readonly epoch: Epoch;
-  /** The peer that relays; null when the leader is heard directly. */
+  /** The forwarding peer; null if the leader is heard directly. */
   readonly via: PeerId | null;
   /** Last seq known to equal the leader's log in this epoch. */
   matched: Seq;
@@ -59,18 +58,18 @@ export interface Leading {
   readonly progress: Map<PeerId, Progress>;
   /** This leader's own disk has stored the log up to here (S5). */
   ownStored: Seq;
-  /** A peer refuses this epoch for a higher promise since then; null while none does. */
+  /** Since when a peer has been rejecting this epoch for a higher promise; null while none does. */
   refusedSince: number | null;
-  /** When it was refused last. */
+  /** Time of the latest rejection. */
   refusedAt: number;
 }
 
 export interface LeadingProvisionally {
   readonly kind: 'leading-provisionally';
   readonly run: Run;
-  /** Next provisional place. */
+  /** Next provisional position. */
   next: number;
-  /** The established epoch that it takes up again if it hears its quorum while no higher one came. */
+  /** The established leadership to resume if the quorum returns before a higher epoch appears. */
   readonly resumable: Leading | null;
 }
 
@@ -81,16 +80,16 @@ export type RoleState =
   | Leading
   | LeadingProvisionally;
 
-/** Why a peer stands. */
+/** Why a peer campaigns. */
 export type StandReason =
   /** No leader, or one that is suspected or leaving. */
   | 'no-leader'
-  /** Provisional, or following a lower leader at second hand, and a quorum or another leader is heard. */
+  /** This peer is provisional or follows a lower leader indirectly, and hears a quorum or another leader. */
   | 'reunion'
   /** Caught up, and higher than the leader. */
   | 'takeover';
 
-/** Asking everyone, promising nothing yet. */
+/** Pre-vote phase: collecting support, with nothing promised yet. */
 export interface Looking {
   readonly kind: 'looking';
   readonly round: number;
@@ -102,7 +101,7 @@ export interface Looking {
   refusedFor: { readonly leader: PeerId; readonly by: PeerId } | null;
 }
 
-/** Collecting promises for an epoch of its own. */
+/** Prepare phase: collecting promises for the candidate's epoch. */
 export interface Preparing {
   readonly kind: 'preparing';
   readonly epoch: Epoch;
@@ -112,15 +111,15 @@ export interface Preparing {
   readonly promises: Map<PeerId, LogView>;
 }
 
-/** Promised by a quorum, fetching what the best promised log has more. */
+/** Synchronisation phase: promised by a quorum, the winner fetches the rest of the most up-to-date promised log. */
 export interface Synchronising {
   readonly kind: 'synchronising';
   readonly epoch: Epoch;
   readonly owner: PeerId;
   readonly target: Position;
-  /** Number of the FETCH that is under way. */
+  /** Request number of the outstanding FETCH. */
   request: number;
-  /** When it came further last. */
+  /** Time of the last progress. */
   progressAt: number;
   deadline: number;
 }

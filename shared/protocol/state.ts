@@ -1,9 +1,8 @@
 /**
- * The whole state of a replica, and the questions about it that every part of the protocol asks. It changes
- * nothing.
+ * The complete state of a replica, and the read-only queries on it that the rest of the protocol shares.
  *
- * Each part of the state belongs to one file, which alone changes it, by functions that say what happens.
- * Everybody else sees it as readonly.
+ * Each part of the state is owned by one file, which alone changes it through named functions. All other files see it
+ * as readonly.
  */
 import { assert } from '../assert.ts';
 import { TIME_MAX } from '../model.ts';
@@ -35,13 +34,10 @@ import {
 } from './types.ts';
 import { Wanted } from './replication/missing-messages.ts';
 
-/** At most 16 times as long: a batch of 192 KiB in 24 s by default, a poor mobile link. */
+/** Timeouts grow at most 16-fold: by default 24 s for a batch of 192 KiB, enough for a poor mobile connection. */
 const DOUBLINGS_MAX = 4;
 
-/**
- * A part of the state as other files see it: they can read all of it and change nothing. The file that the part
- * belongs to writes `(s.standing as Standing).round`.
- */
+/** Read-only view of a part of the state. The owning file casts it to write: `(s.candidacy as Candidacy).round`. */
 type Seen<Part> = {
   readonly [Field in keyof Part]: Part[Field] extends Map<infer Key, infer Value>
     ? ReadonlyMap<Key, Value>
@@ -52,60 +48,60 @@ type Seen<Part> = {
         : Part[Field];
 };
 
-/** The state of one replica, as it is at the start. */
+/** The state of one replica. The comments name the file that owns each field. */
 export class State {
   readonly config: ProtocolConfig;
   readonly chainHash: ChainHash;
   readonly nonce: number;
   readonly random: Random;
 
-  // replica.ts: the clock of this step, and what to add to it for the wall clock.
+  // replica.ts: the monotonic time of this step, and its offset to the wall clock.
   readonly now: number = 0;
   readonly wallOffset: number = 0;
   /** When the last tick was. */
   readonly tickedAt: number = 0;
-  /** idle.ts: when something last happened that is more than a heartbeat. */
+  /** idle.ts: time of the last activity other than a heartbeat. */
   readonly busyAt: number = 0;
 
-  // promise.ts: the promise as queued for the disk, and what surely is on disk.
+  // promise.ts: the promise as queued for the disk, and the one known to be durable.
   readonly promised: Epoch;
   readonly durablePromised: Epoch;
-  /** The last epoch of somebody else that this process has promised. */
+  /** The last epoch that this process promised to another peer. */
   readonly promisedOther: Epoch = EPOCH_ZERO;
-  /** The highest number of an epoch that this peer has heard of. */
+  /** The highest epoch number that this peer has seen. */
   readonly highestNumber: number;
 
-  /** append.ts adds and cuts entries, commit.ts drops old ones from memory. */
+  /** append.ts appends and truncates entries; commit.ts evicts old ones from memory. */
   readonly log: Log;
-  /** commit.ts: everything up to here is final. */
+  /** commit.ts: every entry up to here is final. */
   readonly mark: Seq;
-  /** submission.ts adds messages, append.ts takes them out when they get into the log, and back at a cut. */
+  /** submission.ts adds messages; append.ts removes them on append and restores them on truncation. */
   readonly pending: Pending;
   /** submission.ts: this peer's last message. */
   readonly lastOwn: MessageId | null;
-  /** submission.ts: messages that others are asked for. */
+  /** submission.ts: messages requested from other peers. */
   readonly wanted = new Wanted();
 
   /** known-peers.ts */
   readonly known: ReadonlyMap<PeerKey, KnownPeer>;
-  /** connections.ts: everybody with whom there is, or was, a link. */
+  /** connections.ts: every peer that has, or had, a connection to this one. */
   readonly peers: ReadonlyMap<PeerId, PeerState> = new Map<PeerId, PeerState>();
 
-  // transitions.ts: the leader that this peer follows, or what it leads, and its attempt to lead.
+  // transitions.ts: this peer's role and its election attempt.
   readonly role: RoleState = { kind: 'leaderless' };
   readonly attempt: Attempt | null = null;
   /** Epoch of the established leader last led or followed. */
   readonly epoch: Epoch;
-  /** How often this process has led without a quorum. */
+  /** Number of provisional runs that this process has led. */
   readonly runs: number = 0;
 
-  /** election.ts: the lists in effect that voters have told last, by their keys. */
+  /** election.ts: the active voter sets that each voter last reported, by its key. */
   readonly told: ReadonlyMap<PeerKey, readonly Electorate[]> = new Map();
 
   /** stale.ts: this peer started from stale data, and has not caught up with another voter yet. */
   readonly isStale: boolean;
 
-  /** divergence.ts: this peer's history is wrong, and it takes no further part. */
+  /** divergence.ts: this peer's history differs from a quorum's, and it no longer participates. */
   readonly stopped: boolean = false;
   /** membership.ts: the id, key, name and address of this peer. */
   readonly self: Member;
@@ -146,7 +142,7 @@ export class State {
   // output.ts
   readonly out: Seen<OutputBuffer> = emptyOutput();
   readonly writes: Seen<Writes> = { last: 0, lastUrgent: 0, stored: 0, after: [] };
-  /** Number of the last question to a peer or to the disk. */
+  /** The last request number used, for a peer or the disk. */
   readonly requests: number = 0;
 
   constructor(start: ReplicaStart) {
@@ -191,14 +187,14 @@ export class State {
   }
 }
 
-/** The newest list of voters in the log; null before entry 1 is known. */
+/** The newest voter set in the log; null before entry 1 is known. */
 export function newestList(s: State): VoterList | null {
   return s.log.lists.at(-1) ?? null;
 }
 
 /**
- * Lists in effect: the newest and, unless this peer's mark covers it, the one before. Every decision needs a quorum
- * of each (joint consensus in one entry).
+ * The active voter sets: the newest and, until that is final here, the previous one. Every decision needs a quorum of
+ * each (joint consensus in a single entry).
  */
 export function listsInEffect(s: State): readonly VoterList[] {
   const { lists } = s.log;
@@ -207,34 +203,35 @@ export function listsInEffect(s: State): readonly VoterList[] {
   return newest.seq <= s.mark ? [newest] : lists.slice(-2);
 }
 
-/** True if (id, key) is in the list. */
+/** True if (id, key) is in the voter set. */
 export function isIn(list: Electorate, who: Pick<Member, 'id' | 'key'>): boolean {
   return list.some((member) => member.id === who.id && member.key === who.key);
 }
 
-/** This peer is in the newest list of its own log. */
+/** This peer is in the newest voter set of its own log. */
 export function isListed(s: State): boolean {
   const list = newestList(s);
   return list !== null && isIn(list.voters, s.self);
 }
 
 /**
- * False for a newcomer that has no entry yet. It can't be on any list, because a leader lists only those who have
- * acknowledged entries. So it has no vote, and promises nothing: if it believed a liar, its promise would keep it away
- * from the group (V9).
+ * False for a joining peer with an empty log. It cannot be a voter, because a leader adds only peers that have
+ * acknowledged entries. It also promises nothing: a promise to a malicious peer would lock it out of the group (V9).
  */
 export function hasHistory({ log }: State): boolean {
   return log.last.seq > 0;
 }
 
-/** True if the peer that speaks as `member.id` is the one that the list means. */
+/** True if the peer using `member.id` has the member's key and has not diverged. */
 export function speaksFor(s: State, member: Pick<Member, 'id' | 'key'>): boolean {
   if (member.id === s.self.id) return member.key === s.self.key;
   const peer = s.peers.get(member.id);
   return peer !== undefined && !peer.diverged && peer.key === member.key;
 }
 
-/** True if `has` holds for a quorum of each list; false for no list at all. A stale peer needs another voter (S12). */
+/**
+ * True if `has` holds for a quorum of each voter set; false if there is none. A stale peer needs another voter (S12).
+ */
 export function isQuorumOfEach(
   s: State,
   lists: readonly Electorate[],
@@ -247,28 +244,28 @@ export function isQuorumOfEach(
   return lists.every((list) => isQuorum(list, (member) => has(member.id) && speaksFor(s, member)));
 }
 
-/** The lists in effect as they travel in votes. */
+/** The active voter sets in the form used by election messages. */
 export function electoratesInEffect(s: State): readonly Electorate[] {
   return listsInEffect(s).map((list) => list.voters);
 }
 
-/** Connected as defined for peers; this peer itself always is. */
+/** See `PeerState.connected`; always true for this peer itself. */
 export function isConnected(s: State, id: PeerId): boolean {
   return id === s.self.id || s.peers.get(id)?.connected === true;
 }
 
-/** This peer and those it is connected to are a quorum of each list in effect. */
+/** This peer and its connected peers are a quorum of each active voter set. */
 export function hearsQuorum(s: State): boolean {
   return isQuorumOfEach(s, electoratesInEffect(s), (id) => isConnected(s, id));
 }
 
-/** What this peer's log looks like to a candidate, every queued write included. */
+/** Summarises this peer's log for a candidate, including all queued writes. */
 export function logView(s: State): LogView {
   const { epoch, seq } = s.log.last;
   return { last: { epoch, seq }, mark: s.mark, lists: electoratesInEffect(s) };
 }
 
-/** The leader that can be followed through `peer`; none whose history was found to differ. */
+/** The leader that can be followed through this peer; null if there is none or its history has diverged. */
 export function leaderThrough(s: State, { relayed }: PeerState): PeerState['relayed'] {
   if (relayed === null || relayed.id === s.self.id) return null;
   return s.peers.get(relayed.id)?.diverged === true ? null : relayed;
@@ -283,7 +280,7 @@ export function heardLeader(s: State): PeerId | null {
   return leader !== undefined && leader.connected && !leader.leaving ? leader.id : null;
 }
 
-/** Wall clock of now, milliseconds since 1970. */
+/** The current wall-clock time, milliseconds since 1970. */
 export function wallNow(s: State): number {
   return Math.min(Math.max(0, Math.round(s.now + s.wallOffset)), TIME_MAX);
 }
@@ -301,7 +298,7 @@ function hex(value: number, digits: number): string {
   return value.toString(16).padStart(digits, '0');
 }
 
-/** Patience after failures, milliseconds: twice as long for each, at most {@link DOUBLINGS_MAX} times. */
+/** Exponential backoff, milliseconds: doubles `ms` for each failure, at most {@link DOUBLINGS_MAX} times. */
 export function doubled(ms: number, failures: number): number {
   return ms * 2 ** Math.min(failures, DOUBLINGS_MAX);
 }

@@ -1,7 +1,4 @@
-/**
- * What a replica tells people about itself: plain data, made from the state on demand. It decides
- * nothing.
- */
+/** Derives a replica's public status, as plain data, from its state on demand. */
 import type { ReplicaStatus, PeerView, Role, MemberEntry, Takeover } from '../model.ts';
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
@@ -9,7 +6,6 @@ import type { PeerState } from './peers.ts';
 import { type State, electoratesInEffect, isConnected, newestList, wallNow } from './state.ts';
 import type { Member, PeerKey } from './types.ts';
 
-/** The status of now. */
 export function statusOf(s: State): ReplicaStatus {
   const { role } = s;
   const { fetching } = s.catchUp;
@@ -42,7 +38,7 @@ export function statusOf(s: State): ReplicaStatus {
   };
 }
 
-/** Of the connected voters above the established leader, the first one whose wait ends (E17); null where nobody waits. */
+/** The connected voter above the established leader whose newcomer delay ends first (E17); null if there is none. */
 function nextTakeover(s: State): Takeover | null {
   const leader = leaderOf(s);
   const waitMs = leadWaitMs(s.config, s.log.founderId);
@@ -66,7 +62,7 @@ function roleOf(s: State): Role {
   return 'follower';
 }
 
-/** Messages in the log that are not final. */
+/** Counts the messages in the log above the commit index. */
 function openMessages(s: State): number {
   let count = 0;
   for (let seq = s.mark + 1; seq <= s.log.last.seq; seq++) {
@@ -87,7 +83,7 @@ function viewOf(peer: PeerState, now: number): PeerView {
   };
 }
 
-/** Everybody whom this peer or its list knows, under the id that it has now. */
+/** All known peers and current voters, each under its current id. */
 function membersOf(s: State): readonly MemberEntry[] {
   const voters = newestList(s)?.voters ?? [];
   const members = new Map<PeerKey, Member>([[s.self.key, s.self]]);

@@ -1,8 +1,8 @@
 /**
- * The only places where a role changes, and where an attempt to lead begins or ends. Each function leaves
- * everything that belonged to the old role in order, so that no caller has to remember what a change implies:
- * places of an old provisional run are forgotten, held and wanted messages are dropped (their holders offer them
- * again), messages that wait are offered to the new leader, and the heartbeat that tells everyone leaves at once.
+ * All role transitions, and the start and end of election attempts. Each function also does the cleanup that the change
+ * implies, so that callers need not: it discards the positions of an old provisional run, drops held and requested
+ * messages (their holders offer them again), resubmits pending messages to the new leader, and triggers immediate
+ * heartbeats.
  */
 import { assert } from '../assert.ts';
 import { appendOwn } from './replication/append.ts';
@@ -26,7 +26,7 @@ import { type State, entryId, wallNow } from './state.ts';
 import { forgetOrder, orderOwn, resubmit } from './replication/submission.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
-/** The fields of the state that change here. */
+/** Mutable view of the state fields that this file owns. */
 interface Leadership {
   role: RoleState;
   attempt: Attempt | null;
@@ -40,35 +40,33 @@ function changeRole(s: State, role: RoleState): void {
   leaveLine(s);
   forgetAsking(s);
   noteStatusChange(s);
-  // Some peers decide by whom this one follows.
+  // Other peers base decisions on which leader this one follows.
   hurryHeartbeats(s);
 }
 
-/** Begins an attempt to lead, or its next stage. */
+/** Begins an election attempt, or its next phase. */
 export function beginAttempt(s: State, attempt: Attempt): void {
   (s as Leadership).attempt = attempt;
 }
 
-/** The attempt to lead is over, however it ended. */
 export function endAttempt(s: State): void {
   (s as Leadership).attempt = null;
 }
 
-/** No leader any more, for whatever reason. */
 export function becomeLeaderless(s: State): void {
   if (s.role.kind === 'leaderless') return;
   noteLostLead(s);
   changeRole(s, { kind: 'leaderless' });
 }
 
-/** This peer has promised somebody else an epoch: it waits for that one's COORDINATOR, but not for ever. */
+/** After promising an epoch to another candidate, waits a bounded time for its COORDINATOR. */
 export function becomePromised(s: State, winner: PeerId): void {
   becomeLeaderless(s);
   endAttempt(s);
   waitForWinner(s, winner);
 }
 
-/** Follows an established leader, heard directly (`via` null) or at second hand. */
+/** Follows an established leader, directly (`via` null) or through a forwarding peer. */
 export function becomeFollowing(
   s: State,
   leader: { readonly id: PeerId; readonly epoch: Epoch; readonly via: PeerId | null },
@@ -93,7 +91,7 @@ export function becomeFollowing(
   resubmit(s);
 }
 
-/** Follows a leader without a quorum: what it orders is not final. */
+/** Follows a leader without a quorum, whose order is not final. */
 export function becomeFollowingProvisionally(s: State, run: Run): void {
   const { role } = s;
   noteLostLead(s);
@@ -103,8 +101,8 @@ export function becomeFollowingProvisionally(s: State, run: Run): void {
 }
 
 /**
- * Promised by a quorum and holding the best promised log: writes the `leader` entry, tells everyone,
- * and sequences what waits. The promise for `epoch` is durable already.
+ * Takes office with a quorum of promises and the most up-to-date promised log: announces itself, appends the `leader`
+ * entry and orders the pending messages. The promise for `epoch` is already durable.
  */
 export function becomeLeading(s: State, epoch: Epoch): void {
   assert(compareEpochs(epoch, s.promised) === 0, 'a leader leads the epoch that it promised last');
@@ -139,7 +137,7 @@ export function becomeLeading(s: State, epoch: Epoch): void {
   orderOwn(s);
 }
 
-/** Starts to send the order to a peer: from the end, until it says where it stands. */
+/** Starts replicating to a peer, from the end of the log until the peer reports its position. */
 export function startProgress(s: State, role: Leading, peer: PeerId): void {
   role.progress.set(peer, {
     next: s.log.last.seq + 1,
@@ -152,7 +150,7 @@ export function startProgress(s: State, role: Leading, peer: PeerId): void {
   });
 }
 
-/** Leads without a quorum; `resumable` is the epoch that it may take up again. */
+/** Leads without a quorum; `resumable` is the established leadership that it may resume. */
 export function becomeLeadingProvisionally(s: State, resumable: Leading | null): void {
   (s as Leadership).runs += 1;
   forgetPlaces(s);
@@ -167,7 +165,7 @@ export function becomeLeadingProvisionally(s: State, resumable: Leading | null):
   orderOwn(s);
 }
 
-/** A leader that lost its quorum for a moment hears it again, and nobody was promised meanwhile. */
+/** Resumes an epoch after a brief loss of the quorum, during which nothing higher was promised. */
 export function resumeLeading(s: State, role: Leading): void {
   assert(compareEpochs(role.epoch, s.promised) === 0, 'nothing higher was promised meanwhile');
   endAttempt(s);
@@ -182,15 +180,14 @@ export function resumeLeading(s: State, role: Leading): void {
 }
 
 /**
- * Somebody else leads in a higher epoch. So this provisional leader can't take up its own epoch again, and has lost
- * the lead (E11).
+ * Another peer leads a higher epoch, so this provisional leader cannot resume its own and has lost leadership (E11).
  */
 export function giveUpEpoch(s: State, role: LeadingProvisionally): void {
   noteLostLead(s);
   (s as Leadership).role = { ...role, resumable: null };
 }
 
-/** Steps towards an epoch of its own. If this peer led or followed, it stops doing so. */
+/** Promises its own new epoch, and stops leading or following. */
 export function becomeCandidate(s: State, epoch: Epoch): void {
   raisePromise(s, epoch);
   forgetWinner(s);

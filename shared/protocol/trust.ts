@@ -1,7 +1,7 @@
 /**
- * Decides whose word counts. Everybody who was let in can talk. About leaders, promises, marks, histories and
- * addresses this peer believes only peers that are, or were, on a list of voters that it knows (V8). So somebody with
- * an old invite can neither lead nor hold up or divide the group. It changes nothing.
+ * Decides which peers are trusted. Any admitted peer may chat, but claims about leaders, promises, commit indexes,
+ * histories and addresses are accepted only from current or former members of a known voter set (V8). The holder of an
+ * old invite therefore cannot lead, stall or split the group. All functions are read-only.
  */
 import { assertNever } from '../assert.ts';
 import type { Heartbeat, ProtocolMessage } from './messages.ts';
@@ -12,14 +12,14 @@ import { EPOCH_ZERO, type Epoch, type Member, compareEpochs } from './types.ts';
 /** More elections than there will ever be. */
 const EPOCHS_MAX = 2 ** 32;
 /**
- * A stranger may speak of epochs up to this number, or up to the highest that this peer knows of. The rest is left for the
- * elections after that.
+ * An untrusted peer may name epochs up to this number, or up to the highest one known here. The remaining range is
+ * reserved for later elections.
  */
 const STRANGE_EPOCHS_MAX = 2 ** 31;
 /** 2026-01-01, milliseconds since 1970. */
 const YEAR_2026 = 1_767_225_600_000;
 
-/** True if this peer's word counts. */
+/** True if this peer's protocol claims are trusted. */
 export function counts(s: State, peer: PeerState): boolean {
   const { role, log } = s;
   if (role.kind === 'following' && role.leader === peer.id) return true;
@@ -30,20 +30,17 @@ export function counts(s: State, peer: PeerState): boolean {
   return true;
 }
 
-/** This peer alone is a quorum: nothing can have become final without it, so nobody knows more than it does. */
+/** This peer alone is a quorum: nothing can have committed without it, so no other peer knows more. */
 function isNeededForAll(s: State): boolean {
   return isQuorumOfEach(s, electoratesInEffect(s), (id) => id === s.self.id);
 }
 
-/** True if this peer would take the other one's word. As long as it has no history, it takes everybody's. */
+/** True if the peer is known as a current or former voter. With an empty log, true for every peer. */
 export function knows(s: State, peer: Pick<Member, 'id' | 'key'>): boolean {
   return s.log.lists.length === 0 || wasVoter(s, peer);
 }
 
-/**
- * It is, or was, on a list of voters that this peer knows, or has heard of from another voter who still belongs to the
- * group.
- */
+/** The peer is, or was, in a voter set known here or reported by a voter that is still a member. */
 export function wasVoter(s: State, peer: Pick<Member, 'id' | 'key'>): boolean {
   const known = s.known.get(peer.key);
   if (known?.bound === true && known.member.id === peer.id) return true;
@@ -55,7 +52,7 @@ export function wasVoter(s: State, peer: Pick<Member, 'id' | 'key'>): boolean {
   return false;
 }
 
-/** True for what anybody may say: words of people, and what it takes to hear them and to be heard. */
+/** True for messages that untrusted peers may send: chat messages, and the frames needed to send and receive them. */
 export function isTalk(message: ProtocolMessage): boolean {
   switch (message.kind) {
     case 'heartbeat':
@@ -68,7 +65,7 @@ export function isTalk(message: ProtocolMessage): boolean {
     case 'fetch':
     case 'join':
     case 'leave':
-    // A newcomer that has promised more than the leader knows can't follow it until the leader hears of that.
+    // A joining peer with a higher promise than the leader's epoch cannot follow until the leader learns of it.
     case 'reject':
       return true;
     case 'coordinator':
@@ -89,18 +86,15 @@ export function isTalk(message: ProtocolMessage): boolean {
   }
 }
 
-/**
- * The heartbeat of a peer whose word does not count, without its claims. It still says that the peer is there, and
- * which peers it hears.
- */
+/** Strips the claims from an untrusted peer's heartbeat. It still shows liveness and which peers the sender hears. */
 export function withoutClaims(heartbeat: Heartbeat): Heartbeat {
   return { ...heartbeat, established: false, epoch: EPOCH_ZERO, synchronising: null };
 }
 
 /**
- * True if there can have been so many elections by now, and `by` can know. A claim of more would use up the numbers,
- * or leave none for the next leader. Above {@link EPOCHS_MAX} there is a new number for each millisecond, so that
- * nobody can get far ahead of the others.
+ * True if this epoch number is plausible by now, coming from `by`. An inflated number could exhaust the range and leave
+ * none for the next leader. Above {@link EPOCHS_MAX} the limit grows by one per millisecond, so that no peer can get
+ * far ahead of the others.
  */
 export function isPossible(s: State, { number }: Epoch, by: PeerState | undefined): boolean {
   if (number <= Math.max(STRANGE_EPOCHS_MAX, s.highestNumber)) return true;
@@ -108,7 +102,7 @@ export function isPossible(s: State, { number }: Epoch, by: PeerState | undefine
   return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;
 }
 
-/** The highest epoch of which a message speaks, as far as somebody acts on it. */
+/** The highest epoch in a message that the recipient would act on. */
 export function epochIn(message: ProtocolMessage): Epoch {
   switch (message.kind) {
     case 'heartbeat':

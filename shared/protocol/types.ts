@@ -1,7 +1,6 @@
 /**
- * The data of the protocol: what a peer, an epoch, a message and an entry are, and how they compare. Values are
- * immutable. Bodies and hashes are bytes, so that nothing here depends on a text encoding; the types for people are
- * in shared/model.ts.
+ * The protocol's core data types (member, epoch, message, entry) and their ordering. Values are immutable. Payloads and
+ * hashes are bytes, so nothing here depends on a text encoding; the UI-facing types are in shared/model.ts.
  */
 import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
@@ -16,7 +15,7 @@ export interface Epoch {
   readonly leader: PeerId;
 }
 
-/** Below every epoch that anybody can lead. */
+/** Lower than every real epoch. */
 export const EPOCH_ZERO: Epoch = { number: 0, leader: 0 };
 
 /** Negative, zero or positive as `a` is below, equal to or above `b`. */
@@ -24,21 +23,21 @@ export function compareEpochs(a: Epoch, b: Epoch): number {
   return a.number - b.number || a.leader - b.leader;
 }
 
-/** A place in a log: the epoch of the entry there and its seq. {@link POSITION_ZERO} is before entry 1. */
+/** A log position: an entry's epoch and seq. {@link POSITION_ZERO} is before entry 1. */
 export interface Position {
   readonly epoch: Epoch;
   readonly seq: Seq;
 }
 
-/** The place before the first entry. */
+/** The position before the first entry. */
 export const POSITION_ZERO: Position = { epoch: EPOCH_ZERO, seq: 0 };
 
-/** Which of two logs is better: the one with the greater last (epoch, seq) (Raft §3.6.1). */
+/** Orders logs by how up-to-date they are: by their last (epoch, seq) (Raft §3.6.1). */
 export function comparePositions(a: Position, b: Position): number {
   return compareEpochs(a.epoch, b.epoch) || a.seq - b.seq;
 }
 
-/** Somebody who was let into the group. Votes and acks count by (id, key) together. */
+/** A peer admitted to the group. Votes and ACKs count by (id, key) together. */
 export interface Member {
   readonly id: PeerId;
   readonly key: PeerKey;
@@ -47,26 +46,25 @@ export interface Member {
   readonly address: string;
 }
 
-/** What an author sends: everything of an entry that does not depend on its place. */
+/** What an author submits: the fields of an entry that do not depend on its log position. */
 export interface Message {
   readonly id: MessageId;
-  /** By key: an id may turn out to be somebody else's, a key never does. */
+  /** The author's public key. Unlike a key, an id may turn out to belong to another peer. */
   readonly author: PeerKey;
   /** The author's previous message; null for its first. Carries the author's order (G5). */
   readonly after: MessageId | null;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
-  /** What the author says, at most BODY_BYTES_MAX bytes: for the protocol only bytes (shared/record). */
+  /** The payload, at most BODY_BYTES_MAX bytes; opaque to the protocol (see shared/record). */
   readonly body: Uint8Array;
 }
 
-/** What an entry is: somebody's message, a new list of voters, or a leader's first word in its epoch. */
+/** A chat message, a new voter set, or the no-op entry with which a leader opens its epoch. */
 export type EntryKind = 'message' | 'voters' | 'leader';
 
 /**
- * One place of the log. A `message` has the fields of {@link Message}. The author of a `voters` entry is the leader
- * that wrote it, and its body is the encoded list. The body of a `leader` entry is empty. An adopted entry keeps seq,
- * epoch and hash: nothing is ever re-stamped.
+ * A log entry. A `message` entry has the fields of {@link Message}. A `voters` entry is authored by the leader, and its
+ * body is the encoded voter set. A `leader` entry has an empty body. An adopted entry keeps its seq, epoch and hash.
  */
 export interface Entry extends Message {
   readonly seq: Seq;
@@ -76,7 +74,7 @@ export interface Entry extends Message {
   readonly hash: Uint8Array;
 }
 
-/** The message inside a message entry, as it goes back to pending when the entry is cut. */
+/** Extracts the message from an entry, as when a truncated entry becomes pending again. */
 export function messageOf(entry: Message): Message {
   const { id, author, after, sentAt, body } = entry;
   return { id, author, after, sentAt, body };
@@ -86,9 +84,9 @@ export function messageOf(entry: Message): Message {
 export type UnhashedEntry = Omit<Entry, 'hash'>;
 
 /**
- * The chain hash of an entry that follows one with hash `previous`: pure, collision-resistant in the
- * product (SHA-256 over the canonical encoding, codec.ts), cheaper in the simulator. `into`: memory for a hash that
- * nobody keeps.
+ * Computes the chain hash of an entry that follows hash `previous`. Pure; collision-resistant in production (SHA-256 of
+ * the canonical encoding, codec.ts) and cheaper in the simulator. `into` is an optional output buffer for a hash that
+ * the caller does not retain.
  */
 export type ChainHash = (
   previous: Uint8Array,
@@ -96,7 +94,7 @@ export type ChainHash = (
   into?: Uint8Array,
 ) => Uint8Array;
 
-/** A list of voters as it stands in the log at `seq`. */
+/** The voter set defined by the log entry at `seq`. */
 export interface VoterList {
   readonly seq: Seq;
   /** Ascending by id, never empty. */

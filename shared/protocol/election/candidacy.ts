@@ -1,48 +1,47 @@
 /**
- * When this peer stands for election, and how long it waits for others first. Only this file changes these
- * times. Whether there is a reason to stand is decided in election.ts.
+ * Election timers: when this peer campaigns, and how long it first waits or backs off. Only this file changes them;
+ * election.ts decides whether there is a reason to campaign.
  */
 import type { Heartbeat } from '../messages.ts';
 import { noteStatusChange } from '../output.ts';
 import { type State, doubled, isConnected } from '../state.ts';
 import type { PeerId, Seq } from '../types.ts';
 
-/** After so many failures in a row the pause before the next try gets no longer. */
+/** The backoff stops growing after this many consecutive failures. */
 const FAILURES_MAX = 5;
 
 export interface Standing {
-  /** When it is this peer's turn to stand; null while it has no reason to. */
+  /** When this peer is due to campaign; null while it has no reason to. */
   standAt: number | null;
-  /** How many peers above this one could stand when `standAt` was set. */
+  /** Number of eligible higher peers when `campaignAt` was set. */
   above: number;
-  /** Number of the last time that it stood. */
+  /** Number of this peer's latest pre-vote round. */
   round: number;
-  /** It does not stand before this time. */
+  /** This peer does not campaign before this time. */
   waitUntil: number;
-  /** The peer that was promised an epoch: how far it has got, and until when that is a reason to wait. */
+  /** The candidate that this peer promised: its synchronisation progress, and until when this peer waits for it. */
   winner: { readonly id: PeerId; readonly progress: Seq; readonly until: number } | null;
-  /** How often this peer has failed in a row. */
+  /** Consecutive failed attempts. */
   failures: number;
-  /** It has just failed: until then it neither answers others nor counts on winning. */
+  /** After a failed attempt, this peer does not ANSWER other candidates until this time. */
   failedUntil: number;
-  /** How often it has led on above a promise in its way lately, and when last. */
+  /** How often this leader has recently raised its epoch above a follower's promise, and when it last did. */
   raises: number;
   raisedAt: number;
-  /** When it lost the lead last, or was refused it. */
+  /** When this peer last lost leadership or was refused it. */
   yieldedAt: number;
-  /** How long it lets lower peers lead after that, and until when. */
+  /** The current flap-damping delay, during which lower peers may lead, and its end. */
   yieldMs: number;
   yieldUntil: number;
 }
 
-// ---- its turn ----------------------------------------------------------------------------------
+// ---- scheduling a campaign ---------------------------------------------------------------------
 
-/** It is this peer's turn to stand. */
 export function hasTurn({ standing, now }: State): boolean {
   return standing.standAt !== null && now >= standing.standAt;
 }
 
-/** Gets in line behind the peers above this one: the highest goes first. */
+/** Schedules a campaign, delayed by the number of higher peers, so that the highest goes first. */
 export function getInLine(s: State, above: number): void {
   const standing = s.standing as Standing;
   if (standing.standAt !== null && above >= standing.above) return;
@@ -53,23 +52,21 @@ export function getInLine(s: State, above: number): void {
   standing.above = above;
 }
 
-/** Gets in line behind all peers that can be elected, if it is not in line yet. */
+/** Schedules this peer after all electable peers, unless it is scheduled already. */
 export function getInLineLast(s: State): void {
   const standing = s.standing as Standing;
   standing.standAt ??= Math.max(s.now, standing.waitUntil) + s.config.prepareMs;
 }
 
-/** It is this peer's turn at once. */
 export function goToFront(s: State): void {
   (s.standing as Standing).standAt = s.now;
 }
 
-/** There is no reason to stand any more. */
 export function leaveLine(s: State): void {
   (s.standing as Standing).standAt = null;
 }
 
-/** Its turn has come: returns the number of this round. */
+/** Starts a pre-vote round and returns its number. */
 export function beginRound(s: State): number {
   const standing = s.standing as Standing;
   standing.standAt = null;
@@ -79,22 +76,21 @@ export function beginRound(s: State): number {
 
 // ---- waiting for others ------------------------------------------------------------------------
 
-/** Somebody else may win: this peer puts off its own try, and looks again soon. */
+/** Another candidate may win: postpones this peer's campaign by about one pre-vote timeout. */
 export function putOffOwnTry(s: State): void {
   wait(s, jittered(s, s.config.lookMs));
 }
 
-/** A higher peer has answered that it stands itself: it gets the time to win. */
+/** A higher peer has answered and campaigns itself: gives it time to win. */
 export function waitForHigher(s: State): void {
   wait(s, jittered(s, s.config.prepareMs));
 }
 
-/** Others are about to hear what this peer has just heard: it gives them a moment. */
+/** Waits briefly, so that the other peers learn what this peer has just learned. */
 export function waitForNews(s: State): void {
   wait(s, s.config.rankWaitMs);
 }
 
-/** What this peer waited for has come, or never will. */
 export function waitNoLonger(s: State): void {
   wait(s, 0);
 }
@@ -103,23 +99,23 @@ function wait(s: State, ms: number): void {
   (s.standing as Standing).waitUntil = s.now + ms;
 }
 
-/** A number of milliseconds between `ms` and twice that, so that peers do not go on in step. */
+/** A duration between `ms` and twice that, so that peers do not retry in lockstep. */
 function jittered(s: State, ms: number): number {
   return ms + s.random.unit() * ms;
 }
 
-// ---- a winner ----------------------------------------------------------------------------------
+// ---- waiting for the promised candidate --------------------------------------------------------
 
-/** This peer has promised somebody an epoch, and waits for its COORDINATOR, but not for ever. */
+/** After promising an epoch to `id`, waits a bounded time for its COORDINATOR. */
 export function waitForWinner(s: State, id: PeerId): void {
   const standing = s.standing as Standing;
   standing.standAt = null;
-  // Its PREPARE may get through although it is not connected. Then we would not notice that it is lost.
+  // A PREPARE can arrive from a peer that is not connected, whose failure this peer would not detect.
   standing.winner = isConnected(s, id) ? { id, progress: 0, until: 0 } : null;
   wait(s, jittered(s, s.config.prepareMs));
 }
 
-/** The winner says how far it has got. While it makes progress, this peer goes on waiting (E5). */
+/** Extends the wait for the winner as long as its heartbeats report synchronisation progress (E5). */
 export function waitOnForWinner(s: State, from: PeerId, { synchronising }: Heartbeat): void {
   const standing = s.standing as Standing;
   const { winner } = standing;
@@ -131,7 +127,7 @@ export function waitOnForWinner(s: State, from: PeerId, { synchronising }: Heart
   standing.waitUntil = Math.max(standing.waitUntil, until);
 }
 
-/** A winner that is lost announces nothing: there is nothing to wait for. */
+/** Stops waiting for a winner that is no longer connected. */
 export function forgetLostWinner(s: State): void {
   const { winner } = s.standing;
   if (winner === null || isConnected(s, winner.id)) return;
@@ -140,60 +136,59 @@ export function forgetLostWinner(s: State): void {
   noteStatusChange(s);
 }
 
-/** Nobody that was promised an epoch is waited for any more. */
 export function forgetWinner(s: State): void {
   (s.standing as Standing).winner = null;
 }
 
-// ---- failures ----------------------------------------------------------------------------------
+// ---- backoff -----------------------------------------------------------------------------------
 
-/** This try led nowhere: pauses before the next one, longer each time. */
+/** Exponential backoff with jitter after a failed attempt. */
 export function backOff(s: State): void {
   const standing = s.standing as Standing;
   standing.failures = Math.min(standing.failures + 1, FAILURES_MAX);
   wait(s, jittered(s, s.config.retryMs * 2 ** (standing.failures - 1)));
 }
 
-/** An attempt to win failed: for a while this peer does not say that it can. */
+/** Records a failed attempt: backs off, and for a while does not ANSWER other candidates. */
 export function noteFailure(s: State): void {
   (s.standing as Standing).failedUntil = s.now + s.config.prepareMs;
   backOff(s);
 }
 
-/** There is an established leader: this peer, or one that it follows. */
+/** Resets the backoff once this peer is, or follows, an established leader. */
 export function forgetFailures(s: State): void {
   const standing = s.standing as Standing;
   standing.winner = null;
   standing.failures = 0;
 }
 
-/** How long replies are waited for. After failures it is longer: a round trip may just take that long here. */
+/** The timeout for replies. It doubles with each failure, because the round trip may simply be that slow. */
 export function patience(s: State, ms: number): number {
   return doubled(ms, s.standing.failures);
 }
 
-/** This leader leads on in a higher epoch, for the sake of somebody who had promised more. */
+/** Records that this leader moves to a higher epoch because a follower had promised one above its own. */
 export function noteRaise(s: State): void {
   const standing = s.standing as Standing;
   standing.raises = raisesLately(s) + 1;
   standing.raisedAt = s.now;
 }
 
-/** How long a leader lets itself be refused before it does so. */
+/** How long a leader tolerates rejections before it raises its epoch. */
 export function raisePatience(s: State): number {
   return doubled(s.config.reprepareMs, raisesLately(s));
 }
 
 function raisesLately({ standing, now, config }: State): number {
   const { raises, raisedAt } = standing;
-  // A leader that is refused again waits for its next turn. That is no quiet time.
+  // The time that a rejected leader spends waiting for its next raise does not count towards the reset.
   const quietSince = raisedAt + doubled(config.reprepareMs, raises);
   return now - quietSince > config.yieldResetMs ? 0 : raises;
 }
 
-// ---- a lower leader ----------------------------------------------------------------------------
+// ---- flap damping ------------------------------------------------------------------------------
 
-/** If this peer had the lead, it has lost it now. */
+/** Starts flap damping if this peer was the leader. */
 export function noteLostLead(s: State): void {
   const { role } = s;
   const led = role.kind === 'leading' || (role.kind === 'leading-provisionally' && role.resumable);
@@ -201,8 +196,8 @@ export function noteLostLead(s: State): void {
 }
 
 /**
- * This peer waits before it takes over from a lower leader, longer each time, so that a flapping peer does not cost the
- * others two elections a time (E11).
+ * Delays this peer's next takeover from a lower leader, exponentially, so that a flapping peer does not cause two
+ * elections per flap (E11).
  */
 export function yieldForLonger(s: State): void {
   const { config } = s;
@@ -214,7 +209,7 @@ export function yieldForLonger(s: State): void {
   standing.yieldUntil = s.now + standing.yieldMs;
 }
 
-/** The next time at which one of these waits ends, if it is before `latest`. */
+/** The earliest expiry of these timers, or `latest` if that is sooner. */
 export function nextTurn({ standing, now }: State, latest: number): number {
   let at = latest;
   if (standing.standAt !== null) at = Math.min(at, standing.standAt);

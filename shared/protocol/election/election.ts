@@ -1,11 +1,11 @@
 /**
- * Bully election (Garcia-Molina 1982) in three steps: look, then promise, then announce.
+ * Bully election (Garcia-Molina 1982) in three phases: pre-vote, prepare, announce.
  *
- * The highest peer that can win stands: it asks everyone (ELECTION), which stores nothing, so that a candidate that
- * cannot win does no damage (E2). With a quorum of supporters it asks for promises (PREPARE, durable), takes over the
- * best promised log, and announces itself (COORDINATOR). Without a quorum it leads provisionally. Only an established
- * leader (E3), or a winner that makes progress (E5), is a reason to refuse. A peer that is not in the newest list of
- * the better log neither answers nor wins (E4).
+ * The highest peer that can win campaigns. Its pre-vote (ELECTION) persists nothing, so a candidate that cannot win
+ * disrupts nothing (E2). With a quorum of supporters it collects durable promises (PREPARE), adopts the most up-to-date
+ * promised log, and announces itself (COORDINATOR). Without a quorum it leads provisionally. A peer refuses a candidate
+ * only for an established leader (E3) or a winner that is making progress (E5). A peer outside the newest voter set of
+ * the more up-to-date log neither answers nor wins (E4).
  */
 import { assertNever, must } from '../../assert.ts';
 import { adopt } from '../replication/append.ts';
@@ -82,12 +82,12 @@ import {
 } from './flap-damping.ts';
 
 /**
- * A peer that is far behind lets a better one go first this many times. After that the better one seems unwilling to
- * stand.
+ * A candidate that is far behind defers to a more up-to-date peer this many times, then assumes that it will not
+ * campaign.
  */
 const DEFERRALS_MAX = 4;
 
-/** Why this peer should stand now; null if it should not. */
+/** Why this peer should campaign now; null if it should not. */
 export function standReason(s: State): StandReason | null {
   if (s.stopped || s.membership.leaving || !isListed(s)) return null;
   const { role } = s;
@@ -110,19 +110,19 @@ export function standReason(s: State): StandReason | null {
   }
 }
 
-/** This peer has no leader with a quorum, and hears others with whom there may be one (E1). */
+/** This peer has no established leader, but reaches a quorum or hears of such a leader (E1). */
 function mayReunite(s: State): boolean {
   return (hearsQuorum(s) || hearsOfEstablished(s)) && !yields(s);
 }
 
-/** It follows a lower leader at second hand and hears a quorum, in which nobody refuses the higher peer. */
+/** This peer follows a lower leader indirectly and reaches a quorum, which will not refuse a higher candidate. */
 function mayStandAgainst(s: State, leader: PeerId): boolean {
   return s.self.id > leader && !letsOthersLead(s) && hearsQuorum(s);
 }
 
 /**
- * Caught up and higher than the leader: close to the leader's *last* seq, because closeness to its
- * mark would take over before the lower leader has made anything final, for ever (E6).
+ * This peer is higher than the leader and caught up. The distance is measured to the leader's *last* seq: measured to
+ * its commit index, takeovers could repeat forever before the lower leader commits anything (E6).
  */
 function mayTakeOver(s: State, leader: PeerId, epoch: Epoch): boolean {
   if (s.self.id < leader || letsOthersLead(s)) return false;
@@ -138,7 +138,7 @@ function mayTakeOver(s: State, leader: PeerId, epoch: Epoch): boolean {
   );
 }
 
-/** Connected listed peers above this one that could stand. */
+/** Counts the reachable voters with a higher id that are not leaving. */
 function peersAbove(s: State): number {
   const list = newestList(s);
   if (list === null) return 0;
@@ -152,8 +152,8 @@ function peersAbove(s: State): number {
 }
 
 /**
- * A peer that is not listed can't win, and asks nobody. Where nobody else leads, it orders provisionally all the
- * same, so that newcomers can talk. It does so later than the peers that may still elect a leader.
+ * A non-voter cannot win and does not campaign. If there is no leader it still leads provisionally, so that joining
+ * peers can chat, but only after the voters have had time to elect one.
  */
 function maybeLeadTalk(s: State): void {
   if (s.role.kind !== 'leaderless' || s.attempt !== null) return;
@@ -162,9 +162,7 @@ function maybeLeadTalk(s: State): void {
   if (hasTurn(s)) becomeLeadingProvisionally(s, null);
 }
 
-/**
- * Stands when there is a reason and its turn has come. A peer that yields follows the leader of its peers instead.
- */
+/** Campaigns if there is a reason and the timer is due. A yielding peer follows its peers' leader instead. */
 export function maybeStand(s: State): void {
   forgetLostWinner(s);
   maybeYield(s);
@@ -207,12 +205,15 @@ function askForSupport(s: State, attempt: Looking, peer: PeerId): void {
   send(s, peer, { kind: 'election', round: attempt.round, last: { epoch, seq }, list });
 }
 
-/** Notes the lists in effect that a voter tells: this peer may not have them, and those on them have a vote (V8). */
+/**
+ * Records the active voter sets that a voter reports: this peer's log may lack them, and their members are trusted
+ * (V8).
+ */
 function noteTold(s: State, by: PeerState, lists: readonly Electorate[]): void {
   if (wasVoter(s, by)) (s.told as Map<PeerKey, readonly Electorate[]>).set(by.key, lists);
 }
 
-/** ELECTION: refuse for the sake of a leader, answer and stand, or support. Nothing is stored. */
+/** ELECTION (pre-vote): refuses in favour of a leader, answers and campaigns, or supports. Persists nothing. */
 export function onElection(s: State, from: PeerState, election: Election): void {
   if (s.stopped) return;
   noteTold(s, from, [election.list]);
@@ -228,25 +229,25 @@ export function onElection(s: State, from: PeerState, election: Election): void 
     return;
   }
   if (from.id > s.self.id && s.attempt?.kind === 'looking') {
-    // This peer only puts off its own try: the higher one may turn out to be unable to win.
+    // Only postpone the own campaign: the higher candidate may turn out to be unable to win.
     endAttempt(s);
     putOffOwnTry(s);
   }
   send(s, from.id, { kind: 'support', round, ...logView(s) });
 }
 
-/** The established leader for whose sake a candidate is refused; null if there is no such reason. */
+/** The established leader in whose favour the candidate is refused; null if there is none. */
 function leaderAgainst(s: State, candidate: PeerState): PeerId | null {
   const leader = heardLeader(s);
   if (leader === null || leader === candidate.id) return null;
   const list = newestList(s);
   const listed = list !== null && isIn(list.voters, candidate);
-  // Its program may not know that it has to wait.
+  // The candidate's version or configuration may not apply the newcomer delay itself.
   const isTooEarly = waitsToLead(s, candidate.key);
   return leader > candidate.id || !listed || isTooEarly ? leader : null;
 }
 
-/** A winner that has been promised and makes progress is waited for (E5). */
+/** The promised winner, while its synchronisation makes progress (E5). */
 function synchronisingWinner(s: State, candidate: PeerId): PeerId | null {
   const { attempt } = s;
   const { winner } = s.standing;
@@ -265,7 +266,7 @@ function canAnswer(s: State, election: Election): boolean {
   return behind <= s.config.farBehindEntries && isIn(election.list, s.self);
 }
 
-/** ANSWER, SUPPORT or REFUSE to the present round. */
+/** Handles ANSWER, SUPPORT or REFUSE for the current pre-vote round. */
 export function onLookReply(s: State, peer: PeerState, reply: Answer | Support | Refuse): void {
   const { attempt } = s;
   const from = peer.id;
@@ -281,7 +282,7 @@ export function onLookReply(s: State, peer: PeerState, reply: Answer | Support |
       break;
     case 'refuse':
       attempt.refusedFor = { leader: reply.leader, by: from };
-      // Whatever the others say, this leader can be followed now.
+      // This leader can be followed right away, whatever the other replies say.
       if (s.peers.get(from)?.relayed?.id === reply.leader) attempt.awaited.clear();
       break;
     default:
@@ -290,7 +291,7 @@ export function onLookReply(s: State, peer: PeerState, reply: Answer | Support |
   if (attempt.awaited.size === 0) decide(s, attempt);
 }
 
-/** The look is over: wait, follow at second hand, prepare, or lead provisionally. */
+/** Ends the pre-vote: waits, follows indirectly, prepares, or leads provisionally. */
 function decide(s: State, attempt: Looking): void {
   endAttempt(s);
   if (attempt.refusedFor !== null) {
@@ -309,37 +310,34 @@ function decide(s: State, attempt: Looking): void {
       backOff(s);
       return;
     }
-    // Looked at again right before PREPARE: the reason may have gone while replies came in.
+    // Checked again right before PREPARE: the reason may have lapsed while the replies arrived.
     if (standReason(s) !== null) prepare(s);
     return;
   }
   backOff(s);
   if (count.quorum) return;
-  // Nobody refuses this peer, and it cannot win. So it follows the leader of its peers, who pass on its messages. But
-  // if it hears a quorum, it can win at the next try, or take up its epoch.
+  // This peer was not refused but cannot win, so it follows its peers' leader and they forward its messages. If it
+  // reaches a quorum, though, it can win the next round or resume its epoch.
   const relayed = hearsQuorum(s) ? null : leaderBehindPeers(s);
   if (relayed !== null) becomeFollowing(s, relayed);
   else if (s.role.kind === 'leaderless') becomeLeadingProvisionally(s, null);
 }
 
-/**
- * A supporter that could lead has a much longer log. If this peer won, everybody would wait until it has caught up
- * (E5).
- */
+/** An electable supporter has a much longer log. If this peer won, the group would stall until it caught up (E5). */
 function isFarBehind(s: State, { owner, best }: VoteCount): boolean {
   const newest = best.lists.at(-1) ?? [];
   if (best.last.seq - s.log.last.seq <= s.config.farBehindEntries) return false;
   return s.peers.get(owner)?.leaving !== true && newest.some(({ id }) => id === owner);
 }
 
-/** Follows the leader that a refusal named, through the peer that named it. */
+/** Follows the leader named in a refusal, through the peer that refused. */
 function onRefused(s: State, { leader, by }: { leader: PeerId; by: PeerId }): void {
   if (s.role.kind === 'following') {
-    // This peer has a leader to write to, so it tries again ever more seldom. But if that leader is leaving, the
-    // others are about to hear so, and refuse no more.
+    // This peer has a leader to submit to, so it backs off. If that leader is leaving, though, the other peers are
+    // about to learn so and will stop refusing.
     if (s.peers.get(leader)?.leaving === true) waitForNews(s);
     else backOff(s);
-    // The others may hold on to it for an hour (E17), and each try wakes a quiet group.
+    // The other peers may keep this leader for an hour (E17), and each attempt wakes an idle group.
     if (s.role.leader === leader && leader < s.self.id) yieldForLonger(s);
     return;
   }
@@ -350,15 +348,15 @@ function onRefused(s: State, { leader, by }: { leader: PeerId; by: PeerId }): vo
 }
 
 interface VoteCount {
-  /** The voters are a quorum of each list in effect in the best log among them. */
+  /** The votes are a quorum of each active voter set in the most up-to-date log among them. */
   readonly quorum: boolean;
-  /** This peer is in the newest of those lists. */
+  /** This peer is in the newest of those voter sets. */
   readonly listed: boolean;
   readonly owner: PeerId;
   readonly best: LogView;
 }
 
-/** Judges votes by the lists of the best log among the voters, the one with the greatest end. */
+/** Tallies votes against the voter sets of the most up-to-date log among the voting peers. */
 function judgeVotes(s: State, views: ReadonlyMap<PeerId, LogView>): VoteCount {
   let owner = s.self.id;
   let best = must(views.get(owner), "this peer's log is among the votes");
@@ -383,7 +381,7 @@ function failAttempt(s: State): void {
   noteFailure(s);
 }
 
-/** Promises itself an epoch above everything seen; others are asked once that is stored. */
+/** Promises itself an epoch above every one seen. PREPARE is sent once that promise is durable. */
 export function prepare(s: State): void {
   const epoch: Epoch = { number: s.highestNumber + 1, leader: s.self.id };
   becomeCandidate(s, epoch);
@@ -398,9 +396,9 @@ export function prepare(s: State): void {
 }
 
 /**
- * PREPARE: promise, unless something higher was promised, an established leader stands against it, or a winner makes
- * progress (E5). Without the last reason a leader that does not hear the winner would prepare above it, and the two
- * would take turns for ever.
+ * PREPARE: promises, unless this peer has promised a higher epoch, an established leader takes precedence, or a winner
+ * is making progress (E5). Without the last condition, a leader that cannot hear the winner would prepare a higher
+ * epoch, and the two would livelock.
  */
 export function onPrepare(s: State, from: PeerState, { epoch }: Prepare): void {
   if (epoch.leader !== from.id || s.stopped || !hasHistory(s)) return;
@@ -419,12 +417,12 @@ export function onPrepare(s: State, from: PeerState, { epoch }: Prepare): void {
   sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logView(s) });
 }
 
-/** An own promise is on disk: asks everyone, if its epoch is still being prepared. */
+/** The candidate's own promise is durable: sends PREPARE, if that epoch is still being prepared. */
 export function onOwnPromise(s: State, epoch: Epoch): void {
   const { attempt } = s;
   if (attempt?.kind !== 'preparing' || compareEpochs(attempt.epoch, epoch) !== 0) return;
   attempt.promises.set(s.self.id, logView(s));
-  // The other peers get their full time to answer: what this peer's disk took does not count.
+  // Restart the timeout: the time spent on this peer's disk must not shorten the others' time to reply.
   attempt.deadline = s.now + patience(s, s.config.prepareMs);
   for (const peer of s.peers.values()) {
     if (peer.reachable && counts(s, peer)) askForPromise(s, attempt, peer.id);
@@ -446,7 +444,7 @@ export function onPromise(s: State, from: PeerId, promise: PromiseGranted): void
   maybeWin(s, attempt);
 }
 
-/** REJECT of a PREPARE: a leader stands against it, or a promise that the next try must exceed. */
+/** REJECT of a PREPARE, in favour of a leader or because of a promise that the next attempt must exceed. */
 export function onPrepareRejected(s: State, from: PeerId, reject: Reject): void {
   const { attempt } = s;
   if (attempt?.kind !== 'preparing' || compareEpochs(attempt.epoch, reject.epoch) !== 0) return;
@@ -466,7 +464,7 @@ function maybeWin(s: State, attempt: Preparing): void {
     failAttempt(s);
     return;
   }
-  // Catch-up may also have brought entries since this peer promised. Its log of now is what counts.
+  // Catch-up may also have appended entries since this peer promised, so use its current log.
   attempt.promises.set(s.self.id, logView(s));
   const { quorum, listed, owner, best } = judgeVotes(s, attempt.promises);
   if (!quorum || !listed) {
@@ -494,7 +492,8 @@ function maybeWin(s: State, attempt: Preparing): void {
 }
 
 /**
- * Fetches what the best promised log has after the end of this one. After a mismatch it begins at this peer's mark.
+ * Fetches the rest of the most up-to-date promised log: from the end of this log, or after a mismatch from the commit
+ * index.
  */
 function fetchRest(s: State, attempt: Synchronising, from: 'end' | 'mark'): void {
   const place = s.log.positionAt(from === 'end' ? s.log.last.seq : s.mark);
@@ -513,7 +512,7 @@ export function onSynchronisingEntries(s: State, from: PeerId, batch: Entries): 
   if (attempt?.kind !== 'synchronising') return;
   if (attempt.request !== batch.request || attempt.owner !== from) return;
   if (!batch.matched) {
-    // From this peer's mark on everything matches, unless the owner has promised somebody else.
+    // The logs always match at the commit index, unless the source has promised another candidate since.
     if (batch.prev.seq === s.mark) failAttempt(s);
     else fetchRest(s, attempt, 'mark');
     return;
@@ -538,7 +537,7 @@ export function onSynchronisingEntries(s: State, from: PeerId, batch: Entries): 
   else failAttempt(s);
 }
 
-/** Deadlines of the present attempt. */
+/** Checks the deadlines of the current attempt. */
 export function checkAttempt(s: State): void {
   const { attempt } = s;
   if (attempt === null) return;
@@ -563,14 +562,14 @@ export function checkAttempt(s: State): void {
 }
 
 /**
- * Waits no more for peers that are lost. A peer whose link merely broke is not lost: it is asked again on the next
- * one.
+ * Stops waiting for peers that are no longer connected. A peer whose connection merely dropped is still awaited, and is
+ * asked again when it reconnects.
  */
 function forgetLost(s: State, awaited: Set<PeerId>): void {
   for (const id of awaited) if (!isConnected(s, id)) awaited.delete(id);
 }
 
-/** A new link to a peer: the question or its answer may have been lost with the old one. */
+/** Repeats the request after a reconnect: it or its reply may have been lost with the old connection. */
 export function onRelinkedForAttempt(s: State, peer: PeerId): void {
   const { attempt } = s;
   const other = s.peers.get(peer);
@@ -592,7 +591,7 @@ export function onRelinkedForAttempt(s: State, peer: PeerId): void {
   }
 }
 
-/** Another key speaks for this id now: votes that came with the old one are not this peer's. */
+/** Discards the votes of `id` after a different key has connected under that id. */
 export function dropVotes({ attempt }: State, id: PeerId): void {
   if (attempt?.kind === 'looking') attempt.supports.delete(id);
   if (attempt?.kind === 'preparing') attempt.promises.delete(id);

@@ -1,19 +1,17 @@
 /**
- * Phi accrual failure detection for one peer (Hayashibara et al. 2004).
+ * Phi accrual failure detector for one peer (Hayashibara et al. 2004).
  *
- * Intuition: instead of a fixed timeout, ask how surprising the present silence is, given how regularly
- * this peer's heartbeats came so far. phi = 8 means that a healthy peer would be silent for so long about
- * once in 10^8 times. A floor of a few intervals keeps one late heartbeat from ever counting, and every
- * suspicion that turned out wrong widens the window for that peer, up to a cap and for some minutes. Any
- * bytes are a sign of life; only whole heartbeats are samples of the rhythm, and a silence that ended in
- * a suspicion is none, unless that comes again and again. It reads no clock: `now` is an argument.
+ * Instead of a fixed timeout, phi measures how unlikely the current silence is, given the peer's past heartbeat
+ * intervals: at phi = 8 a healthy peer is silent for that long about once in 10^8 times. A floor of a few intervals
+ * tolerates one late heartbeat, and each false suspicion widens the timeout for that peer, up to a cap and for some
+ * minutes. Any received bytes prove liveness, but only heartbeats are interval samples. A gap that led to a suspicion
+ * is not sampled unless such gaps recur. The caller supplies the time.
  */
 import { type ProtocolConfig, slowestMs } from '../config.ts';
 
 /** Heartbeat gaps remembered per peer: half a minute at the default rate. */
 const SAMPLES_MAX = 120;
 
-/** The detector of one peer. */
 export class FailureDetector {
   readonly #config: ProtocolConfig;
   #lastLifeAt: number;
@@ -32,17 +30,17 @@ export class FailureDetector {
     this.#intervalMs = config.heartbeatMs;
   }
 
-  /** Something arrived from the peer. */
+  /** Records that bytes arrived from the peer. */
   onLife(now: number): void {
     const { heartbeatMs, floorIntervals } = this.#config;
     const long = now - this.#lastLifeAt >= heartbeatMs * floorIntervals;
-    // Only the first time. Silences that come again and again are this peer's rhythm.
+    // Discard only the first such gap. Recurring gaps are this peer's normal timing.
     const isFirst = now - this.#widenedAt >= this.#config.widenedForMs;
     if (long && isFirst && this.isSuspect(now)) this.#lastHeartbeatAt = null;
     this.#lastLifeAt = now;
   }
 
-  /** A heartbeat arrived: a sample of the peer's rhythm, and when the next one is to be expected. */
+  /** Records a heartbeat: samples the gap, and notes the interval that the peer announces. */
   onHeartbeat(now: number, intervalMs: number): void {
     this.onLife(now);
     if (this.#lastHeartbeatAt !== null) this.#addGap(now - this.#lastHeartbeatAt);
@@ -51,22 +49,19 @@ export class FailureDetector {
     this.#intervalMs = Math.min(Math.max(intervalMs, heartbeatMs), slowestMs(this.#config));
   }
 
-  /**
-   * Forgets the present silence, not the rhythm. This is for a new link, and for the time after this process stood
-   * still.
-   */
+  /** Resets the current silence but keeps the samples. Called on a new connection and after a pause of this process. */
   restart(now: number): void {
     this.#lastLifeAt = now;
     this.#lastHeartbeatAt = null;
   }
 
-  /** From this time on the peer's heartbeats are as frequent as they ever are. */
+  /** Expects heartbeats at the full rate from this time on. */
   expectSoon(from: number): void {
     this.restart(from);
     this.#intervalMs = this.#config.heartbeatMs;
   }
 
-  /** The last suspicion was wrong: be slower to suspect this peer again, up to a cap, for a while. */
+  /** After a false suspicion, temporarily widens the timeout for this peer, up to a cap. */
   widen(now: number): void {
     const { heartbeatMs, floorIntervals } = this.#config;
     const wider = this.#padding(now) + heartbeatMs;
@@ -81,8 +76,8 @@ export class FailureDetector {
   /** When a peer that stays silent can be suspected at the earliest. */
   floorEndsAt(now: number): number {
     const { floorIntervals } = this.#config;
-    // A wrong suspicion widens the floor, and the long silence that it showed slows the rhythm. The greater of the
-    // two counts, not their sum.
+    // A false suspicion both widens the floor and, through its long gap, raises the expected interval. Use the greater
+    // of the two, not their sum.
     const widened = this.#intervalMs * floorIntervals + this.#padding(now);
     return this.#lastLifeAt + Math.max(this.#expectedGap * floorIntervals, widened);
   }
@@ -99,23 +94,22 @@ export class FailureDetector {
     return phiOf((silence - this.#expectedGap) / Math.min(deviation, heartbeatMs));
   }
 
-  /** What the peer has announced, and by how much its heartbeats are late on average. */
+  /** The announced interval plus the mean lateness of the heartbeats. */
   get #expectedGap(): number {
     const count = this.#gaps.length;
     const late = count === 0 ? 0 : this.#sum / count - this.#config.heartbeatMs;
     return this.#intervalMs + Math.max(0, late);
   }
 
-  /** True while the silence is too surprising for a peer that is up. */
   isSuspect(now: number): boolean {
     return this.phi(now) >= this.#config.phiThreshold;
   }
 
-  /** Gaps are remembered as if the peer had always announced the shortest interval. */
+  /** Samples are normalised to the shortest heartbeat interval. */
   #addGap(gap: number): void {
     const { heartbeatMs, quietFactor } = this.#config;
     const asFast = Math.max(0, gap - (this.#intervalMs - heartbeatMs));
-    // One gap that was just not suspected must not count for more than the rest.
+    // Clamp outliers, so that one gap just short of a suspicion does not dominate the samples.
     const sample = Math.min(asFast, heartbeatMs * quietFactor * 2);
     const old = this.#gaps[this.#next];
     if (old !== undefined) {

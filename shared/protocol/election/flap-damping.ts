@@ -1,7 +1,8 @@
 /**
- * A peer that lost the lead lets a lower peer lead for a while, longer each time. Otherwise a flapping highest
- * peer would cost the others two elections a time (E11). A newcomer lets the others lead, too, until they have had time
- * to notice it (E17). candidacy.ts and membership.ts know for how long; here is what the peer does meanwhile.
+ * Flap damping: a peer that lost leadership yields to a lower leader for an exponentially growing time, because a
+ * flapping highest peer would otherwise cause two elections per flap (E11). A newcomer also yields until the members
+ * have had time to notice it (E17). candidacy.ts and membership.ts hold the timers; this file decides what the peer
+ * does meanwhile.
  */
 import { waitsToLead } from '../membership/membership.ts';
 import type { PeerState } from '../peers.ts';
@@ -22,22 +23,20 @@ function ledElsewhere(s: State): readonly { readonly id: PeerId; readonly leader
   });
 }
 
-/** This peer takes the lead from nobody now: it lost it a moment ago (E11), or is new in the group (E17). */
+/** This peer must not displace a leader now: it recently lost leadership (E11) or is a newcomer (E17). */
 export function letsOthersLead(s: State): boolean {
   return s.now < s.standing.yieldUntil || (isListed(s) && waitsToLead(s, s.self.key));
 }
 
-/**
- * This peer lets others lead, and a lower peer leads now. Everybody who follows this peer can reach that leader as well.
- */
+/** This peer is yielding, a lower peer leads, and all followers of this peer can reach that leader too. */
 export function yields(s: State): boolean {
   return letsOthersLead(s) && hearsOfEstablished(s, s.self.id) && !leavesSomebodyAlone(s);
 }
 
 /**
- * Somebody follows this provisional leader, or has not heard yet that it has lost its quorum, and hears nobody that
- * has another established leader. If this peer followed that leader at second hand, it could not pass on what such a
- * follower writes.
+ * True if a follower of this provisional leader (or one unaware that it lost its quorum) reaches no peer that has
+ * another established leader. If this peer followed that leader indirectly, it could not forward that follower's
+ * messages.
  */
 function leavesSomebodyAlone(s: State): boolean {
   if (s.role.kind !== 'leading-provisionally') return false;
@@ -48,10 +47,7 @@ function leavesSomebodyAlone(s: State): boolean {
   });
 }
 
-/**
- * A peer that yields follows the leader of its peers. It may hear that leader later than it hears them, or not at
- * all.
- */
+/** A yielding peer follows its peers' leader indirectly: it may reach that leader later than them, or never. */
 export function maybeYield(s: State): void {
   if (s.attempt !== null || s.membership.leaving) return;
   if (s.now < s.standing.waitUntil || !yields(s)) return;
@@ -59,7 +55,7 @@ export function maybeYield(s: State): void {
   if (relayed !== null) becomeFollowing(s, relayed);
 }
 
-/** The newest established leader that a peer follows and this one does not reach; null without one. */
+/** The established leader with the highest epoch that can be followed through another peer; null if there is none. */
 export function leaderBehindPeers(s: State): PeerState['relayed'] {
   if (s.role.kind === 'following' || s.role.kind === 'leading') return null;
   let newest: PeerState['relayed'] = null;

@@ -1,7 +1,6 @@
 /**
- * Heartbeats: what they say, how often they leave, and what is learnt from one that arrives. Links
- * between followers of a large group are quieter, because n² links at full rate would be a good part of
- * a core. A change of role leaves at once (transitions.ts).
+ * Sends and handles heartbeats. Followers of a large group exchange them at a slower rate, because n² connections at
+ * the full rate would use a good part of a CPU core. A role change triggers one at once (transitions.ts).
  */
 import { assertNever, must } from '../../assert.ts';
 import { HEARTBEAT_MS_MIN } from '../config.ts';
@@ -21,7 +20,7 @@ import { offerRun } from '../replication/submission.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { type PeerId, type Position, compareEpochs } from '../types.ts';
 
-/** The part of a heartbeat that is the same for everybody. */
+/** The heartbeat fields that are the same for every recipient. */
 type Common = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
 
 /** Sends the heartbeats that are due. */
@@ -42,7 +41,7 @@ export function sendHeartbeats(s: State): void {
 }
 
 /**
- * Heartbeats of quiet groups leave when the clock shows a whole interval. So an app in many groups wakes up once for all of
+ * Heartbeats of idle groups are aligned to multiples of the interval, so an app in many groups wakes once for all of
  * them.
  */
 function nextBeat(s: State, intervalMs: number): number {
@@ -50,7 +49,7 @@ function nextBeat(s: State, intervalMs: number): number {
   return isQuiet(s) ? next - (next % intervalMs) : next;
 }
 
-/** A follower that acknowledged nothing new for an interval is asked where it stands. */
+/** Probes a follower that has acknowledged nothing new for one interval. */
 function probeIfSilent(s: State, peer: PeerState): void {
   if (s.role.kind !== 'leading') return;
   const progress = s.role.progress.get(peer.id);
@@ -60,13 +59,13 @@ function probeIfSilent(s: State, peer: PeerState): void {
 }
 
 function intervalTo(s: State, peer: PeerState): number {
-  // If a peer sends heartbeats faster than we do, we answer at its pace, so that it does not suspect us.
+  // Match a peer that sends heartbeats faster, so that it does not suspect this one.
   const theirs = Math.max(peer.heartbeat?.intervalMs ?? Infinity, HEARTBEAT_MS_MIN);
   const heartbeatMs = Math.min(s.config.heartbeatMs, theirs);
   return isQuiet(s) || isFarFrom(s, peer) ? heartbeatMs * s.config.quietFactor : heartbeatMs;
 }
 
-/** Both follow, and the group is large. */
+/** Both peers are followers in a large group, and the other one is below the leader. */
 function isFarFrom(s: State, { id }: PeerState): boolean {
   const size = newestList(s)?.voters.length ?? 0;
   return size >= s.config.largeGroup && s.role.kind === 'following' && id < s.role.leader;
@@ -75,14 +74,14 @@ function isFarFrom(s: State, { id }: PeerState): boolean {
 function describeSelf(s: State): Common {
   const { role, log } = s;
   const hears: PeerId[] = [];
-  // A peer that has stopped takes no part: it is connected to nobody, and nobody counts on it.
+  // A stopped peer reports no connected peers, so that no other peer relies on it.
   if (!s.stopped) for (const peer of s.peers.values()) if (!peer.suspected) hears.push(peer.id);
   hears.sort((a, b) => a - b);
   const { epoch, seq } = log.last;
   return {
     kind: 'heartbeat',
     leader: leaderOf(s),
-    // At second hand it is not said: two peers could keep a dead leader alive for each other.
+    // False for an indirect follower: two peers could otherwise keep a dead leader alive for each other.
     established: role.kind === 'leading' || (role.kind === 'following' && role.via === null),
     epoch: s.epoch,
     run: 'run' in role ? role.run : null,
@@ -113,14 +112,13 @@ export function leaderOf(s: State): PeerId | null {
   }
 }
 
-/** A heartbeat arrived. */
 export function onHeartbeat(s: State, peer: PeerState, told: Heartbeat): void {
   const wasHearing = peer.hearsUs;
   const isBelieved = counts(s, peer);
   const heartbeat = isBelieved ? told : withoutClaims(told);
-  // It was quiet and is not any more (E15).
+  // The sender has left the idle state (E15).
   if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteBusy(s);
-  // It waits for the answer to its goodbye (E18).
+  // A leaving peer waits for this reply to its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
   peer.heartbeatAt = s.now;
@@ -159,15 +157,15 @@ function learnLeader(s: State, peer: PeerState, heartbeat: Heartbeat): void {
   maybeFollowThrough(s, peer);
   if (role.kind !== 'following' || role !== s.role || role.via !== peer.id) return;
   if (leader !== role.leader || !established) {
-    // The relay lost that leader: look again at once.
+    // The forwarding peer lost that leader: start an election without delay.
     waitNoLonger(s);
     becomeLeaderless(s);
   }
 }
 
 /**
- * A peer that is not listed never stands, so nobody refuses it and names the leader; it follows at second
- * hand whomever its peers follow, or its messages would wait for a direct link.
+ * A non-voter never campaigns, so no REFUSE names the leader to it. It follows its peers' leader indirectly; otherwise
+ * its messages would stay pending until it has a direct connection.
  */
 function maybeFollowThrough(s: State, peer: PeerState): void {
   const relayed = leaderThrough(s, peer);
@@ -177,8 +175,8 @@ function maybeFollowThrough(s: State, peer: PeerState): void {
 }
 
 /**
- * A follower that holds the leader's last entry holds its whole log (log matching, Raft §3.5). An idle leader sends
- * no entries, so only this tells a follower that came back that it lacks nothing.
+ * A follower that holds the leader's last entry holds its whole log (log matching, Raft §3.5). An idle leader sends no
+ * entries, so this is the only way a returning follower learns that it is up to date.
  */
 function matchEnd(s: State, role: Following, last: Position): void {
   const own = s.log.epochAt(last.seq);

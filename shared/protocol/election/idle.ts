@@ -1,34 +1,32 @@
 /**
- * A group in which nothing has happened for a while is quiet: heartbeats leave seldom, and it takes longer until a
- * silent peer is suspected. An app can then be in many groups at no cost. The first message, or anything else that is
- * more than a heartbeat, makes everybody fast again. A peer that does not answer then is suspected as soon as in any
- * other group.
+ * Idle detection. In a group without activity heartbeats slow down and failure detection takes longer, which makes
+ * membership of many groups cheap. Any traffic other than a heartbeat restores the full rate on all peers, and an
+ * unresponsive peer is then suspected as quickly as in an active group.
  */
 import { hurryHeartbeats } from '../peers.ts';
 import type { Input } from '../ready.ts';
 import type { State } from '../state.ts';
 
-/** Nothing but heartbeats has come or gone for a while. */
+/** Only heartbeats have been exchanged for `quietAfterMs`. */
 export function isQuiet({ busyAt, config, now }: State): boolean {
   return now - busyAt >= config.quietAfterMs;
 }
 
-/** Something happens here, or a peer says by the pace of its heartbeats that something happens there. */
+/** Records activity, local or signalled by a peer's faster heartbeats. */
 export function noteBusy(s: State): void {
   const wasQuiet = isQuiet(s);
   (s as { busyAt: number }).busyAt = s.now;
   if (!wasQuiet) return;
-  // The others hear of it by these, and answer at once.
+  // These heartbeats wake the other peers, which reply at once.
   hurryHeartbeats(s);
-  // The measured round trip may be wrong. So it counts only up to a limit: otherwise a peer that is gone would be
-  // waited for.
+  // Cap the measured round trip: a wrong measurement would delay the detection of a failed peer.
   const longest = s.config.heartbeatMs * s.config.floorIntervals;
   for (const { detector, rttMs, suspected } of s.peers.values()) {
     if (!suspected) detector.expectSoon(s.now + Math.min(rttMs ?? 0, longest));
   }
 }
 
-/** Whether an input is more than time that passes, a heartbeat, or an answer of the disk. */
+/** Whether an input counts as activity. Ticks, heartbeats and disk completions do not. */
 export function isBusy(input: Input): boolean {
   switch (input.kind) {
     case 'message':

@@ -1,12 +1,12 @@
 /**
- * The promise of this peer: it accepts nothing from an epoch below it. Only this file changes it, and the
- * highest epoch number that this peer has heard of.
+ * This peer's promise (as in Paxos): it accepts nothing from a lower epoch. Only this file changes the promise and the
+ * highest epoch number seen.
  */
 import { afterWrites, write } from '../output.ts';
 import { type State, hasHistory } from '../state.ts';
 import { type Epoch, compareEpochs } from '../types.ts';
 
-/** The fields of the state that change here. */
+/** Mutable view of the state fields that this file owns. */
 interface Promised {
   promised: Epoch;
   promisedOther: Epoch;
@@ -24,14 +24,14 @@ export function raisePromise(s: State, epoch: Epoch): void {
   afterWrites(s, { kind: 'promise-stored', epoch });
 }
 
-/** The disk has stored a promise. */
+/** Records that a promise is durable. */
 export function notePromiseStored(s: State, epoch: Epoch): void {
   (s as Promised).durablePromised = epoch;
 }
 
 /**
- * Somebody speaks of an epoch with this number: an epoch of our own must be above it. A newcomer without a history
- * can't lead one, and would carry the number of a liar into the group.
+ * Records an epoch number seen in a message; this peer's next epoch must exceed it. A joining peer with an empty log
+ * ignores it: it cannot lead, and would carry a malicious peer's number into the group.
  */
 export function hearOfNumber(s: State, number: number): void {
   if (hasHistory(s) && number > s.highestNumber) (s as Promised).highestNumber = number;

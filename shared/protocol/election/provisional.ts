@@ -1,8 +1,8 @@
 /**
- * Following a leader that has no quorum. It has no epoch, asks for no promise and is outranked by any established
- * leader. Among provisional leaders a peer follows the highest that it hears, and voters before all others: a
- * stranger could keep what it is sent to itself. What a provisional leader orders is shown as not final
- * (submission.ts keeps that order).
+ * Choice of a provisional leader, one without a quorum. It has no epoch, collects no promises and ranks below any
+ * established leader. A peer follows the highest provisional leader that it hears, preferring voters, because a
+ * non-voter could withhold the messages submitted to it. The resulting order is shown as provisional (submission.ts
+ * maintains it).
  */
 import { PEER_ID_MAX } from '../../model.ts';
 import { knows } from '../trust.ts';
@@ -11,7 +11,7 @@ import { type State, isConnected, isListed } from '../state.ts';
 import { becomeFollowingProvisionally } from '../transitions.ts';
 import type { PeerId } from '../types.ts';
 
-/** `from` leads provisionally: follows it if nobody better is there. */
+/** Follows the provisional leader `from`, unless this peer has a better leader or outranks it. */
 export function considerProvisional(s: State, from: PeerId, run: Run): void {
   if (run.leader !== from || s.stopped || !isConnected(s, from)) return;
   const goesBeforeSelf = isOutranked(s, from);
@@ -20,7 +20,7 @@ export function considerProvisional(s: State, from: PeerId, run: Run): void {
     case 'leading':
       return;
     case 'following':
-      // The followed leader itself says that it lost its quorum; any other has to wait.
+      // Switch only if the current leader itself reports that it lost its quorum.
       if (role.leader !== from) return;
       break;
     case 'following-provisionally':
@@ -30,7 +30,7 @@ export function considerProvisional(s: State, from: PeerId, run: Run): void {
       if (!goesBeforeSelf) return;
       break;
     case 'leaderless':
-      // A listed higher peer stands itself rather than follow a lower one.
+      // A higher voter campaigns itself rather than follow a lower one.
       if (!goesBeforeSelf && isListed(s) && !s.membership.leaving) return;
       break;
   }
@@ -39,8 +39,8 @@ export function considerProvisional(s: State, from: PeerId, run: Run): void {
 }
 
 /**
- * True if `from` leads provisionally rather than this peer. Both sides must come to the same result, and `from` may
- * have been away while this peer joined. Then this peer is a stranger to it, and gives way.
+ * True if `from` outranks this peer as provisional leader. Both sides must agree on the result, so if `from` does not
+ * know this peer as a voter (it was offline during the join), this peer gives way.
  */
 function isOutranked(s: State, from: PeerId): boolean {
   const peer = s.peers.get(from);
@@ -49,10 +49,7 @@ function isOutranked(s: State, from: PeerId): boolean {
   return rankOf(s, from) > rankOf(s, s.self.id);
 }
 
-/**
- * The rank of a peer among provisional leaders: present and former voters are above all others, then the higher id
- * is.
- */
+/** Rank among provisional leaders: current and former voters first, then by id. */
 function rankOf(s: State, id: PeerId): number {
   const peer = id === s.self.id ? s.self : s.peers.get(id);
   const isVoter = peer !== undefined && knows(s, peer);

@@ -1,7 +1,7 @@
 /**
- * Links coming up and going down, and who is suspected. A peer that reports a lower promise than it did
- * before, from another process, runs on an old copy of its data and is refused (S7); an id that is
- * bound to another key is refused too.
+ * Handles peers connecting and disconnecting, failure suspicion and the exchange of addresses. It refuses a peer whose
+ * new process reports a lower promise than before, because its data were rolled back (S7), and a peer whose id is bound
+ * to another key.
  */
 import { onRelinkedForCatchUp } from '../replication/catch-up.ts';
 import { isPossible, wasVoter } from '../trust.ts';
@@ -27,15 +27,17 @@ import {
 } from '../types.ts';
 
 /**
- * Addresses told on a new link, members first: a few hundred bytes each, well under a frame. No more are remembered
- * of peers that were never met, nor of those that were met and never had a vote.
+ * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on
+ * stored peers known only by hearsay, and on stored non-voters met directly.
  */
 const ADDRESSES_MAX = 256;
 
-/** Links with peers that never had a vote: as many as can join at once. Each costs a thousandth of a processor. */
+/**
+ * Limit on connections to peers that were never voters: as many as can join at once. Each costs 0.1 % of a CPU core.
+ */
 const STRANGERS_MAX = VOTERS_MAX;
 
-/** An authenticated link is up. */
+/** Handles a new authenticated connection. */
 export function onLinkUp(s: State, peer: ConnectedPeer): void {
   const reason = refusalOf(s, peer);
   if (reason !== null) {
@@ -63,8 +65,7 @@ export function onLinkUp(s: State, peer: ConnectedPeer): void {
 }
 
 /**
- * If too many peers that never had a vote are linked, the first of them is turned away. An honest newcomer has a vote
- * within seconds.
+ * Disconnects the oldest non-voter if too many are connected. An honest joining peer becomes a voter within seconds.
  */
 function makeRoom(s: State): void {
   if (s.log.lists.length === 0) return;
@@ -75,21 +76,21 @@ function makeRoom(s: State): void {
   disconnect(s, first.id, 'CROWDED');
 }
 
-/** The process that led has ended, and the next one of that peer does not go on (S6). */
+/** Stops following a leader that has restarted: its new process does not resume the epoch (S6). */
 function leaveLeader(s: State, peer: PeerId): void {
   const { role } = s;
   const follows = role.kind === 'following' || role.kind === 'following-provisionally';
   if (follows && role.leader === peer) becomeLeaderless(s);
 }
 
-/** The old link may have swallowed questions and answers. They are sent once more. */
+/** Repeats the requests and replies that may have been lost with the old connection. */
 function askAgain(s: State, peer: PeerId): void {
   onRelinkedToLeader(s, peer);
   onRelinkedForCatchUp(s, peer);
   onRelinkedForAttempt(s, peer);
 }
 
-/** Why a link must not come up; null if it may. */
+/** Why a connection to this peer is refused; null if it is allowed. */
 export function refusalOf(s: State, peer: ConnectedPeer): Disconnect['reason'] | null {
   if (peer.id === s.self.id) return 'ID_TAKEN';
   const met = s.peers.get(peer.id);
@@ -97,9 +98,7 @@ export function refusalOf(s: State, peer: ConnectedPeer): Disconnect['reason'] |
   return objectionTo(peer, s.known);
 }
 
-/**
- * Why a peer that proved who it is must not be let in, by what is remembered of it and of others; null if it may be.
- */
+/** Why the stored records of known peers rule out this authenticated peer; null if they do not. */
 export function objectionTo(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
@@ -107,14 +106,14 @@ export function objectionTo(
   const holder = holderOf(known, peer.id);
   if (holder !== null && holder !== peer.key) return 'ID_TAKEN';
   const met = known.get(peer.key);
-  // The same process may have said this before it promised more: the word is merely late.
+  // From the same process, a lower promise is only a delayed report, not a rollback.
   if (met === undefined || met.nonce === peer.nonce) return null;
-  // Under another id it is another voter, which has promised nothing yet (S11).
+  // Under another id the key is a different voter, which has promised nothing yet (S11).
   if (met.member.id !== peer.id) return null;
   return compareEpochs(peer.promised, met.promised) < 0 ? 'ROLLED_BACK' : null;
 }
 
-/** A new link learns at once who leads. */
+/** A leader announces itself to a newly connected peer at once. */
 function greet(s: State, peer: PeerId): void {
   const { role } = s;
   if (role.kind === 'leading') {
@@ -126,7 +125,7 @@ function greet(s: State, peer: PeerId): void {
   }
 }
 
-/** Remembers the highest promise that a voter reported, and where that peer is. */
+/** Persists a peer's address and the highest promise that it has reported. */
 export function noteReported(
   s: State,
   peer: Omit<ConnectedPeer, 'promised'>,
@@ -141,12 +140,12 @@ export function noteReported(
   const isThere = isSameVoter && known.member.address === address;
   if (!isHigher && known.nonce === nonce && isThere) return;
   const bound = isSameVoter && known.bound;
-  // A list says what its voters are called.
+  // A voter's name comes from the voter set.
   const member: Member = bound ? { ...known.member, address } : { id, key, name, address };
   remember(s, { member, bound, promised: isHigher ? promised : known.promised, nonce });
 }
 
-/** A link is gone; `refused`: nothing listens there any more, which is suspicion enough. */
+/** Handles a closed connection. `refused`: a redial was refused too, so the peer is suspected at once. */
 export function onLinkDown(s: State, id: PeerId, refused: boolean): void {
   const peer = s.peers.get(id);
   if (peer === undefined) return;
@@ -156,7 +155,10 @@ export function onLinkDown(s: State, id: PeerId, refused: boolean): void {
   if (refused) peer.suspected = true;
 }
 
-/** How many more peers without a vote can be remembered: anybody with an invite can come under any number of keys. */
+/**
+ * How many more non-voters can be stored. The limit exists because an invite holder can connect under any number of
+ * keys.
+ */
 function roomForStrangers(s: State, how: 'met' | 'told'): number {
   let room = ADDRESSES_MAX;
   for (const { bound, nonce } of s.known.values()) {
@@ -165,7 +167,7 @@ function roomForStrangers(s: State, how: 'met' | 'told'): number {
   return room;
 }
 
-/** Suspects and trusts by the detectors; a peer trusted again is given more time from then on. */
+/** Updates suspicions from the failure detectors. A false suspicion widens that peer's timeout. */
 export function judgePeers(s: State): void {
   for (const peer of s.peers.values()) {
     if (!peer.linked && peer.suspected && !wasVoter(s, peer)) {
@@ -184,22 +186,22 @@ export function judgePeers(s: State): void {
   }
 }
 
-/** Somebody who never had a vote is gone: nothing is kept of a link with it. */
+/** Drops the connection state of a departed peer that was never a voter. */
 function forget(s: State, id: PeerId): void {
   (s.peers as Map<PeerId, PeerState>).delete(id);
   forgetWishesOf(s, id);
   if (s.role.kind === 'leading') s.role.progress.delete(id);
 }
 
-/** This process itself stood still: it heard nobody because of that, and holds it against nobody (E12). */
+/** Resets the failure detectors after a pause of this process, which is not the other peers' silence (E12). */
 export function forgiveSilence(s: State): void {
   lookAnew(s);
   for (const peer of s.peers.values()) peer.detector.restart(s.now);
 }
 
 /**
- * Everyone worth dialling, with the last address. A voter dials no newcomers. They come by themselves, and somebody with
- * an old invite could name anybody's address. Nobody dials former members once they are off the list (E19).
+ * The peers to dial, with their last known addresses. A voter does not dial non-voters: they dial in, and the holder of
+ * an old invite could name any address. Former members outside the voter set are never dialled (E19).
  */
 export function addresses(s: State): readonly Member[] {
   const { former } = s.membership;
@@ -212,8 +214,8 @@ export function addresses(s: State): readonly Member[] {
 }
 
 /**
- * The people of whom a newly linked peer is told. Newcomers who were here and have gone come last, with their names and
- * without their addresses: others show their messages, and need not dial them (V10).
+ * The members announced to a newly connected peer. Non-voters that have disconnected come last, with names but without
+ * addresses: the recipient shows their messages but need not dial them (V10).
  */
 function introductions(s: State): readonly Member[] {
   const isHere = ({ member: { id, key } }: KnownPeer): boolean => {
@@ -232,7 +234,7 @@ function knownMembers(s: State, which: (peer: KnownPeer) => boolean): readonly M
   return [...s.known.values()].filter(which).map(({ member }) => member);
 }
 
-/** The voters and then these others: the first one for each id, and never this peer itself. */
+/** The voters followed by `others`, deduplicated by id and without this peer. */
 function votersAnd(s: State, others: readonly Member[]): readonly Member[] {
   const voters = (newestList(s)?.voters ?? []).map((one) => s.known.get(one.key)?.member ?? one);
   const all = new Map<PeerId, Member>();
@@ -241,7 +243,7 @@ function votersAnd(s: State, others: readonly Member[]): readonly Member[] {
   return [...all.values()];
 }
 
-/** ADDRESSES: what others are called and where they were last seen; a hint, never more. */
+/** ADDRESSES: names and last known addresses of other peers, treated only as hints. */
 export function onAddresses(s: State, members: readonly Member[]): void {
   let room = roomForStrangers(s, 'told');
   for (const member of members) {
@@ -255,7 +257,7 @@ export function onAddresses(s: State, members: readonly Member[]): void {
   }
 }
 
-/** Another peer has told this newcomer's name, and no address. */
+/** This non-voter is known only by name, from another peer's ADDRESSES. */
 function isOnlyNamed({ bound, member, nonce }: KnownPeer): boolean {
   return !bound && nonce === 0 && member.address === '';
 }

@@ -1,6 +1,6 @@
 /**
- * How a peer leaves: it hands over the lead, asks to be taken off the list, and goes when nobody who stays needs it a moment
- * longer.
+ * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
+ * peers no longer need it.
  */
 import { VOTERS_KEPT, isThere, isTimeToAsk, leave } from './membership.ts';
 import type { Membership } from './membership.ts';
@@ -10,7 +10,7 @@ import { isQuorum } from '../quorum.ts';
 import { type State, hearsQuorum, isConnected, isIn, isListed, newestList } from '../state.ts';
 import type { Member, PeerId } from '../types.ts';
 
-/** This peer is about to leave, and everybody hears it at once. */
+/** Starts a graceful leave and announces it in immediate heartbeats. */
 export function startLeaving(s: State): void {
   const membership = s.membership as Membership;
   if (!membership.leaving) membership.leavingSince = s.now;
@@ -18,7 +18,7 @@ export function startLeaving(s: State): void {
   hurryHeartbeats(s);
 }
 
-/** A graceful leave: hand over the lead, ask to be taken off the list, go when nothing is owed to anybody. */
+/** Advances a graceful leave: completes it if possible, otherwise sends LEAVE to the leader. */
 export function maybeLeave(s: State): void {
   const membership = s.membership as Membership;
   if (!membership.leaving || membership.left) return;
@@ -33,22 +33,22 @@ export function maybeLeave(s: State): void {
   send(s, role.leader, { kind: 'leave' });
 }
 
-/** Nobody who stays needs this peer a moment longer. */
+/** True once the remaining peers no longer need this one. */
 function mayGo(s: State): boolean {
   if (!hasHandedOver(s)) return false;
   if (!isListed(s)) return !mayBeListedYet(s) && !isVoteNeeded(s);
   const voters = newestList(s)?.voters.length ?? 0;
-  // Without a quorum nothing becomes final, however long it waits. A leader that is established has one.
+  // Without a quorum nothing commits, so waiting is pointless. An established leader implies a quorum.
   const canDecide = s.role.kind === 'following' || hearsQuorum(s);
   if (canDecide && leavesNewcomersAlone(s)) return false;
   if (voters < VOTERS_KEPT) return nobodyStays(s);
   if (!canDecide) return true;
   const isSettled = s.pending.size === 0 && s.mark === s.log.last.seq;
-  // A leader stays until the others have the next leader: they may need its promise.
+  // A leader stays until its successor is elected, because the election may need its promise.
   return isSettled && voters === VOTERS_KEPT && (s.role.kind === 'following' || nobodyStays(s));
 }
 
-/** Somebody else holds the messages that wait here, or nobody is there to take them. */
+/** Another peer holds this peer's pending messages, or there is no leader to take them. */
 function hasHandedOver({ role, pending, ordering }: State): boolean {
   if (role.kind === 'following') return pending.size === 0;
   if (role.kind !== 'following-provisionally') return true;
@@ -57,10 +57,9 @@ function hasHandedOver({ role, pending, ordering }: State): boolean {
 }
 
 /**
- * This process has sent a JOIN, so a list with this peer may be on its way here. If the peer vanished now, the leader
- * of a group of one would wait for it. That is over once the leader has heard that this peer leaves, and everything
- * that it had appended by then is here. If the leader is lost before that, this peer waits for it. The host bounds
- * the wait.
+ * This process has sent a JOIN, so a voter set that includes it may be in flight. If it exited now, the leader of a
+ * group of one would be blocked. The risk ends once the leader has seen the leave announcement and this peer has
+ * everything appended before it. If the leader fails first, this peer waits for it; the host bounds the wait.
  */
 function mayBeListedYet(s: State): boolean {
   if (!s.membership.askedToJoin) return false;
@@ -72,8 +71,8 @@ function mayBeListedYet(s: State): boolean {
 }
 
 /**
- * The list without this peer is in its log and not final. Until it is, this peer's vote still counts by the list
- * before, and may not even be on disk. Delivery tells when the new list is final; the host bounds the wait.
+ * The voter set without this peer is in its log but not final. Until it is, the previous set still needs this peer's
+ * ACK, which may not even be durable yet. Delivery signals the commit; the host bounds the wait.
  */
 function isVoteNeeded(s: State): boolean {
   const list = newestList(s);
@@ -81,8 +80,9 @@ function isVoteNeeded(s: State): boolean {
 }
 
 /**
- * Somebody here has no vote yet, and the voters who stay can't give it one (E18). This peer can tell only once every voter
- * here has answered its goodbye: another one may leave at the same moment, or have met a newcomer since its last heartbeat.
+ * A joining peer is present, and the remaining voters lack the quorum to add it (E18). Assumed true until every
+ * connected voter has replied to the leave announcement: another voter may be leaving too, or may have met a joining
+ * peer since its last heartbeat.
  */
 function leavesNewcomersAlone(s: State): boolean {
   const voters = newestList(s)?.voters ?? [];
@@ -97,7 +97,7 @@ function leavesNewcomersAlone(s: State): boolean {
   return !isQuorum(voters, ({ id }) => staying.has(id));
 }
 
-/** This voter hears somebody without a vote to whom this peer has no link yet. */
+/** This voter hears a non-voter to which this peer is not connected yet. */
 function hearsNewcomer(s: State, { heartbeat }: PeerState): boolean {
   const voters = newestList(s)?.voters ?? [];
   const isKnown = (id: PeerId): boolean =>
@@ -107,10 +107,7 @@ function hearsNewcomer(s: State, { heartbeat }: PeerState): boolean {
   return heartbeat?.hears.some((id) => !isKnown(id)) === true;
 }
 
-/**
- * This is the last member, every other one has said that it leaves, be it here or gone by now, or every
- * connected one is leaving.
- */
+/** This is the last voter, or all other voters have announced their leave, or all connected ones have. */
 function nobodyStays(s: State): boolean {
   const others = (newestList(s)?.voters ?? []).filter(({ id }) => id !== s.self.id);
   const isLeaving = ({ id }: Member): boolean => s.peers.get(id)?.leaving === true;

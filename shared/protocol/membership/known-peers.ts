@@ -1,6 +1,6 @@
 /**
- * What this peer remembers of everybody it has ever heard of, by key and across restarts: name, address, highest
- * promise, and whether a final list has bound the id to the key. Only this file changes it.
+ * The persistent record of every peer this one has heard of, by public key: name, address, highest promise, and whether
+ * a final voter set has bound the id to the key. Only this file changes it.
  */
 import { decodeVoters } from '../wire/codec.ts';
 import { write } from '../output.ts';
@@ -8,21 +8,21 @@ import type { KnownPeer } from '../ready.ts';
 import type { State } from '../state.ts';
 import { type Entry, EPOCH_ZERO, type PeerId, type PeerKey } from '../types.ts';
 
-/** Remembers this of a peer, in place of what was known before. */
+/** Replaces the record of a peer and queues it for the disk. */
 export function remember(s: State, peer: KnownPeer): void {
   (s.known as Map<PeerKey, KnownPeer>).set(peer.member.key, peer);
   write(s, { kind: 'know', peer }, false);
 }
 
-/** The key that an id belongs to for good; null while it is free. */
+/** The key to which an id is permanently bound; null while the id is free. */
 export function holderOf(known: ReadonlyMap<PeerKey, KnownPeer>, id: PeerId): PeerKey | null {
   for (const { member, bound } of known.values()) if (bound && member.id === id) return member.key;
   return null;
 }
 
 /**
- * What is known of others when the group goes on behind these final lists of voters. What somebody has promised in the old
- * group binds nobody in the new one, and an id that was given away in a later list is free again.
+ * The known peers as they carry over into a fork whose history has these final voter sets. Promises made in the old
+ * group are reset, and ids bound only by a later voter set are free again.
  */
 export function knownInBranch(
   known: Iterable<KnownPeer>,

@@ -1,8 +1,9 @@
 /**
- * The list of voters: founding, joining, eviction, new names. graceful-leave.ts has how a peer leaves. Every change is a `voters`
- * entry with the full new list. At most one such entry is not final, and it stands under a `leader` entry that is. A list
- * is never empty, and no leader removes itself. Only so many join at once that the connected old voters are a quorum of
- * the new list (E8). Waiting changes share one entry.
+ * Reconfiguration of the voter set: founding, joining, eviction and renaming (leaving is in graceful-leave.ts).
+ *
+ * Every change is a `voters` entry with the full new set; queued changes share one entry. At most one such entry is
+ * uncommitted, and only after the epoch's `leader` entry is final. A voter set is never empty, and a leader never
+ * removes itself. Joins are limited so that the connected old voters are a quorum of the new set (E8).
  */
 import { VOTERS_MAX } from '../../model.ts';
 import { appendOwn } from '../replication/append.ts';
@@ -40,47 +41,47 @@ import {
 } from '../types.ts';
 
 /**
- * A list of so many or more never gets shorter by goodbyes and evictions. Any two of the last three can make
- * things final, where a list of one waits for one particular computer. Only those come off it who have left for good.
+ * Leaves and evictions never shrink a voter set of at least this size below it. Any two of the last three can commit,
+ * whereas a set of one depends on one particular computer. Only former members are removed regardless.
  */
 export const VOTERS_KEPT = 3;
 
-/** How often a wish to join or leave is repeated until it is final, milliseconds. */
+/** Interval at which a JOIN or LEAVE is repeated until the change is final, milliseconds. */
 const ASK_AGAIN_MS = 500;
 
-/** What a peer knows about coming and going. Only this file changes it. */
+/** Reconfiguration state. Only this file and graceful-leave.ts change it. */
 export interface Membership {
-  // As leader: what the next list has to consider.
-  /** Peers that ask to be listed, or to be listed with another name or address. */
+  // Leader only: input for the next voter set.
+  /** Peers that asked to become voters, or to update their name or address. */
   readonly joins: Map<PeerId, Member>;
-  /** Peers that ask to be taken off the list. */
+  /** Peers that asked to be removed from the voter set. */
   readonly leaves: Set<PeerId>;
   /** Voters that no connected voter hears, and since when. */
   readonly unheardSince: Map<PeerId, number>;
-  /** How often somebody came off the list without a goodbye. */
+  /** How often each peer was evicted; a graceful leave does not count. */
   readonly evictions: Map<PeerId, number>;
-  /** Those who have left the group for good, or were removed. */
+  /** Members that have left permanently or were removed. */
   former: ReadonlySet<PeerKey>;
-  /** When this process saw somebody on a final list for the first time. Nobody whom it knew before is a newcomer. */
+  /** When this process first saw each key in a final voter set. Voters that it knew before are not newcomers. */
   readonly newcomers: Map<PeerKey, number>;
-  /** When this process last went on after it had stood still. */
+  /** When this process last resumed after a pause. */
   awakeSince: number;
 
-  // This peer's own coming and going.
-  /** A final list has bound its id to its key. */
+  // This peer's own join and leave.
+  /** A final voter set has bound this peer's id to its key. */
   bound: boolean;
-  /** When it asked the present leader to be listed; null if it has not. */
+  /** When this peer last sent JOIN to the current leader; null if it has not. */
   joinAskedAt: number | null;
   /** This process has sent a JOIN: some leader may act on it, even much later. */
   askedToJoin: boolean;
-  /** It wants to leave, since `leavingSince`. */
+  /** A graceful leave is in progress, since `leavingSince`. */
   leaving: boolean;
   leavingSince: number;
-  /** When it asked the present leader to be taken off the list; null if it has not. */
+  /** When this peer last sent LEAVE to the current leader; null if it has not. */
   leaveAskedAt: number | null;
-  /** Nobody needs this peer any more, and its host knows that it can go. */
+  /** The leave is complete, and the host has been notified. */
   left: boolean;
-  /** As a group of one this process has listed somebody: where, in which epoch, and when. */
+  /** Seq, epoch and time of the entry by which this process, as sole voter, added a second one. */
   guest: { readonly seq: Seq; readonly epoch: Epoch; readonly at: number } | null;
 }
 
@@ -89,7 +90,7 @@ export function foundGroup(self: Member, options: FirstList): Entry {
   return goOnAlone(self, { ...options, seq: 1, number: 0 });
 }
 
-/** What the first list of a group is made with. */
+/** Parameters of a group's first `voters` entry. */
 interface FirstList {
   readonly id: MessageId;
   readonly sentAt: number;
@@ -98,7 +99,7 @@ interface FirstList {
   readonly groupHash: Uint8Array;
 }
 
-/** The entry with which a group goes on without the others: its only voter is the one who writes it. */
+/** The first entry of a fork: a voter set that holds only its author. */
 export function goOnAlone(
   self: Member,
   options: FirstList & { readonly seq: Seq; readonly number: number },
@@ -116,14 +117,14 @@ export function goOnAlone(
   return { ...unhashed, hash: options.chainHash(options.groupHash, unhashed) };
 }
 
-/** True if `key` may speak as `id`: the id is free, or bound to this key. */
+/** True if the id is free or bound to this key. */
 export function mayBe(s: State, who: Pick<Member, 'id' | 'key'>): boolean {
   if (who.id === s.self.id) return who.key === s.self.key;
   const holder = holderOf(s.known, who.id);
   return holder === null || holder === who.key;
 }
 
-/** JOIN: a wish to be listed, or to be listed with another name or address. */
+/** JOIN: a request to become a voter, or to update a voter's name or address. */
 export function onJoin(s: State, from: PeerState, { member }: Join): void {
   if (s.role.kind !== 'leading') return;
   if (member.id !== from.id || member.key !== from.key) return;
@@ -135,28 +136,28 @@ export function onJoin(s: State, from: PeerState, { member }: Join): void {
   (s.membership as Membership).joins.set(member.id, member);
 }
 
-/** JOIN-REFUSED: only the leader that this peer asked can know. */
+/** JOIN-REFUSED: accepted only from the current leader, after this peer has sent a JOIN. */
 export function onJoinRefused(s: State, from: PeerId, { code }: JoinRefused): void {
   const { role } = s;
   const isAsked = role.kind === 'following' && role.leader === from && s.membership.askedToJoin;
   if (isAsked) emit(s, { kind: 'join-refused', code });
 }
 
-/** LEAVE: takes the sender off the list with the next voters entry. */
+/** LEAVE: queues the sender's removal for the next `voters` entry. */
 export function onLeave(s: State, from: PeerState): void {
   const list = newestList(s);
   if (s.role.kind !== 'leading' || list === null || !isIn(list.voters, from)) return;
   (s.membership as Membership).leaves.add(from.id);
 }
 
-/** These have left the group for good, or were removed: nobody waits for their votes, or dials them. */
+/** Sets the members that left permanently or were removed. They are neither dialled nor kept as voters. */
 export function onFormer(s: State, keys: ReadonlySet<PeerKey>): void {
   (s.membership as Membership).former = keys;
   noteAddressChange(s);
   noteStatusChange(s);
 }
 
-/** True if enough voters are left for a quorum without this one, and without those who have left for good. */
+/** True if the voters other than `who` and the former members still form a quorum. */
 export function canDecideWithout(s: State, who: PeerKey): boolean {
   const { former } = s.membership;
   const isLeft = ({ key }: Member): boolean => key !== who && !former.has(key);
@@ -164,28 +165,28 @@ export function canDecideWithout(s: State, who: PeerKey): boolean {
   return lists.length > 0 && lists.every(({ voters }) => isQuorum(voters, isLeft));
 }
 
-/** Another process speaks for this peer now: it does not want what the one before asked for. */
+/** Drops the queued JOIN and LEAVE of a restarted peer: they came from its previous process. */
 export function forgetWishesOf(s: State, id: PeerId): void {
   const { joins, leaves } = s.membership as Membership;
   joins.delete(id);
   leaves.delete(id);
 }
 
-/** Nobody has asked for anything. A peer that still wants to join or to leave asks again. */
+/** Drops all queued requests. A peer that still wants to join or leave repeats its request. */
 export function forgetWishes(s: State): void {
   const { joins, leaves } = s.membership as Membership;
   joins.clear();
   leaves.clear();
 }
 
-/** Nobody counts as unheard any more. */
+/** Resets the eviction timers. */
 export function forgetUnheard(s: State): void {
   (s.membership as Membership).unheardSince.clear();
 }
 
 /**
- * This process stood still, so it may have missed that somebody is there or has gone (E12). A peer that asked to
- * join may have left meanwhile, and a list with it would wait for it. If it is still there, it asks again.
+ * Discards what a pause of this process has made unreliable (E12). A peer that asked to join may have left meanwhile,
+ * and a voter set that includes it could block. If it is still there, it asks again.
  */
 export function lookAnew(s: State): void {
   (s.membership as Membership).awakeSince = s.now;
@@ -193,7 +194,7 @@ export function lookAnew(s: State): void {
   forgetWishes(s);
 }
 
-/** The leader writes waiting changes into one voters entry, as soon as the rules allow it. */
+/** The leader appends the queued changes as one `voters` entry, as soon as the rules allow it. */
 export function maybeChangeMembers(s: State, role: Leading): void {
   const list = newestList(s);
   if (list === null) return;
@@ -222,8 +223,8 @@ export function maybeChangeMembers(s: State, role: Leading): void {
 }
 
 /**
- * The list by which a group of one has added a guest, if it can be taken back: the guest is gone, and the list
- * was never final (E14). Null if there is no such list, or if it may be final.
+ * The entry by which a sole voter added a second one, if it can be rolled back: the second voter is gone and the entry
+ * was never final (E14). Null if there is no such entry, or if it may be final.
  */
 export function listOfLostGuest(s: State): VoterList | null {
   const [before, newest] = listsInEffect(s);
@@ -234,8 +235,8 @@ export function listOfLostGuest(s: State): VoterList | null {
 }
 
 /**
- * The guest is here under another id. A peer keeps its id once it has stored a list with itself, so this guest had
- * not stored the list. Under its new id it has no vote by it.
+ * The second voter is connected under another id. A peer keeps its id once it has stored a voter set that includes it,
+ * so this one had not stored the set, and its new id has no vote in it.
  */
 function hasMoved({ peers }: State, { voters }: VoterList): boolean {
   return voters.some(({ id, key }) => {
@@ -248,8 +249,8 @@ function hasMoved({ peers }: State, { voters }: VoterList): boolean {
 }
 
 /**
- * The guest has been away for long enough. This process wrote the list itself and has promised nobody else an epoch
- * since. So nobody else can have made it final, and this process would know if it had done so.
+ * The second voter has been absent for the eviction timeout. This process wrote the entry and has promised no other
+ * candidate since, so only this process could have committed it, and it has not.
  */
 function staysAway(s: State, { seq }: VoterList): boolean {
   const { guest } = s.membership;
@@ -262,10 +263,10 @@ function isSelfCurrent(s: State, members: readonly Member[]): boolean {
   return own === undefined || (own.name === s.self.name && own.address === s.self.address);
 }
 
-/** The new list by the waiting changes; null when it would be the old one. */
+/** The voter set with the queued changes applied; null if it is unchanged. */
 function compose(s: State, role: Leading, old: readonly Member[]): readonly Member[] | null {
   const { joins, leaves } = s.membership as Membership;
-  // A wish may be older than the list that bound its id to another key.
+  // A JOIN may predate the voter set that bound its id to another key.
   for (const member of joins.values()) if (!mayBe(s, member)) joins.delete(member.id);
   const newcomers = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
@@ -277,13 +278,13 @@ function compose(s: State, role: Leading, old: readonly Member[]): readonly Memb
   return sameMembers(next, old) ? null : next;
 }
 
-/** No voter has the id, or only one that is away and makes room. */
+/** No voter has the id, or only an absent one that can be replaced. */
 function isFree(s: State, old: readonly Member[], id: PeerId): boolean {
   const voter = old.find((member) => member.id === id);
   return voter === undefined || (!speaksFor(s, voter) && isAway(s, id));
 }
 
-/** The old list with as many of the newcomers as it can carry, and without the voters that may come off it. */
+/** The old voter set plus as many joining peers as its quorum allows, minus the removable voters. */
 function withNewcomers(
   s: State,
   old: readonly Member[],
@@ -299,23 +300,22 @@ function withNewcomers(
   }
 }
 
-/** A voter as it is now: it may have another name or address. */
+/** The voter with its current name and address. */
 function renewed(s: State, voter: Member): Member {
   const now = voter.id === s.self.id ? s.self : s.membership.joins.get(voter.id);
   return now?.key === voter.key ? now : voter;
 }
 
-/** The voter itself is connected, and not somebody else who took its id. */
+/** The voter itself is connected, not another key under its id. */
 export function isThere(s: State, voter: Member): boolean {
   return isConnected(s, voter.id) && speaksFor(s, voter);
 }
 
 /**
- * The voters that come off the list when `added` come onto it. All go that have left for good. Of the others {@link
- * VOTERS_KEPT} stay. A voter whose id a newcomer has goes first. Then those go that have been away for long enough, those
- * that are silent while newcomers wait and somebody is about to leave, and then those that say goodbye. If the remaining
- * voters would need a leaver for a quorum, it stays on the list: without it the new list could not become final. A voter
- * that is not connected is never needed.
+ * The voters to remove when `added` join. Former members always go. Of the rest {@link VOTERS_KEPT} stay, and the order
+ * of removal is: voters whose id a joining peer takes, voters past the eviction timeout, silent voters (if peers are
+ * joining while a voter is leaving), and voters that sent LEAVE. A leaving voter stays if the new set could not commit
+ * without it. A disconnected voter is never needed.
  */
 function goers(s: State, old: readonly Member[], added: readonly Member[]): ReadonlySet<PeerId> {
   const spare = old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
@@ -336,23 +336,23 @@ function goers(s: State, old: readonly Member[], added: readonly Member[]): Read
   return gone;
 }
 
-/** A voter here is about to go: newcomers need their votes while it can still decide about them (E18). */
+/** A connected voter is leaving, so joining peers must be added while its vote is still available (E18). */
 function isHurried(s: State, voters: readonly Member[]): boolean {
   return voters.some((voter) => isThere(s, voter) && s.peers.get(voter.id)?.leaving === true);
 }
 
-/** No connected voter hears it, but not for long. */
+/** No connected voter hears this voter, however briefly. */
 function isSilent(s: State, id: PeerId): boolean {
   return s.membership.unheardSince.has(id);
 }
 
-/** It has left for good and is not here any more, or it is here under another id. */
+/** The voter is a disconnected former member, or is connected under another id. */
 function isGone(s: State, voter: Member): boolean {
   if (voter.id === s.self.id || isThere(s, voter)) return false;
   return s.membership.former.has(voter.key) || hasAnotherId(s, voter);
 }
 
-/** Its data were an old copy: its vote under this id is gone for good (S11). */
+/** The voter was restored from an old copy and rejoined; its vote under this id is permanently void (S11). */
 function hasAnotherId({ peers }: State, { id, key }: Member): boolean {
   return [...peers.values()].some((peer) => peer.connected && peer.key === key && peer.id !== id);
 }
@@ -378,8 +378,8 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
 }
 
 /**
- * Connected, within a few entries of the end, and known to store what is sent to it. A wish that waited while this
- * process stood still says nothing of now (E12). The joiner must have heard this peer since.
+ * The joining peer is connected, nearly caught up and acknowledging entries. A JOIN queued during a pause of this
+ * process is stale (E12), so the peer must have echoed a heartbeat sent since.
  */
 function isReadyToJoin(s: State, role: Leading, member: Member): boolean {
   const peer = s.peers.get(member.id);
@@ -390,14 +390,14 @@ function isReadyToJoin(s: State, role: Leading, member: Member): boolean {
   return progress.matched + s.config.caughtUpEntries >= s.log.last.seq;
 }
 
-/** The connected old members alone are a quorum of the new list; the second member is the exception. */
+/** The connected old voters alone are a quorum of the new set; growing from one voter to two is the exception. */
 function canAdd(s: State, old: readonly Member[], next: readonly Member[]): boolean {
   if (old.length === 1 && next.length === 2) return true;
   const before = new Set(old.map(({ id }) => id));
   return isQuorum(next, (voter) => before.has(voter.id) && isThere(s, voter));
 }
 
-/** Notes of each voter since when no connected voter has heard it. */
+/** Starts or clears each voter's eviction timer, depending on whether a connected voter hears it. */
 function noteUnheard(s: State, members: readonly Member[]): void {
   const { unheardSince } = s.membership as Membership;
   for (const id of unheardSince.keys()) {
@@ -411,8 +411,8 @@ function noteUnheard(s: State, members: readonly Member[]): void {
 }
 
 /**
- * It has said goodbye and gone, or no connected voter has heard it for long enough: longer each time that it
- * came off the list for that.
+ * The voter has announced its leave and disconnected, or has been unheard for the eviction timeout, which doubles with
+ * each of its evictions.
  */
 function isAway(s: State, id: PeerId): boolean {
   const peer = s.peers.get(id);
@@ -424,7 +424,7 @@ function isAway(s: State, id: PeerId): boolean {
   return s.now - since >= patience;
 }
 
-/** It comes off the list: the next time takes longer if it did not ask for that. */
+/** Records a voter's removal. An eviction, unlike a graceful leave, doubles its next eviction timeout. */
 function noteGone(s: State, id: PeerId): void {
   const { unheardSince, leaves, evictions } = s.membership as Membership;
   unheardSince.delete(id);
@@ -434,7 +434,7 @@ function noteGone(s: State, id: PeerId): void {
 
 function isHeardBySomeone(s: State, members: readonly Member[], { id, key }: Member): boolean {
   const peer = s.peers.get(id);
-  // Somebody else has this id by now, and the others hear that one.
+  // Another key holds this id now, and the heartbeats of the other voters refer to that peer.
   if (peer?.linked === true && peer.key !== key) return false;
   if (peer !== undefined && !peer.suspected) return true;
   return members.some((member) => {
@@ -443,7 +443,7 @@ function isHeardBySomeone(s: State, members: readonly Member[], { id, key }: Mem
   });
 }
 
-/** Asks the leader to be listed, if this peer is not, or has another name or address on the list. */
+/** Sends JOIN to the leader if this peer is not a voter, or if its name or address in the voter set is outdated. */
 export function maybeAskToJoin(s: State): void {
   const { role } = s;
   const membership = s.membership as Membership;
@@ -460,47 +460,47 @@ export function isTimeToAsk(s: State, askedAt: number | null): boolean {
   return askedAt === null || s.now - askedAt >= ASK_AGAIN_MS;
 }
 
-/** There is another leader, or another link to it: what it was asked may be lost, and is asked again at once. */
+/** After a leader change or reconnect, lets JOIN and LEAVE be resent at once: they may have been lost. */
 export function forgetAsking(s: State): void {
   const membership = s.membership as Membership;
   membership.joinAskedAt = null;
   membership.leaveAskedAt = null;
 }
 
-/** This peer has another name, which goes into the next list. */
+/** Changes this peer's name; the next voter set carries it. */
 export function onRename(s: State, name: string): void {
   (s as { self: Member }).self = { ...s.self, name };
   (s.membership as Membership).joinAskedAt = null;
 }
 
-/** This peer has another address, which goes into the next list. */
+/** Changes this peer's address; the next voter set carries it. */
 export function onMoved(s: State, address: string): void {
   (s as { self: Member }).self = { ...s.self, address };
   (s.membership as Membership).joinAskedAt = null;
 }
 
 /**
- * Somebody is on a final list for the first time. While this peer is reading the history of a group that it joins, it
- * does not know since when the others have been there. Nobody has come later than a founder, who is alone on its list.
+ * Records when a key first appears in a final voter set. Other keys are skipped while this peer replays the history of
+ * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no newcomer.
  */
 export function noteFirstVote(s: State, key: PeerKey, list: readonly Member[]): void {
   const { bound, newcomers } = s.membership as Membership;
   if (key === s.self.key ? list.length > 1 : bound) newcomers.set(key, s.now);
 }
 
-/** True for a peer that has no vote yet, or got its first one less than `ms` ago. */
+/** True for a peer that has never been a voter, or first became one less than `ms` ago. */
 export function isNewerThan({ known, membership, now }: State, key: PeerKey, ms: number): boolean {
   if (known.get(key)?.bound !== true) return true;
   const since = membership.newcomers.get(key);
   return since !== undefined && now - since < ms;
 }
 
-/** True for a peer that has not had a vote for long enough to take the lead from others (E17). */
+/** True for a peer that has not been a voter for long enough to displace a leader (E17). */
 export function waitsToLead(s: State, key: PeerKey): boolean {
   return isNewerThan(s, key, leadWaitMs(s.config, s.log.founderId));
 }
 
-/** The newest list is final: this peer may be in it for the first time, or not any more. */
+/** The newest voter set is final: this may complete this peer's join or leave. */
 export function onNewestListFinal(s: State): void {
   const membership = s.membership as Membership;
   if (isListed(s)) {
@@ -512,7 +512,7 @@ export function onNewestListFinal(s: State): void {
   }
 }
 
-/** This peer can go now. */
+/** Completes the leave and notifies the host. */
 export function leave(s: State): void {
   const membership = s.membership as Membership;
   if (membership.left) return;

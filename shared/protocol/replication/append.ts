@@ -1,9 +1,8 @@
 /**
- * How entries get into the log: made by the leader itself, or adopted from another peer's log with log
- * matching (Raft §3.5). Every way in raises the promise with the entry (S3), takes its message out of
- * pending, and returns the messages of a cut suffix to pending in the same write (V3). It never cuts at
- * or below the commit mark. It cuts nothing without its replacement, except for a list of voters that a group
- * of one takes back.
+ * Appends log entries: the leader's own, or another peer's by log matching (Raft §3.5). Every path raises the promise
+ * with the entry (S3), removes its message from the pending queue, and returns the messages of a truncated suffix to
+ * that queue in the same write (V3). Final entries are never truncated. A suffix is truncated only together with its
+ * replacement, except when a sole voter rolls back a voter set.
  */
 import { assert, must } from '../../assert.ts';
 import { decodeVoters } from '../wire/codec.ts';
@@ -28,16 +27,16 @@ import {
 export type Adoption =
   | 'adopted'
   /**
-   * The place before the first entry is past the end of this log, or another entry stands there. Or the sender is
-   * outdated: it holds an entry that a final one has replaced, and does not call it final.
+   * `prev` is past the end of this log or conflicts with it. Or the sender is outdated: it holds an uncommitted entry
+   * that a final one has replaced here.
    */
   | 'mismatch'
-  /** An entry differs that is final here and there: one of the two histories is wrong. */
+  /** An entry that is final on both peers differs: one of the two histories is wrong. */
   | 'diverged'
-  /** The entries do not form a chain: damage on the way, or a peer that is not honest. */
+  /** The entries do not form a hash chain: corruption in transit, or a dishonest peer. */
   | 'damaged';
 
-/** Appends an entry of the leader's own making and returns it. */
+/** Appends a new entry as leader and returns it. */
 export function appendOwn(
   s: State,
   role: Leading,
@@ -59,8 +58,8 @@ export function appendOwn(
 }
 
 /**
- * Adopts entries that follow `prev` in another peer's log, keeping seq, epoch and hash. `mark` is that
- * peer's commit mark when it sent them.
+ * Adopts the entries that follow `prev` in another peer's log, keeping seq, epoch and hash. The frame also carries that
+ * peer's commit index at the time of sending.
  */
 export function adopt(
   s: State,
@@ -70,7 +69,7 @@ export function adopt(
   const finalOnBoth = Math.min(s.mark, mark);
   if (prev.seq > log.last.seq) return 'mismatch';
   const epochAtPrev = log.epochAt(prev.seq);
-  // Older than memory is at or below the mark, where every log is the same.
+  // A position evicted from memory is at or below the commit index, where all logs agree.
   if (epochAtPrev !== undefined && compareEpochs(epochAtPrev, prev.epoch) !== 0) {
     return prev.seq <= finalOnBoth ? 'diverged' : 'mismatch';
   }
@@ -89,17 +88,17 @@ export function adopt(
   return 'adopted';
 }
 
-/** True if this very entry is in this peer's log. A final one that is older than memory always is. */
+/** True if this exact entry is in this peer's log; assumed for a final entry that was evicted from memory. */
 export function stands(s: State, entry: Entry): boolean {
   if (entry.seq > s.log.last.seq) return false;
   const epoch = s.log.epochAt(entry.seq);
   return epoch === undefined || compareEpochs(epoch, entry.epoch) === 0;
 }
 
-/** Of a hash that is only compared: memory of its own for each would be garbage at once. */
+/** Reused buffer for hashes that are only compared, to avoid one allocation per entry. */
 const compared = new Uint8Array(HASH_BYTES);
 
-/** Checks seqs, epochs, hashes and lists of entries that are about to be appended. */
+/** Validates the seqs, epochs, hashes and voter sets of entries about to be appended. */
 function isChain(s: State, entries: readonly Entry[]): boolean {
   const first = must(entries[0], 'there is a first entry');
   let seq = first.seq - 1;
@@ -120,14 +119,14 @@ function isChain(s: State, entries: readonly Entry[]): boolean {
 }
 
 /**
- * Removes the entries after `seq`, which this peer has appended as leader. The caller has made sure that they were
- * never final.
+ * Rolls back the entries after `seq`, which this peer appended as leader. The caller guarantees that they were never
+ * final.
  */
 export function takeBack(s: State, seq: Seq): void {
   cutAfter(s, seq, []);
 }
 
-/** Removes every entry after `seq`. Their messages go back to pending, except for those that the replacement has. */
+/** Truncates the log after `seq`. The removed messages become pending again, unless the replacement contains them. */
 function cutAfter(s: State, seq: number, replacement: readonly Entry[]): readonly Entry[] {
   assert(seq >= s.mark, 'final entries are never cut');
   const removed = s.log.cut(seq);
@@ -144,7 +143,7 @@ function cutAfter(s: State, seq: number, replacement: readonly Entry[]): readonl
   return removed;
 }
 
-/** The entries after this seq are gone: no ACK may count them, and no answer of the disk may speak of them. */
+/** Invalidates the ACKs and outstanding disk lookups that cover the truncated entries after this seq. */
 function forgetBeyond(s: State, after: Seq): void {
   const { role } = s;
   if (role.kind === 'following') {

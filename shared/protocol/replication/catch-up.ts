@@ -1,8 +1,8 @@
 /**
- * Catch-up: a peer fetches final entries that it missed, from any peer that has them, and asks followers before the
- * leader. It also serves such requests, from memory or from the stored log. Batches are bounded. The peer asks for
- * the next one only while few writes wait for the disk (back-pressure), and checks every batch against the hash chain
- * before it keeps it. A synchronising winner (election.ts) uses the same frames.
+ * Catch-up: a peer fetches the final entries that it missed from any peer that has them, preferring followers to the
+ * leader, and serves such requests from memory or disk. Batches are bounded and verified against the hash chain. The
+ * next batch is requested only while few writes are outstanding (backpressure). A synchronising winner (election.ts)
+ * uses the same frames.
  */
 import { must } from '../../assert.ts';
 import { adopt, stands } from './append.ts';
@@ -27,42 +27,42 @@ import {
   comparePositions,
 } from '../types.ts';
 
-/** Writes that may wait for the disk before the next batch is asked for. */
+/** Backpressure: the next batch is requested only while at most this many writes are outstanding. */
 const WRITES_IN_FLIGHT_MAX = 4;
 
 /** Final entries that are being fetched from a peer. */
 interface Fetching {
   readonly from: PeerId;
-  /** Number of the FETCH that waits for its answer; 0 while the disk has to keep up first. */
+  /** Request number of the outstanding FETCH; 0 while backpressure delays the next one. */
   readonly request: number;
   readonly target: Seq;
   readonly deadline: number;
 }
 
-/** A FETCH of another peer that waits for the disk. */
+/** Another peer's FETCH that is waiting for a disk read. */
 interface Serving {
   readonly to: PeerId;
   readonly request: number;
   readonly after: Position;
   /** As in the FETCH. */
   readonly epoch: Epoch | null;
-  /** Last seq that may be given. */
+  /** Last seq that may be served. */
   readonly limit: Seq;
-  /** The mark when it was asked for. What is read then may be cut before the answer leaves. */
+  /** The commit index when the FETCH arrived. Later entries in the read may be truncated before the reply is sent. */
   readonly mark: Seq;
 }
 
-/** What is fetched, and what others fetch here. Only this file changes it. */
+/** Catch-up state, as client and as server. Only this file changes it. */
 export interface CatchUp {
   /** Null while this peer does not catch up. */
   fetching: Fetching | null;
-  /** Batches of the present catch-up that came too late, or not at all. */
+  /** Number of batches that timed out in the current catch-up. */
   timeouts: number;
-  /** The source that was of no use last: it has not answered, or with nothing that this peer could keep. */
+  /** The last source that failed: it did not reply, or sent nothing usable. */
   useless: PeerId | null;
-  /** The last FETCH of each peer that has no answer yet: nobody is served two at a time. */
+  /** Each peer's latest unanswered FETCH; a peer is served one at a time. */
   readonly asked: Map<PeerId, Fetch>;
-  /** What others wait for, by the number of the question to the disk. */
+  /** FETCHes waiting for the disk, by the read's request number. */
   readonly serving: Map<number, Serving>;
 }
 
@@ -75,8 +75,8 @@ export function startCatchUp(s: State, target: Seq): void {
 }
 
 /**
- * A peer whose mark is above ours: a follower if there is one, else the leader; not always the same. One that was of no
- * use is asked again only if there is nobody else.
+ * Picks a peer with a higher commit index: a random follower if possible, otherwise the leader. The last failed source
+ * is used only if there is no other.
  */
 function pickSource(s: State, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
@@ -101,7 +101,7 @@ function fetchFrom(s: State, from: PeerId, target: Seq): void {
   send(s, from, { kind: 'fetch', request, after, epoch: null });
 }
 
-/** After a batch that came too late this peer waits longer for the next one: the path may just be that slow. */
+/** The timeout doubles after each timed-out batch, because the path may simply be that slow. */
 function deadline(s: State): number {
   return s.now + doubled(s.config.syncMs, s.catchUp.timeouts);
 }
@@ -119,20 +119,17 @@ export function checkCatchUp(s: State): void {
   startCatchUp(s, fetching.target);
 }
 
-/** Fetches no more final entries: they have come, or come by another way. */
+/** Stops fetching: the entries have arrived, or will arrive another way. */
 export function stopCatchUp(s: State): void {
   (s.catchUp as CatchUp).fetching = null;
 }
 
-/**
- * FETCH: it is answered once this batch of inputs is dealt with. If the same peer asks again before that, only the
- * newer one counts.
- */
+/** FETCH: queued until the current batch of inputs is done. A newer one from the same peer replaces it. */
 export function onFetch(s: State, from: PeerId, fetch: Fetch): void {
   (s.catchUp as CatchUp).asked.set(from, fetch);
 }
 
-/** Answers every waiting FETCH, except where the disk is being read for that peer already. */
+/** Serves every queued FETCH, except for peers that already have a disk read in progress. */
 export function serveFetches(s: State): void {
   const { asked, serving } = s.catchUp as CatchUp;
   if (asked.size === 0) return;
@@ -142,7 +139,7 @@ export function serveFetches(s: State): void {
       asked.delete(from);
       serve(s, from, fetch);
     } else if (isRepeated(reading[1], fetch)) {
-      // It has asked again, because the first answer takes long. What is being read answers both.
+      // The peer retried because the first reply is slow. The read in progress answers both.
       asked.delete(from);
       serving.set(reading[0], { ...reading[1], request: fetch.request });
     }
@@ -154,9 +151,9 @@ function isRepeated({ after, epoch }: Serving, fetch: Fetch): boolean {
   return isSameEpoch && comparePositions(after, fetch.after) === 0;
 }
 
-/** Serves final entries to anybody, the whole log to a winner that this peer promised. */
+/** Serves final entries to any peer, and the whole log to the winner that this peer promised. */
 function serve(s: State, from: PeerId, fetch: Fetch): void {
-  // This peer's history differs from the group's: it hands on none of it.
+  // A diverged peer must not spread its history.
   if (s.stopped) return;
   const { after, epoch } = fetch;
   const whole = epoch !== null;
@@ -214,7 +211,7 @@ function batchAfter(s: State, after: Seq, limit: Seq): readonly Entry[] {
   return end === after ? [] : log.slice(after + 1, end);
 }
 
-/** The stored log has answered a read for somebody's FETCH. */
+/** Completes a FETCH with the entries read from disk. */
 export function onEntriesRead(s: State, request: number, entries: readonly Entry[]): void {
   const waiting = (s.catchUp as CatchUp).serving;
   const serving = waiting.get(request);
@@ -222,7 +219,7 @@ export function onEntriesRead(s: State, request: number, entries: readonly Entry
   waiting.delete(request);
   const { after } = serving;
   const [first] = entries;
-  // A store that has given up gives no entries. That says nothing about the history.
+  // A failed store returns no entries, which must not be reported as a log mismatch.
   if (first === undefined) return;
   if (after.seq === 0) {
     sendEntries(s, serving, entries);
@@ -238,12 +235,12 @@ function sendEntries(s: State, serving: Serving, entries: readonly Entry[]): voi
   send(s, to, { kind: 'entries', request, matched: true, prev: after, entries, mark });
 }
 
-/** A new link to a peer: perhaps another process, whose requests have the same numbers as those before. */
+/** Resets the requests after a reconnect: the peer may be a new process that reuses request numbers. */
 export function onRelinkedForCatchUp(s: State, peer: PeerId): void {
   const { fetching, asked, serving } = s.catchUp as CatchUp;
   asked.delete(peer);
   for (const [request, { to }] of serving) if (to === peer) serving.delete(request);
-  // The FETCH or its answer may have been lost with the old link.
+  // The FETCH or its reply may have been lost with the old connection.
   if (fetching?.from === peer && fetching.request !== 0) fetchFrom(s, peer, fetching.target);
 }
 
@@ -258,10 +255,10 @@ export function onCatchUpEntries(s: State, from: PeerId, batch: Entries): void {
   if (s.mark === before) catchUp.useless = from;
 }
 
-/** Keeps what is final of a batch, then asks for more or tells the leader. */
+/** Adopts the final entries of a batch, then requests the next batch or reports to the leader. */
 function keepFinal(s: State, from: PeerId, batch: Entries, wanted: Seq): void {
   if (!batch.matched) {
-    // This peer asked for what follows its mark. If the entry at the mark does not match, two final entries differ.
+    // The FETCH started at this peer's commit index, so a mismatch there means that two final entries differ.
     if (batch.prev.seq <= Math.min(s.mark, batch.mark)) onDiverged(s, from, batch.prev.seq);
     return;
   }
@@ -269,7 +266,7 @@ function keepFinal(s: State, from: PeerId, batch: Entries, wanted: Seq): void {
   giveUpOutdatedLead(s, final);
   const adoption = adopt(s, { ...batch, entries: final });
   if (adoption !== 'adopted') {
-    // Final entries that do not chain to the one at this peer's mark belong to another history.
+    // Final entries that do not chain to this peer's last final entry belong to another history.
     if (adoption !== 'mismatch') onDiverged(s, from, Math.min(batch.prev.seq + 1, s.mark));
     return;
   }
@@ -295,9 +292,9 @@ function leaveOutdatedLeader(s: State): void {
 }
 
 /**
- * A leader holds every entry that was final when it was promised, so a final entry that it lacks was
- * made final by a higher epoch. It must not lead on, or lead again, in its own: what is about to be cut
- * from its log would get second entries at the same (epoch, seq).
+ * A leader holds every entry that was final at its election, so a final entry that it lacks was committed in a higher
+ * epoch. It must neither continue nor resume its own epoch: after the coming truncation it would create different
+ * entries with the same (epoch, seq).
  */
 function giveUpOutdatedLead(s: State, final: readonly Entry[]): void {
   const { role } = s;
@@ -306,7 +303,7 @@ function giveUpOutdatedLead(s: State, final: readonly Entry[]): void {
   if (!final.every((entry) => stands(s, entry))) becomeLeaderless(s);
 }
 
-/** Asks for the next batch once the disk keeps up. */
+/** Requests the next batch once backpressure allows it. */
 export function continueCatchUp(s: State): void {
   const { fetching } = s.catchUp;
   if (fetching === null || fetching.request !== 0) return;
@@ -317,7 +314,7 @@ export function continueCatchUp(s: State): void {
   fetchFrom(s, fetching.from, fetching.target);
 }
 
-/** Tells the leader where this log stands, so that it goes on from there. */
+/** Reports the end of this log to the leader, which resumes replication from there. */
 export function sendBehind(s: State, role: Following): void {
   role.behind = true;
   const { epoch, seq } = s.log.last;

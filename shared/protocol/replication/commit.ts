@@ -1,6 +1,6 @@
 /**
- * Moving the commit mark and delivering what it newly covers, in order and without gaps (G2). The caller has made
- * sure that the entries up to there are final and equal to the group's (G1). This file draws the consequences.
+ * Advances the commit index and delivers the newly final entries, in order and without gaps (G2). The caller guarantees
+ * that those entries are committed and equal to the group's (G1).
  */
 import { assert } from '../../assert.ts';
 import { decodeVoters } from '../wire/codec.ts';
@@ -11,7 +11,7 @@ import { deliver, disconnect, noteAddressChange, noteStatusChange, write } from 
 import { type State, newestList } from '../state.ts';
 import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
 
-/** Moves the mark up to `seq`, which is in this log, and delivers the entries on the way. */
+/** Advances the commit index to `seq`, which must be in this log, and delivers the entries up to it. */
 export function moveMark(s: State, seq: number): void {
   if (seq <= s.mark) return;
   assert(seq <= s.log.last.seq, 'the mark never passes the end of the log');
@@ -26,7 +26,7 @@ export function moveMark(s: State, seq: number): void {
   s.log.trim(Math.min(seq, lookupFloor(s)), { entries: kept, bytes: tailBytes });
 }
 
-/** This peer leads, and somebody fetches what it lacks to come close to the end. */
+/** This peer is the leader, and a connected follower is catching up by FETCH. */
 function hasLaggard({ role, peers }: State): boolean {
   if (role.kind !== 'leading') return false;
   for (const [id, { lagging }] of role.progress) {
@@ -35,20 +35,20 @@ function hasLaggard({ role, peers }: State): boolean {
   return false;
 }
 
-/** A list of voters is final: its ids are bound to their keys for good, and its addresses are known. */
+/** Applies a final voter set: permanently binds its ids to their keys and records its addresses. */
 function onListFinal(s: State, entry: Entry): void {
   const decoded = decodeVoters(entry.body);
   assert(decoded.ok, 'a voters entry was checked before it was appended');
   for (const member of decoded.value) {
     const known = s.known.get(member.key);
     if (known?.bound !== true) noteFirstVote(s, member.key, decoded.value);
-    // What it has promised under another id binds only the vote that it had there (S11).
+    // A promise made under another id binds only that former vote (S11).
     const { nonce, promised } =
       known?.member.id === member.id ? known : { nonce: 0, promised: EPOCH_ZERO };
     remember(s, { member, bound: true, promised, nonce });
     const linked = s.peers.get(member.id);
     if (linked?.linked === true && linked.key !== member.key) {
-      // Another peer took the id before anybody here knew whose it is.
+      // Another key connected under this id before the binding was known here.
       disconnect(s, member.id, 'ID_TAKEN');
     }
   }

@@ -1,7 +1,7 @@
 /**
- * Two peers hold different entries at a number that both call final. That must never happen. When it does (damage, a
- * restored or copied database), the two do not count each other any more. A peer that differs from a quorum stops, a
- * leader as well (S8). If it differs from one peer alone, that peer may be the one that is wrong, or it lies.
+ * Handles divergence: two peers hold different final entries at one seq, which only corruption or a restored or copied
+ * database can cause. The two stop counting each other towards quorums. A peer that differs from a quorum stops, even a
+ * leader (S8). Differing from a single peer is not enough, because that peer may be wrong or lying.
  */
 import { disconnect, emit, noteStatusChange } from '../output.ts';
 import { isQuorum } from '../quorum.ts';
@@ -9,7 +9,7 @@ import { type State, electoratesInEffect } from '../state.ts';
 import { becomeLeaderless, endAttempt } from '../transitions.ts';
 import type { PeerId, Seq } from '../types.ts';
 
-/** The final entry of a peer at `seq` is not ours: this peer found out, or was told by that one. */
+/** Records that the final entry at `seq` differs from that of peer `id`, whichever of the two detected it. */
 export function onDiverged(s: State, id: PeerId, seq: Seq): void {
   const peer = s.peers.get(id);
   if (peer === undefined || peer.diverged || s.stopped) return;
@@ -23,7 +23,7 @@ export function onDiverged(s: State, id: PeerId, seq: Seq): void {
   noteStatusChange(s);
 }
 
-/** This peer takes no further part; what it holds stays readable. */
+/** Stops participating in the protocol; the stored history stays readable. */
 function stop(s: State): void {
   (s as { stopped: boolean }).stopped = true;
   endAttempt(s);

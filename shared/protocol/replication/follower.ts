@@ -1,7 +1,7 @@
 /**
- * The follower's side of ordering: takes the leader's ACCEPTs with log matching, acknowledges what is
- * on disk and known to equal the leader's log (never merely "the last seq stored", S1), and moves its
- * mark only over what matched in this epoch or has the same chain hash as the sender's (S2).
+ * The follower's side of log replication. It applies the leader's ACCEPTs with log matching, and acknowledges only
+ * entries that are durable and known to match the leader's log, not simply its last stored seq (S1). Its commit index
+ * advances only over entries matched in this epoch or confirmed by an equal chain hash (S2).
  */
 import { adopt } from './append.ts';
 import { sendBehind, startCatchUp } from './catch-up.ts';
@@ -20,8 +20,8 @@ import { becomeFollowing } from '../transitions.ts';
 import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts';
 
 /**
- * A peer leads `epoch` as established leader. This peer follows it, unless it has promised a higher epoch: then it
- * says so. Returns the role if this peer follows now.
+ * Follows `from` as established leader of `epoch`, or replies REJECT if a higher epoch was promised. Returns the
+ * follower role, or null if this peer does not follow.
  */
 export function followEstablished(s: State, from: PeerId, epoch: Epoch): Following | null {
   if (epoch.leader !== from || s.stopped) return null;
@@ -35,7 +35,7 @@ export function followEstablished(s: State, from: PeerId, epoch: Epoch): Followi
     if (hasHistory(s)) raisePromise(s, epoch);
     return role;
   }
-  // A leader that does not hear this peer would be followed and left again at each of its heartbeats.
+  // A leader that cannot hear this peer would be followed and dropped again on each of its heartbeats.
   if (!isConnected(s, from)) return null;
   if (hasHistory(s)) raisePromise(s, epoch);
   becomeFollowing(s, { id: from, epoch, via: null });
@@ -49,7 +49,7 @@ export function onCoordinator(s: State, from: PeerId, coordinator: Coordinator):
   else considerProvisional(s, from, lead.run);
 }
 
-/** ACCEPT: match, cut a conflicting suffix with its replacement, append, acknowledge. */
+/** ACCEPT: checks log matching, replaces a conflicting suffix, appends, and schedules the ACK. */
 export function onAccept(s: State, from: PeerId, accept: Accept): void {
   const role = followEstablished(s, from, accept.epoch);
   if (role === null) return;
@@ -65,7 +65,7 @@ export function onAccept(s: State, from: PeerId, accept: Accept): void {
   if (hasHistory(s)) raisePromise(s, role.epoch);
   role.behind = false;
   const matched = accept.prev.seq + accept.entries.length;
-  // An ACCEPT that says nothing new is a question: the ACK may have been lost with its link.
+  // An ACCEPT with nothing new is a probe: the ACK may have been lost with its connection.
   const repeats = accept.entries.length > 0 ? matched <= role.matched : accept.mark <= s.mark;
   if (repeats) role.acked = 0;
   if (matched > role.matched) role.matched = matched;
@@ -86,8 +86,8 @@ export function flushAck(s: State, role: Following): void {
 }
 
 /**
- * The mark in a heartbeat. If the hash at it is the same here, everything up to it is final, whoever says so.
- * Otherwise this peer catches up. If both marks cover the place and the hashes differ, the histories have diverged.
+ * Applies the commit index in a heartbeat. If the chain hash there matches, the entries up to it are final, whichever
+ * peer sent it; otherwise this peer catches up. Different hashes at a seq that is final on both sides mean divergence.
  */
 export function followMark(s: State, peer: PeerState, heartbeat: Heartbeat): void {
   const { mark, markHash } = heartbeat;
@@ -97,7 +97,7 @@ export function followMark(s: State, peer: PeerState, heartbeat: Heartbeat): voi
     if (own !== undefined && !equal) onDiverged(s, peer.id, mark);
     return;
   }
-  // A leader finds out by itself what a quorum has.
+  // A leader derives its commit index from ACKs only.
   if (s.role.kind === 'leading') return;
   if (equal) {
     moveMark(s, mark);
@@ -107,7 +107,7 @@ export function followMark(s: State, peer: PeerState, heartbeat: Heartbeat): voi
   if (!served) startCatchUp(s, mark);
 }
 
-/** A new link to the leader: what the old one swallowed is said once more. */
+/** After reconnecting to the leader, repeats the ACK, BEHIND, JOIN or LEAVE that may have been lost. */
 export function onRelinkedToLeader(s: State, peer: PeerId): void {
   const { role } = s;
   if (role.kind !== 'following' || role.via !== null || role.leader !== peer) return;

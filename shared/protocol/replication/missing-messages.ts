@@ -1,33 +1,34 @@
 /**
- * Which messages this peer has asked for, and whom: each is asked for once, in order, a frame at a time.
- * After a reunion everyone offers what it holds, mostly the same, and the bodies of all that at once would
- * fill every link and this peer's memory. It decides nothing about what is offered or sent.
+ * Tracks which missing messages are requested from which peer: each once, in order, one frame at a time. After a
+ * partition heals, all peers offer mostly the same messages, and fetching them all at once would saturate the
+ * connections and this peer's memory. submission.ts decides what is offered and sent.
  */
 import type { MessageId, PeerId } from '../types.ts';
 
 interface Asked {
   /** In the order of the offer. */
   readonly ids: Set<MessageId>;
-  /** What the last question was about, while its answer is awaited; else empty. */
+  /** Ids in the outstanding WANT; empty if there is none. */
   asking: ReadonlySet<MessageId>;
-  /** When it was asked or answered last, monotonic milliseconds. */
+  /** Time of the last request or reply, monotonic milliseconds. */
   since: number;
 }
 
 const NOTHING: ReadonlySet<MessageId> = new Set();
 
-/** Messages by the peer that is asked for them. */
+/** Missing messages, grouped by the peer from which they are requested. */
 export class Wanted {
   readonly #peers = new Map<PeerId, Asked>();
-  /** Everything that anybody is asked for. */
+  /** The ids requested from any peer. */
   readonly #all = new Set<MessageId>();
 
-  /** True while somebody is asked for it. */
   has(id: MessageId): boolean {
     return this.#all.has(id);
   }
 
-  /** Adds what `peer` offers and nobody is asked for, until there are `most` of this peer. Returns what was added. */
+  /**
+   * Assigns to `peer` the offered ids that no peer has been assigned, up to a total of `most`. Returns the ids added.
+   */
   add(
     peer: PeerId,
     ids: readonly MessageId[],
@@ -47,7 +48,7 @@ export class Wanted {
     return added;
   }
 
-  /** What to ask `peer` for now, at most `count`: nothing while its answer is awaited. */
+  /** The next ids to request from `peer`, at most `count`; none while a request is outstanding. */
   next(peer: PeerId, count: number, now: number): readonly MessageId[] {
     const asked = this.#peers.get(peer);
     if (asked === undefined || asked.asking.size > 0) return [];
@@ -62,9 +63,9 @@ export class Wanted {
   }
 
   /**
-   * `peer` has sent these messages. If they answer the last question, it does not have what it was asked
-   * for before one of them any more, because it answers in order; and it can be asked on. What it tells
-   * everybody meanwhile is no answer.
+   * Records messages received from `peer`. If they answer the outstanding request, earlier requested ids are dropped
+   * too, since the peer replies in order and so no longer has them, and the next request may follow. Broadcasts from
+   * the peer do not count as a reply.
    */
   received(peer: PeerId, ids: readonly MessageId[]): void {
     const asked = this.#peers.get(peer);
@@ -75,20 +76,20 @@ export class Wanted {
       return;
     }
     asked.asking = NOTHING;
-    // One pass: a set that is begun at its front again and again is slow to skip what was deleted there.
+    // One pass: repeatedly iterating a Set from its start is slow, because it must skip the deleted slots.
     for (const id of asked.ids) {
       this.#remove(asked, id);
       if (id === last) break;
     }
   }
 
-  /** These are here, or need not come. */
+  /** Drops ids that have arrived or are no longer needed. */
   forget(peer: PeerId, ids: readonly MessageId[]): void {
     const asked = this.#peers.get(peer);
     if (asked !== undefined) for (const id of ids) this.#remove(asked, id);
   }
 
-  /** Peers that have not answered since then are not waited for any more. Others may be asked. */
+  /** Drops the peers that have not replied since `before`, so that their ids can be requested elsewhere. */
   expire(before: number): void {
     for (const peer of this.#peers.keys()) this.dropIfSilent(peer, before);
   }
@@ -98,13 +99,12 @@ export class Wanted {
     if ((this.#peers.get(peer)?.since ?? before) < before) this.drop(peer);
   }
 
-  /** `peer` is not asked any more. */
+  /** Drops all ids assigned to `peer`. */
   drop(peer: PeerId): void {
     for (const id of this.#peers.get(peer)?.ids ?? []) this.#all.delete(id);
     this.#peers.delete(peer);
   }
 
-  /** Nobody is asked for anything. */
   clear(): void {
     this.#peers.clear();
     this.#all.clear();

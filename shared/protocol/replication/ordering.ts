@@ -1,7 +1,7 @@
 /**
- * What a peer remembers while messages get into an order: their places in a provisional run, which of them wait
- * for their author's previous message, and what the disk was asked about them. Only this file changes it. What
- * becomes of a message is decided in submission.ts.
+ * Bookkeeping for ordering messages: positions in the provisional run, messages held until their author's previous
+ * message arrives, outstanding disk lookups, and rate limits for non-voters. Only this file changes that state;
+ * submission.ts decides what happens to a message.
  */
 import { Allowance } from '../../token-bucket.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
@@ -10,63 +10,62 @@ import type { PeerState } from '../peers.ts';
 import type { State } from '../state.ts';
 import type { Entry, Message, MessageId, PeerId, Seq } from '../types.ts';
 
-/** At most so many messages wait for a predecessor. More are dropped, and their authors submit them again. */
+/** Limit on messages held for a predecessor. Excess messages are dropped, and their authors resubmit them. */
 const HELD_MAX = 20_000;
-/** The same in bytes of bodies. */
+/** The same limit in payload bytes. */
 const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Bytes that all peers without a vote together may submit, in a second and at once. What is more is dropped, and
- * honest authors submit it again. Otherwise everybody's messages would wait behind those of somebody with an old
- * invite.
+ * Token bucket shared by all non-voters: bytes per second, and burst size. Excess messages are dropped, and honest
+ * authors resubmit them. Without it, the holder of an old invite could delay all other messages.
  */
 const STRANGERS = { aSecond: 1024 * 1024, most: 2 * 1024 * 1024 };
-/** A short message costs the group more than its bytes. It counts as so many: 128 short ones a second. */
+/** Minimum cost of a message in the bucket, since a short one costs more than its bytes: 128 messages per second. */
 const STRANGERS_MESSAGE_BYTES_MIN = 8 * 1024;
 /**
- * The same for each of them alone, when others have used up what there is for all: a short message a second, and four at
- * once. So nobody who writes much can silence a newcomer.
+ * Per-peer token bucket for when the shared one is empty: one short message per second, bursts of four. It keeps a
+ * flooding peer from starving a joining one.
  */
 const STRANGER = { aSecond: STRANGERS_MESSAGE_BYTES_MIN, most: 4 * STRANGERS_MESSAGE_BYTES_MIN };
 
-/** A message on its way into an order, and where it came from. */
+/** A message to be ordered, and the peer that sent it. */
 export interface Submission {
   readonly message: Message;
   readonly from: PeerId;
-  /** Place given by the provisional leader that sent it; null for one that asks for a place. */
+  /** Position assigned by the provisional leader that sent it; null if it has none yet. */
   readonly n: number | null;
 }
 
-/** Why the disk is asked which ids it holds. */
+/** The purpose of a `find-ids` disk read. */
 export type Question =
   | { readonly kind: 'submissions'; readonly submissions: readonly Submission[] }
   | { readonly kind: 'offer'; readonly from: PeerId; readonly ids: readonly MessageId[] };
 
 export interface Ordering {
-  /** Places in the present provisional run, of all that is not final, in order at the leader of the run. */
+  /** Position of each message that is not final in the current provisional run; in order at the run's leader. */
   readonly places: Map<MessageId, number>;
-  /** Messages that wait for their predecessor, by its id. */
+  /** Messages held until their predecessor arrives, by the predecessor's id. */
   readonly held: Map<MessageId, Submission[]>;
-  /** The ids of the messages that wait. */
+  /** Ids of the held messages. */
   readonly heldIds: Set<MessageId>;
-  /** Bytes of their bodies. */
+  /** Payload bytes of the held messages. */
   heldBytes: number;
-  /** Questions that the disk has not answered. The answer knows nothing of entries after `since`. */
+  /** Outstanding disk lookups. The result does not cover entries after `since`. */
   readonly lookups: Map<number, { since: Seq; readonly question: Question }>;
-  /** Peers for whom a final message is being read, by the number of the question to the disk: one at a time for each. */
+  /** Peers for which a final message is being read, by request number; at most one read per peer. */
   readonly reading: Map<number, PeerId>;
-  /** What peers without a vote may submit together. */
+  /** The token bucket shared by all non-voters. */
   readonly strangers: Allowance;
-  /** When everything that waits is offered to the leader again. */
+  /** When the pending messages are next resubmitted to the leader. */
   resubmitAt: number;
 }
 
-/** What peers without a vote may submit together, from the start of a process on. */
+/** Creates the token bucket shared by all non-voters. */
 export function allowanceForStrangers(): Allowance {
   return new Allowance(STRANGERS, 0);
 }
 
-/** Messages of a peer without a vote have come; false if there were too many lately. */
+/** Charges a non-voter's messages to the rate limit; false if they exceed it. */
 export function hasRoomForStrangers(
   s: State,
   peer: PeerState,
@@ -81,30 +80,30 @@ export function hasRoomForStrangers(
     strangers.take(bytes);
     return true;
   }
-  // Others have used up what there is for all. Somebody who writes like a person is heard all the same.
+  // The shared bucket is empty. The per-peer bucket still admits messages at human typing speed.
   peer.allowance ??= new Allowance(STRANGER, s.now);
   if (peer.allowance.left(s.now) < bytes) return false;
   peer.allowance.take(bytes);
   return true;
 }
 
-/** A message has its place in the present provisional run. */
+/** Records a message's position in the current provisional run. */
 export function setPlace(s: State, id: MessageId, n: number): void {
   (s.ordering as Ordering).places.set(id, n);
 }
 
-/** The provisional run is over, and its places mean nothing any more. */
+/** Discards all provisional positions at the end of a run. */
 export function forgetPlaces(s: State): void {
   (s.ordering as Ordering).places.clear();
 }
 
-/** These entries are final, and need no provisional place. */
+/** Discards the provisional positions of entries that are now final. */
 export function forgetPlacesOf(s: State, entries: readonly Entry[]): void {
   const { places } = s.ordering as Ordering;
   if (places.size > 0) for (const { id } of entries) places.delete(id);
 }
 
-/** Keeps a message until its predecessor is here; false if there is no room, or it is kept already. */
+/** Holds a message until its predecessor arrives; false if the buffer is full or already has it. */
 export function hold(s: State, sub: Submission, after: MessageId): boolean {
   const ordering = s.ordering as Ordering;
   const { held, heldIds } = ordering;
@@ -119,7 +118,7 @@ export function hold(s: State, sub: Submission, after: MessageId): boolean {
   return true;
 }
 
-/** Hands out the messages that waited for this one. */
+/** Removes and returns the messages held for this predecessor. */
 export function release(s: State, id: MessageId): readonly Submission[] {
   const ordering = s.ordering as Ordering;
   const { held, heldIds } = ordering;
@@ -133,14 +132,14 @@ export function release(s: State, id: MessageId): readonly Submission[] {
   return waiting;
 }
 
-/** Forgets all messages that wait for a predecessor, and the places that messages came with. */
+/** Drops all held messages, and the provisional positions of messages in outstanding lookups. */
 export function forgetHeld(s: State): void {
   const ordering = s.ordering as Ordering;
   const { held, heldIds, lookups } = ordering;
   held.clear();
   heldIds.clear();
   ordering.heldBytes = 0;
-  // A message that the disk is asked about may come with a place, which means nothing in the next run (V5).
+  // A message being looked up may carry a position, which is invalid in the next run (V5).
   for (const [request, { since, question }] of lookups) {
     if (question.kind !== 'submissions') continue;
     const submissions = question.submissions.map((each) => ({ ...each, n: null }));
@@ -158,7 +157,7 @@ export function readMessage(s: State, message: MessageId, to: PeerId): void {
   read(s, { kind: 'read-entries', request, ...range, only: { message } });
 }
 
-/** The disk has answered: the peer for whom it was asked for a message. Undefined if it was for nobody. */
+/** Completes a message read and returns the peer that it was for; undefined for an unknown request. */
 export function takeReader(s: State, request: number): PeerId | undefined {
   const { reading } = s.ordering as Ordering;
   const to = reading.get(request);
@@ -166,14 +165,14 @@ export function takeReader(s: State, request: number): PeerId | undefined {
   return to;
 }
 
-/** Asks the disk which of these ids it holds. */
+/** Queues a disk lookup of which of these ids are in the stored log. */
 export function lookUp(s: State, ids: readonly MessageId[], question: Question): void {
   const request = nextRequest(s);
   (s.ordering as Ordering).lookups.set(request, { since: s.log.last.seq, question });
   read(s, { kind: 'find-ids', request, ids });
 }
 
-/** The disk has answered: what it was asked for. Undefined if nobody waits for this answer. */
+/** Completes a lookup and returns its purpose; undefined for an unknown request. */
 export function takeQuestion(s: State, request: number): Question | undefined {
   const { lookups } = s.ordering as Ordering;
   const lookup = lookups.get(request);
@@ -181,25 +180,25 @@ export function takeQuestion(s: State, request: number): Question | undefined {
   return lookup?.question;
 }
 
-/** Entries after this seq are cut: the disk was asked before it knew what replaces them (V6). */
+/** After a truncation, marks outstanding lookups as not covering the replacement entries after this seq (V6). */
 export function forgetLookedUp(s: State, after: Seq): void {
   const { lookups } = s.ordering as Ordering;
   for (const lookup of lookups.values()) lookup.since = Math.min(lookup.since, after);
 }
 
-/** The last seq that every unanswered question knows of: memory must keep all entries after it (V6). */
+/** The last seq covered by every outstanding lookup; all later entries must stay in memory (V6). */
 export function lookupFloor(s: State): Seq {
   let floor = Infinity;
   for (const { since } of s.ordering.lookups.values()) floor = Math.min(floor, since);
   return floor;
 }
 
-/** Everything that waits is offered to the leader again at the next tick. */
+/** Schedules a resubmission of the pending messages for the next tick. */
 export function resubmitSoon(s: State): void {
   (s.ordering as Ordering).resubmitAt = s.now;
 }
 
-/** It is offered now: the next time is a while away. */
+/** Restarts the resubmission timer. */
 export function resubmitLater(s: State): void {
   (s.ordering as Ordering).resubmitAt = s.now + s.config.resubmitMs;
 }

@@ -1,17 +1,17 @@
 /**
- * The messages that this peer holds and that are not in its log: its own and others', in the order in which
- * they came. The order decides what is submitted first; the author's order is carried by `after`. A message
- * leaves only by getting into the log; nothing here is ever dropped.
+ * The pending queue: own and other peers' messages that are not in the log, in arrival order. Queue order decides what
+ * is submitted first; `after` carries each author's order. A message is removed only when it enters the log, and is
+ * never dropped.
  */
 import type { Message, MessageId } from '../types.ts';
 
 interface Item {
   readonly message: Message;
-  /** An own message whose write is not yet on disk must not leave this peer. */
+  /** False while an own message is not yet on disk; it must not be sent until then. */
   durable: boolean;
 }
 
-/** Ordered, by id. */
+/** An insertion-ordered map of messages by id. */
 export class Pending {
   #items = new Map<MessageId, Item>();
   #bytes = 0;
@@ -24,7 +24,7 @@ export class Pending {
     return this.#items.size;
   }
 
-  /** Bytes of bodies held. */
+  /** Total payload bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -42,7 +42,7 @@ export class Pending {
     return this.#items.keys();
   }
 
-  /** Messages that may leave this peer, in order. */
+  /** The durable messages, which may be sent, in order. */
   *sendable(): Generator<Message> {
     for (const item of this.#items.values()) if (item.durable) yield item.message;
   }
@@ -51,14 +51,14 @@ export class Pending {
     return this.#items.get(id)?.durable === true;
   }
 
-  /** Adds a message behind all others. */
+  /** Adds a message at the back. */
   add(message: Message, durable: boolean): void {
     if (this.#items.has(message.id)) return;
     this.#items.set(message.id, { message, durable });
     this.#bytes += message.body.length;
   }
 
-  /** Adds messages before all others, in their order: what a cut gave back is older than what waits. */
+  /** Adds messages at the front, in order: messages from a truncated suffix are older than the queued ones. */
   addFront(messages: readonly Message[]): void {
     const rest = this.#items;
     this.#items = new Map();

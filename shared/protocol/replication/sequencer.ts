@@ -1,7 +1,7 @@
 /**
- * The established leader's side of ordering: sends its log to everyone as ACCEPTs, pipelined, each
- * batch built once; collects ACKs; moves the commit mark when a quorum of each list in effect has
- * stored an entry of its own epoch (Raft §3.6.2). Its own copy counts when its own disk has it (S5).
+ * The established leader's side of log replication. It sends pipelined ACCEPTs, building each batch once for all
+ * followers, collects ACKs, and advances the commit index when a quorum of each active voter set has stored an entry of
+ * its own epoch (Raft §3.6.2). Its own copy counts only once it is durable (S5).
  */
 import { must } from '../../assert.ts';
 import { moveMark } from './commit.ts';
@@ -13,7 +13,7 @@ import type { Leading, Progress } from '../roles.ts';
 import { type State, listsInEffect, speaksFor } from '../state.ts';
 import { type Epoch, type Member, type PeerId, type Seq, compareEpochs } from '../types.ts';
 
-/** Sends what each peer lacks, and the mark by itself where nothing else carries it. */
+/** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
 export function flushAccepts(s: State, role: Leading): void {
   const batches = new Map<Seq, Batch>();
   for (const [id, progress] of role.progress) {
@@ -27,7 +27,7 @@ export function flushAccepts(s: State, role: Leading): void {
 interface Recipient {
   readonly id: PeerId;
   readonly progress: Progress;
-  /** Frames of this flush by their first seq: peers that are equally far get the same object. */
+  /** This flush's frames by first seq: followers at the same position share one object. */
   readonly batches: Map<Seq, Batch>;
 }
 
@@ -56,7 +56,7 @@ function sendEntries(s: State, role: Leading, { id, progress, batches }: Recipie
   }
 }
 
-/** What was sent up to `seq` has arrived. */
+/** Releases the in-flight frames up to `seq` from the send window. */
 function closeOpen(progress: Progress, seq: Seq): void {
   while (progress.open[0] !== undefined && progress.open[0].end <= seq) {
     progress.openBytes -= progress.open[0].bytes;
@@ -64,7 +64,7 @@ function closeOpen(progress: Progress, seq: Seq): void {
   }
 }
 
-/** Sending starts anew from another place: what was sent before is not counted any more. */
+/** Resets the send window when replication restarts from another position. */
 function forgetOpen(progress: Progress): void {
   progress.open.length = 0;
   progress.openBytes = 0;
@@ -98,7 +98,7 @@ function sendMark(s: State, role: Leading, id: PeerId, progress: Progress): void
   progress.markSent = s.mark;
 }
 
-/** The ACKs of a peer have stopped. Asks where it stands, by an ACCEPT without entries at the end of the log. */
+/** Probes a follower whose ACKs have stopped, with an empty ACCEPT at the end of the log. */
 export function probe(s: State, role: Leading, id: PeerId): void {
   const progress = role.progress.get(id);
   if (progress === undefined || progress.matched >= s.log.last.seq) return;
@@ -107,11 +107,11 @@ export function probe(s: State, role: Leading, id: PeerId): void {
   progress.markSent = -1;
 }
 
-/** ACK: counts only in the present epoch. */
+/** ACK: counted only in the current epoch. */
 export function onAck(s: State, role: Leading, from: PeerId, ack: Ack): void {
   const progress = role.progress.get(from);
   if (progress === undefined || compareEpochs(ack.epoch, role.epoch) !== 0) return;
-  // Also one that says nothing new: what was sent a second time has arrived.
+  // A duplicate ACK frees the window too: it confirms a retransmission.
   closeOpen(progress, ack.seq);
   if (ack.seq <= progress.matched || ack.seq > s.log.last.seq) return;
   progress.matched = ack.seq;
@@ -119,9 +119,9 @@ export function onAck(s: State, role: Leading, from: PeerId, ack: Ack): void {
 }
 
 /**
- * BEHIND: goes on from the end of the peer's log, if the same entry stands there here: then all before it is equal as
- * well (log matching, Raft §3.5). Otherwise goes on from the peer's mark, which surely matches. If that is older than
- * memory, waits until the peer has caught up.
+ * BEHIND: resumes from the end of the follower's log if that entry matches, since all earlier ones then match too (log
+ * matching, Raft §3.5), and otherwise from the follower's commit index. If that position is no longer in memory, the
+ * leader waits for the follower to catch up.
  */
 export function onBehind(s: State, role: Leading, from: PeerId, behind: Behind): void {
   const progress = role.progress.get(from);
@@ -148,7 +148,7 @@ function resumable(s: State): Leading | null {
   return s.role.kind === 'leading-provisionally' ? s.role.resumable : null;
 }
 
-/** Moves the mark as far as a quorum of each list in effect has stored this epoch's entries. */
+/** Advances the commit index to the last entry of this epoch that a quorum of each active voter set has stored. */
 export function advanceCommit(s: State, role: Leading): void {
   const storedBy = (member: Member): Seq => {
     if (!speaksFor(s, member)) return 0;
@@ -159,7 +159,7 @@ export function advanceCommit(s: State, role: Leading): void {
     const lists = listsInEffect(s);
     let seq = s.log.last.seq;
     for (const list of lists) seq = Math.min(seq, quorumSeq(list.voters, storedBy));
-    // Entries of older epochs become final only under one of this epoch (Raft figure 8).
+    // Entries of older epochs commit only together with one of this epoch (Raft figure 8).
     if (lists.length === 0 || seq <= s.mark || seq < role.leaderSeq) return;
     moveMark(s, seq);
     if (listsInEffect(s).length === lists.length) return;

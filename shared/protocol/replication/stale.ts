@@ -1,19 +1,19 @@
 /**
- * A peer whose data are known to be stale, as a restored backup is, may have forgotten entries that its vote made final. So
- * it is no quorum by itself (`isQuorumOfEach`) until it has caught up with another voter (S12).
+ * A peer with stale data, such as a restored backup, may have lost entries that were committed with its vote. It is
+ * therefore not a quorum by itself (`isQuorumOfEach`) until it has caught up with another voter (S12).
  */
 import { noteStatusChange } from '../output.ts';
 import type { State } from '../state.ts';
 import { type Epoch, type Seq, compareEpochs } from '../types.ts';
 
-/** This peer has the best log among its promises, and one of these is another voter's. */
+/** Clears the stale flag, as when this peer wins an election with another voter's promise. */
 export function endStaleness(s: State): void {
   if (!s.isStale) return;
   (s as { isStale: boolean }).isStale = false;
   noteStatusChange(s);
 }
 
-/** A follower has caught up once its mark is the leader's and covers an entry of the leader's epoch. */
+/** A follower has caught up once its commit index reaches the leader's and covers an entry of the leader's epoch. */
 export function endStalenessAt(
   s: State,
   leader: { readonly epoch: Epoch; readonly mark: Seq },

@@ -1,10 +1,10 @@
 /**
- * How a message gets from its author's composer into an order, final or provisional.
+ * Message submission: the path from the author to a final or provisional position in the order.
  *
- * The author stores it, then submits it, again and in order on every new leader, reconnect and every few seconds
- * until it is final (V4). A leader drops messages that it has, and takes a new one only when the author's previous
- * message (`after`) has its place. So author order holds on every path, and a peer that holds a message holds
- * everything before it (V1). Ids older than memory are looked up on disk.
+ * The author persists the message and submits it. Until it is final, the author resubmits it, in order, to each new
+ * leader, on each reconnect and every few seconds (V4). The leader drops duplicates, and orders a message only after
+ * the author's previous one (`after`). So each author's order holds on every path, and a peer that holds a message also
+ * holds its predecessors (V1). Ids evicted from memory are looked up on disk.
  */
 import { appendOwn } from './append.ts';
 import { knows } from '../trust.ts';
@@ -40,18 +40,17 @@ import {
 const OFFER_IDS_MAX = 8_192;
 
 /**
- * So many messages are asked of a peer without a vote at once. Somebody with an old invite could name ids without end,
- * and send one of them now and then.
+ * Limit on the ids requested from one non-voter. The holder of an old invite could otherwise offer ids without end and
+ * deliver one only occasionally.
  */
 const STRANGERS_WANTED_MAX = 4_096;
 
 /**
- * A peer has offered messages and is asked for them. If it sends none within so many times `resubmitMs`, others are
- * asked.
+ * If a peer delivers none of its offered messages within this many times `resubmitMs`, they are requested elsewhere.
  */
 const WANTED_RESUBMITS = 8;
 
-/** A person's message: durable first, then on its way. */
+/** A message from the local user: persisted first, then submitted. */
 export function onSubmitOwn(
   s: State,
   input: { readonly id: MessageId; readonly sentAt: number; readonly body: Uint8Array },
@@ -60,7 +59,7 @@ export function onSubmitOwn(
   const message: Message = { id, author: s.self.key, after: s.lastOwn, sentAt, body };
   (s as { lastOwn: MessageId | null }).lastOwn = id;
   s.pending.add(message, false);
-  // Messages of one batch share one op: a person types slowly, a program does not.
+  // Messages of one batch share one write op, because a program can submit much faster than a person.
   const add = s.out.ops.at(-2);
   const last = s.out.ops.at(-1);
   if (add?.kind === 'add-pending' && add.at === 'back' && last?.kind === 'last-own') {
@@ -73,7 +72,7 @@ export function onSubmitOwn(
   afterWrites(s, { kind: 'accepted', message });
 }
 
-/** This peer's disk has stored its own message, which may leave now (V2). */
+/** An own message is durable and may now be sent (V2). */
 export function onOwnDurable(s: State, message: Message): void {
   s.pending.markDurable(message.id);
   emit(s, { kind: 'accepted', message });
@@ -84,10 +83,10 @@ export function onOwnDurable(s: State, message: Message): void {
     const route = leaderRoute(s);
     if (route !== null) sendSubmit(s, route, message);
   }
-  // If more than that waits, it is offered instead, and the leader asks for it at its own pace.
+  // A larger backlog is offered by id instead, and the leader pulls it at its own pace.
 }
 
-/** The link on which messages travel towards the leader; null when there is none. */
+/** The next hop towards the leader; null if there is none. */
 export function leaderRoute(s: State): PeerId | null {
   const { role } = s;
   if (role.kind === 'following') return role.via ?? role.leader;
@@ -96,7 +95,7 @@ export function leaderRoute(s: State): PeerId | null {
 }
 
 /**
- * Messages that are not final and that the present leader may lack, in order. An established leader compares logs, so
+ * Messages that are not final and that the current leader may lack, in order. An established leader compares logs, so
  * it needs none that are in this peer's log.
  */
 function withoutPlace(s: State): readonly Message[] {
@@ -104,13 +103,13 @@ function withoutPlace(s: State): readonly Message[] {
   return [...open, ...s.pending.sendable()].filter(({ id }) => !s.ordering.places.has(id));
 }
 
-/** Messages that have a number in the log and are not final. */
+/** Messages in the log above the commit index. */
 function openMessages({ log, mark }: State): readonly Message[] {
   const entries = log.slice(mark + 1, log.last.seq);
   return entries.filter(({ kind }) => kind === 'message').map(messageOf);
 }
 
-/** Offers everything that waits to the leader: whole when it is little, by id when it is much. */
+/** Resubmits the pending messages to the leader: in full if they are small, otherwise as an OFFER of ids. */
 export function resubmit(s: State): void {
   resubmitLater(s);
   const route = leaderRoute(s);
@@ -120,7 +119,7 @@ export function resubmit(s: State): void {
   const bytes = messages.reduce((sum, message) => sum + framedBytes(message.body), 0);
   const secondHand = s.role.kind === 'following' && s.role.via !== null;
   if (bytes <= s.config.offerBytes || secondHand) {
-    // A relay passes on messages, not offers; what does not fit now follows when this has its place.
+    // A forwarding peer passes on messages, not offers. The rest follows once this window has been ordered.
     let left = s.config.windowBytes;
     for (const message of messages) {
       sendSubmit(s, route, message);
@@ -140,15 +139,15 @@ function sendOffer(s: State, to: PeerId, ids: readonly MessageId[]): void {
 }
 
 /**
- * A peer has begun to follow this provisional leader, or its link is a new one: it is offered everything
- * that has a place, so that all who follow hold all of it.
+ * Offers the whole run to a peer that has started following this provisional leader or has reconnected, so that every
+ * follower holds all of it.
  */
 export function offerRun(s: State, peer: PeerState): void {
   const { role } = s;
   if (role.kind !== 'leading-provisionally') return;
   const run = peer.heartbeat?.run ?? null;
   if (run === null || !sameRun(run, role.run)) {
-    // A peer that comes back to this run has forgotten its places, and has not heard what came meanwhile.
+    // A peer that returns to this run has discarded its positions and missed the messages since.
     peer.offered = null;
     return;
   }
@@ -158,8 +157,8 @@ export function offerRun(s: State, peer: PeerState): void {
 }
 
 /**
- * A new orderer orders what it holds itself first. Without a quorum that includes what has a number and is
- * not final: perhaps nobody else who is here has it.
+ * A new leader first orders the messages that it holds. A provisional leader includes its uncommitted log entries,
+ * which no other connected peer may have.
  */
 export function orderOwn(s: State): void {
   const open = s.role.kind === 'leading-provisionally' ? openMessages(s) : [];
@@ -171,7 +170,7 @@ export function orderOwn(s: State): void {
   );
 }
 
-/** SUBMIT: ordered here, or passed on towards the leader that is heard. */
+/** SUBMIT: a leader orders the messages; a direct follower forwards them to its leader. */
 export function onSubmit(s: State, peer: PeerState, submit: Submit): void {
   const { role } = s;
   const from = peer.id;
@@ -189,25 +188,25 @@ export function onSubmit(s: State, peer: PeerState, submit: Submit): void {
   if (direct && role.leader !== from) {
     send(s, role.leader, { kind: 'submit', messages: [...submit.messages] });
   } else if (role.kind === 'following-provisionally') {
-    // This peer has asked for these messages, because it was told of one that comes after them.
+    // This peer requested these messages as predecessors of one that it received.
     admit(
       s,
       submit.messages.map((message) => ({ message, from, n: null })),
     );
     askOn(s, from, submit.messages);
   }
-  // Otherwise there is nobody to pass it to, and its author submits it again.
+  // Otherwise there is no leader to forward to, and the author will resubmit.
 }
 
-/** OFFER: asks for what is not held here and nobody is asked for. */
+/** OFFER: requests the messages that are neither held here nor already requested. */
 export function onOffer(s: State, from: PeerId, offer: Offer): void {
   const { role } = s;
   s.wanted.expire(s.now - WANTED_RESUBMITS * s.config.resubmitMs);
-  // This peer has had time to answer the last question, and answers come before later offers. So it no longer has
-  // what it was asked for.
+  // The sender has had time to answer the last WANT, and replies precede later offers. So it no longer has the
+  // requested messages.
   s.wanted.dropIfSilent(from, s.now - s.config.resubmitMs);
   if (role.kind === 'following-provisionally') {
-    // From its leader: bodies and places come together.
+    // The provisional leader sends messages together with their positions.
     const lacks = (id: MessageId): boolean => !s.ordering.places.has(id) && !isFinal(s, id);
     if (role.leader === from) ask(s, from, offer.ids.filter(lacks));
     return;
@@ -222,33 +221,30 @@ export function onOffer(s: State, from: PeerId, offer: Offer): void {
   }
   if (held.length > 0) admit(s, held);
   if (unknown.length === 0) return;
-  // Wanted from now on, so that the same offer of others is not looked up as well.
+  // Registered before the lookup, so that the same offer from other peers is not looked up too.
   const ids = s.wanted.add(from, unknown, s.now, mostOf(s, from));
   if (s.log.first === 1) sendWant(s, from);
   else if (ids.length > 0) lookUp(s, ids, { kind: 'offer', from, ids });
 }
 
-/** So many messages a peer is asked for at once. */
+/** The limit on ids requested from this peer. */
 function mostOf(s: State, id: PeerId): number {
   const peer = s.peers.get(id);
   return peer === undefined || isStranger(s, peer) ? STRANGERS_WANTED_MAX : Infinity;
 }
 
-/** It is in no list of voters that this peer knows. */
+/** The peer is in no voter set known here. */
 function isStranger(s: State, peer: PeerState): boolean {
   return !knows(s, peer);
 }
 
-/**
- * This peer has another role now, in which messages are ordered differently. It forgets those that waited for a
- * place, and asks nobody for more: their holders offer them again.
- */
+/** On a role change, drops the held messages and outstanding requests. Their holders will offer them again. */
 export function forgetOrder(s: State): void {
   forgetHeld(s);
   s.wanted.clear();
 }
 
-/** The link to a peer is gone or new: what it was asked for does not come any more. */
+/** Cancels the requests to a peer whose connection has closed or been replaced. */
 export function stopAsking(s: State, peer: PeerId): void {
   s.wanted.drop(peer);
 }
@@ -258,7 +254,7 @@ function ask(s: State, from: PeerId, ids: readonly MessageId[]): void {
   sendWant(s, from);
 }
 
-/** Bodies have come: asks for the next ones that the same peer offered. */
+/** After messages arrive, requests the next ones that the same peer offered. */
 function askOn(s: State, from: PeerId, messages: readonly Message[]): void {
   const ids = messages.map(({ id }) => id);
   s.wanted.received(from, ids);
@@ -270,16 +266,15 @@ function sendWant(s: State, to: PeerId): void {
   if (ids.length > 0) send(s, to, { kind: 'want', ids });
 }
 
-/** It is final, and still in memory. */
+/** True if the message is final and still in memory. */
 function isFinal({ log, mark }: State, id: MessageId): boolean {
   return (log.seqOf(id) ?? Infinity) <= mark;
 }
 
 /**
- * WANT: sends the messages that are held here, in order, from pending or from the end of the log that is not final.
- * One frame leaves, and a peer that wants more asks on. A provisional leader sends messages with their places. Final
- * messages come by catch-up, but not to somebody who does not know this peer: the history of a stranger counts for
- * nothing there.
+ * WANT: replies with one frame of the requested messages, in order, from the pending queue or the uncommitted log; the
+ * requester asks again for more. A provisional leader includes their positions. Final messages are left to catch-up,
+ * unless the requester does not know this peer as a voter and so would not trust its history.
  */
 export function onWant(s: State, from: PeerId, want: Want): void {
   const run = s.role.kind === 'leading-provisionally' ? s.role.run : null;
@@ -307,7 +302,7 @@ export function onWant(s: State, from: PeerId, want: Want): void {
   else send(s, from, { kind: 'tentative', run, from: first, messages });
 }
 
-/** The disk has a final message that somebody asked for who does not know this peer. */
+/** Sends a final message, read from disk, to a requester that does not know this peer as a voter. */
 export function onMessageRead(s: State, request: number, entries: readonly Entry[]): void {
   const to = takeReader(s, request);
   const messages = entries.filter(({ kind }) => kind === 'message').map(messageOf);
@@ -319,7 +314,7 @@ function placeAfter(first: number | null, count: number): number | null {
   return first === null ? null : first + count;
 }
 
-/** A message that waits, or that stands in the log behind `after`. */
+/** A message that is pending, or in the log after seq `after`. */
 function messageHeld(s: State, id: MessageId, after: Seq): Message | undefined {
   if (s.pending.isSendable(id)) return s.pending.get(id);
   const seq = s.log.seqOf(id);
@@ -327,7 +322,7 @@ function messageHeld(s: State, id: MessageId, after: Seq): Message | undefined {
   return entry === undefined ? undefined : messageOf(entry);
 }
 
-/** TENTATIVE: keeps the provisional leader's order. */
+/** TENTATIVE: records the provisional leader's order. */
 export function onTentative(s: State, from: PeerId, tentative: Tentative): void {
   const { role } = s;
   if (role.kind !== 'following-provisionally' || role.leader !== from) return;
@@ -339,18 +334,17 @@ export function onTentative(s: State, from: PeerId, tentative: Tentative): void 
   askOn(s, from, tentative.messages);
 }
 
-/** What stands in the way of a message taking its place now. */
+/** Whether a message is a duplicate, can be ordered now, lacks its predecessor, or needs a disk lookup. */
 type Judgement = 'ordered' | 'fits' | 'gap' | 'unknown';
 
 /**
- * Judges by memory alone. The fast path: if `after` is the author's last message in the log, the
- * message is new, for anything after it would stand behind it.
+ * Classifies a message from memory alone. Fast path: if `after` is the author's last message in the log, the message
+ * must be new, because a duplicate would come later in the log.
  */
 function judge(s: State, message: Message): Judgement {
   const { log } = s;
   const { id, author, after } = message;
-  // Without a quorum a message that has a number and is not final gets a provisional place as well. Everything before
-  // it is here.
+  // Without a quorum, an uncommitted log entry also gets a provisional position. All its predecessors are here.
   if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'fits';
   if (after === log.headOf(author) || (after !== null && log.has(after))) return 'fits';
   if (after !== null && precedes(s, after)) return 'fits';
@@ -359,16 +353,15 @@ function judge(s: State, message: Message): Judgement {
 }
 
 /**
- * True if this predecessor, which is not in the log, is settled enough for the next message of its author. An
- * established leader wants it in the log, a provisional leader wants it to have a place. A follower only has to hold
- * it.
+ * True if this predecessor, which is not in the log, lets its author's next message be ordered. An established leader
+ * needs it in the log, a provisional leader needs it to have a position, and a follower only has to hold it.
  */
 function precedes({ role, pending, ordering }: State, id: MessageId): boolean {
   if (role.kind === 'leading') return false;
   return role.kind === 'leading-provisionally' ? ordering.places.has(id) : pending.has(id);
 }
 
-/** Takes messages into the present order, in the given order, as far as their predecessors allow. */
+/** Orders the submissions in sequence, as far as their predecessors allow. */
 export function admit(s: State, submissions: readonly Submission[]): void {
   const work = [...submissions].reverse();
   const unknown: Submission[] = [];
@@ -400,7 +393,7 @@ function lookUpSubmissions(s: State, submissions: readonly Submission[]): void {
   lookUp(s, [...ids], { kind: 'submissions', submissions });
 }
 
-/** The disk has answered which ids it holds. */
+/** Continues with the result of a `find-ids` disk read. */
 export function onIdsFound(s: State, request: number, found: readonly MessageId[]): void {
   const question = takeQuestion(s, request);
   if (question === undefined) return;
@@ -424,18 +417,18 @@ export function onIdsFound(s: State, request: number, found: readonly MessageId[
   }
 }
 
-/** Keeps a message until the one before it is here, and asks for that one. */
+/** Holds a message until its predecessor arrives, and requests the predecessor. */
 function waitForPredecessor(s: State, sub: Submission): void {
   const { after } = sub.message;
   const { kind } = s.role;
   if (after === null || kind === 'leaderless' || kind === 'following') return;
   if (!hold(s, sub, after)) return;
-  // If the one before waits itself, or somebody is asked for it, it comes without another word.
+  // No request is needed if the predecessor is itself held or already requested.
   if (sub.from === s.self.id || s.ordering.heldIds.has(after) || s.wanted.has(after)) return;
   send(s, sub.from, { kind: 'want', ids: [after] });
 }
 
-/** These entries have come by catch-up. Messages that waited for one of them are judged again. */
+/** Retries the held messages whose predecessors have arrived by catch-up. */
 export function admitHeldFor(s: State, entries: readonly Entry[]): void {
   for (const { id } of entries) {
     const waiting = release(s, id);
@@ -443,7 +436,7 @@ export function admitHeldFor(s: State, entries: readonly Entry[]): void {
   }
 }
 
-/** Gives a message its place in the order of the present role. */
+/** Orders a message according to the current role. */
 function take(s: State, sub: Submission): void {
   const { role } = s;
   const { message } = sub;
@@ -462,7 +455,7 @@ function orderProvisionally(s: State, role: LeadingProvisionally, message: Messa
   const n = role.next;
   role.next += 1;
   keepPending(s, message, n);
-  // If it is too much at once for a link, all who follow are offered all of it instead.
+  // If the burst exceeds the send window, offer the whole run to all followers instead.
   if (!broadcastPlace(s, role.run, n, message)) {
     for (const peer of s.peers.values()) peer.offered = null;
   }

@@ -1,6 +1,6 @@
 /**
- * Random protocol messages for property tests: every kind, every optional field, edge values of every
- * number. What it makes is valid; tests spoil the bytes themselves.
+ * fast-check generators of valid protocol messages: every kind, every optional field, and boundary values of every
+ * number. Tests corrupt the encoded bytes themselves.
  */
 import * as fc from 'fast-check';
 import { PEER_ID_MAX, TIME_MAX } from '../../model.ts';

@@ -1,6 +1,6 @@
 /**
- * Small entries, lists and logs for table tests: ids, keys and hashes that are easy to read, and a chain
- * hash that is the seq and the id, so that a wrong link shows. It checks nothing itself.
+ * Fixtures for unit tests: small entries, voter sets and logs with readable ids and keys, and a readable chain hash
+ * that makes a broken chain obvious.
  */
 import { encodeVoters } from '../wire/codec.ts';
 import type { DurableState } from '../ready.ts';
@@ -50,10 +50,10 @@ export function messageOf(n: number, author: number, after: number | null = null
   return { id: idOf(n), author: keyOf(author), after: before, sentAt: n, body };
 }
 
-/** What an entry is made of: a message, a list of ids, or a leader's first word. */
+/** An entry's content: a message, the ids of a voter set, or a `leader` entry. */
 export type Content = Message | readonly number[] | 'leader';
 
-/** Chains contents into entries of one epoch behind `previous`. */
+/** Builds hash-chained entries of one epoch that follow `previous`. */
 export function chain(
   of: Epoch,
   contents: readonly Content[],
@@ -78,7 +78,7 @@ function fieldsOf(content: Content, of: Epoch, seq: number): Message & Pick<Entr
     : { kind: 'voters', ...own, body: encodeVoters(content.map(memberOf)) };
 }
 
-/** A disk that holds these entries from the first on. */
+/** The durable state of a replica whose whole log is `entries`. */
 export function durable(entries: readonly Entry[], mark: number): DurableState {
   return {
     promised: entries.at(-1)?.epoch ?? EPOCH_ZERO,

@@ -62,11 +62,11 @@ import type { Command } from './script.ts';
 const PATIENCE_MS = 120_000;
 const QUIET_MS = 3_000;
 
-/** One script's stage and the commands to use it. */
+/** Interprets the commands of one protocol script on a simulated cluster. */
 export class Interaction {
   readonly #stage = new Stage();
 
-  /** Carries out a block and returns what it showed. */
+  /** Runs a block of commands and returns its output. */
   execute(commands: readonly Command[]): readonly string[] {
     for (const command of commands) {
       try {
@@ -146,7 +146,7 @@ export class Interaction {
     host.snapshot.isStale = isMarked;
   }
 
-  /** Everybody who runs has read that these have left for good. */
+  /** Informs every running peer that these members have left permanently. */
   #depart(ids: readonly PeerId[]): void {
     const keys = new Set(ids.map((id) => this.#stage.host(id).self.key));
     for (const id of this.#stage.running().map((host) => host.id)) {

@@ -1,8 +1,7 @@
 /**
- * The text of a protocol script, in the manner of data-driven tests: comments that tell the story, then
- * blocks of commands, a line `----`, and what the commands showed, up to an empty line. Running a script
- * renders it anew with what was shown now, so that comparing the two texts is the test. It knows nothing
- * of what commands mean.
+ * Parses and re-renders a data-driven protocol script. A script has descriptive comments, then blocks of commands, a
+ * `----` line and the expected output, each block ending at an empty line. Running it renders the script again with the
+ * actual output, and the test compares the two texts. interaction.ts interprets the commands.
  */
 
 /** One line of a block, split at spaces. */
@@ -16,8 +15,8 @@ export interface Command {
 const SEPARATOR = '----';
 
 /**
- * Runs every block of `text` with `execute`, which is given the block's commands and the lines that it shows
- * in `text`, and returns the lines to show. Returns the whole text with those lines in place.
+ * Runs every block of `text` through `execute`, which receives the block's commands and expected output and returns the
+ * actual output. Returns the whole text with the actual output substituted.
  */
 export function rerender(
   text: string,

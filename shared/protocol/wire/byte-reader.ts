@@ -1,8 +1,7 @@
 /**
- * Takes numbers and bytes off a frame that somebody else laid out. The first thing that is wrong is
- * remembered and everything after it reads as zero or empty, so that a decoder is straight-line code
- * that looks at `error` once. It never throws, never reads outside the frame, and what it gives away
- * never refers to the frame's own memory.
+ * Bounds-checked reader for untrusted frames. The first error is sticky and all later reads return zero or empty, so a
+ * decoder is straight-line code that checks `error` once. It never throws, and returned bytes never alias the frame's
+ * memory.
  */
 import { PEER_ID_MAX } from '../../model.ts';
 import { KEY_BYTES, readKey } from './key.ts';
@@ -11,9 +10,8 @@ import { readUuid, UUID_BYTES } from './uuid.ts';
 const NOTHING = new Uint8Array(0);
 
 /**
- * The reader copies the frame in blocks of this many bytes, and what it gives away refers to such a block. A block is
- * small, so that one message kept from a full frame does not hold the frame (or the socket's buffer) in memory. It is
- * large enough that copies are rare.
+ * The reader copies the frame in blocks of this size and returns views into them. Blocks are small enough that one
+ * retained message does not pin a whole frame or socket buffer, and large enough that copies are rare.
  */
 const BLOCK_BYTES = 8 * 1024;
 
@@ -35,7 +33,7 @@ export class ByteReader {
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
 
-  /** The first thing that was wrong; null while all is well. */
+  /** The first error; null if there is none. */
   get error(): string | null {
     return this.#error;
   }
@@ -45,12 +43,12 @@ export class ByteReader {
     return this.#error === null ? this.#bytes.length - this.#at : 0;
   }
 
-  /** Remembers what is wrong, unless something was already. */
+  /** Records an error, unless one is already recorded. */
   fail(error: string): void {
     this.#error ??= error;
   }
 
-  /** Ends the pass: nothing may be left over. */
+  /** Fails if unread bytes remain. */
   end(): void {
     if (this.remaining > 0) this.fail('trailing bytes');
   }
@@ -83,7 +81,7 @@ export class ByteReader {
     return high * 0x1_0000_0000 + low;
   }
 
-  /** A finite number from 0. */
+  /** A finite, non-negative number. */
   f64(): number {
     if (!this.#has(8)) return 0;
     const value = this.#view.getFloat64(this.#at);
@@ -130,7 +128,7 @@ export class ByteReader {
     return readKey(this.#bytes, this.#at - KEY_BYTES);
   }
 
-  /** The next `length` bytes, in a copy that they share with their neighbours. */
+  /** The next `length` bytes, as a view into a copied block that adjacent fields share. */
   bytes(length: number): Uint8Array {
     if (!this.#has(length)) return NOTHING;
     if (this.#at + length > this.#blockFrom + this.#block.length) this.#nextBlock(length);
@@ -140,15 +138,15 @@ export class ByteReader {
   }
 
   /**
-   * Checks a count against what is left before anything is allocated for it: `each` is the least number
-   * of bytes that one item takes. Returns 0 after an error.
+   * Validates an item count against the remaining bytes before anything is allocated; `each` is an item's minimum size.
+   * Returns 0 after an error.
    */
   count(items: number, each: number): number {
     if (items * each > this.remaining) this.fail('count exceeds the frame');
     return this.#error === null ? items : 0;
   }
 
-  /** Has the usual size, or less at the end of the frame, or as much as one large field needs. */
+  /** Copies the next block: `BLOCK_BYTES`, less at the end of the frame, or more for one large field. */
   #nextBlock(length: number): void {
     this.#blockFrom = this.#at;
     // `slice` of a Buffer would not copy.

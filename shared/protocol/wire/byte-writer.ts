@@ -1,24 +1,26 @@
 /**
- * Appends numbers and bytes to a buffer that grows and is used again. It decides the byte order (big
- * endian) and nothing of the layout. Values out of range are our bugs and are asserted: what a peer
- * sends wrong is found by byte-reader.ts.
+ * Big-endian writer on a growable, reusable buffer; the codecs define the layout. Out-of-range values are local bugs
+ * and are asserted, whereas byte-reader.ts reports bad input from peers.
  */
 import { assert } from '../../assert.ts';
 import { PEER_ID_MAX } from '../../model.ts';
 import { KEY_BYTES, writeKey } from './key.ts';
 import { UUID_BYTES, writeUuid } from './uuid.ts';
 
-/** First capacity, bytes: most frames fit, and growing is by doubling. */
+/** Initial capacity in bytes. Most frames fit, and the buffer grows by doubling. */
 const FIRST_CAPACITY = 16 * 1024;
 /** A buffer that grew beyond this is not kept for the next frame, bytes. */
 const KEPT_CAPACITY = 1024 * 1024;
 
-/** One frame or field list being laid out. `reset` starts the next in the same memory. */
+/** Serialises one frame or field list at a time; `reset` reuses the buffer for the next. */
 export class ByteWriter {
   #bytes = new Uint8Array(FIRST_CAPACITY);
   #view = new DataView(this.#bytes.buffer);
   #at = 0;
-  /** What {@link peek} gave last: the next often has the same length, and a view costs more than the bytes in it. */
+  /**
+   * The last view returned by {@link peek}, cached because lengths often repeat and creating a view costs more than its
+   * bytes.
+   */
   #peeked = this.#bytes.subarray(0, 0);
 
   /** Starts again, with `headroom` zero bytes in front that the caller fills in. */
@@ -75,7 +77,7 @@ export class ByteWriter {
     this.#at += 8;
   }
 
-  /** A finite number from 0. */
+  /** A finite, non-negative number. */
   f64(value: number): void {
     assert(value >= 0 && value < Infinity, 'number out of range');
     this.#reserve(8);
@@ -111,7 +113,7 @@ export class ByteWriter {
     this.#at += KEY_BYTES;
   }
 
-  /** Raw bytes; their length is the layout's business. */
+  /** Raw bytes, without a length prefix. */
   bytes(value: Uint8Array): void {
     this.#reserve(value.length);
     this.#bytes.set(value, this.#at);

@@ -1,13 +1,12 @@
 /**
- * Every protocol message as bytes and back. The layout is laid by hand, because one message costs a
- * fraction of what a general format costs, and because each message then has exactly one encoding.
- * Decoding trusts nothing: whatever does not re-encode to the same bytes is refused with a reason;
- * it never throws and never allocates by a number that it has not checked. A decoded message never
- * refers to the memory it was read from, so one kept message does not keep a socket's buffer; what
- * belongs to one frame shares blocks of 8 KiB at most.
+ * Binary codec for the protocol messages. It is hand-written because that costs a fraction of a general format per
+ * message, and gives each message exactly one encoding. The decoder treats input as untrusted: it rejects, with a
+ * reason, anything that would not re-encode to the same bytes, never throws, and never allocates from an unchecked
+ * length. Decoded messages do not alias the input, so a retained message does not pin a socket buffer; the fields of
+ * one frame share blocks of at most 8 KiB.
  *
- * A frame's payload is one kind byte and the fields in the order below, big endian: ids 4 bytes, seqs
- * and other integers 8 (at most 2^53-1), epoch = number and leader, UUIDs 16, lists a count first.
+ * A frame's payload is one kind byte and the fields in the order below, big endian: ids 4 bytes, seqs and other
+ * integers 8 (at most 2^53-1), epoch = number and leader, UUIDs 16, lists prefixed by a count.
  */
 import { assert, assertNever } from '../../assert.ts';
 import { VOTERS_MAX } from '../../model.ts';
@@ -44,7 +43,7 @@ export {
   groupHash,
 } from './entry-codec.ts';
 
-/** Kind bytes. Those from 0xe0 on belong to presence.ts, those from 0xf0 on to the links' own frames. */
+/** Kind bytes. Those from 0xe0 belong to presence.ts, those from 0xf0 to connection-level frames. */
 const KIND = {
   heartbeat: 0x01,
   election: 0x02,
@@ -72,7 +71,7 @@ const KIND = {
 
 type MessageOf<K extends ProtocolMessage['kind']> = Extract<ProtocolMessage, { kind: K }>;
 
-/** First of the kind bytes that no protocol message has. */
+/** First kind byte of connection-level frames. */
 export const LINK_KINDS_FROM = 0xf0;
 
 const shared = new ByteWriter();
@@ -278,8 +277,8 @@ function writeLogView(w: ByteWriter, view: LogView): void {
 }
 
 /**
- * Reads the payload of one frame; the error says what is wrong with it. Fields that a later version has added
- * at its end are left out.
+ * Decodes one frame's payload, or returns the reason why it is invalid. Trailing fields added by a later version are
+ * ignored.
  */
 export function decodeMessage(bytes: Uint8Array): Result<ProtocolMessage, string> {
   const reader = new ByteReader(bytes);
@@ -379,7 +378,7 @@ function readElection(r: ByteReader): MessageOf<'election'> {
   return { kind: 'election', round, last, list };
 }
 
-/** A peer has no list while its log is empty, or when it has just come along with a group that has gone on. */
+/** A peer has no voter set while its log is empty, or just after it has followed a fork. */
 function readLogView(r: ByteReader): LogView {
   const last = readPosition(r);
   const mark = r.u53();

@@ -1,7 +1,7 @@
 /**
- * How messages, entries and lists of voters are laid out in bytes: in frames, and in the canonical form that the hash
- * chain covers. The canonical form and the body of a list are part of every history ever written, so they must never
- * change; frames may, with the protocol version.
+ * Binary encoding of messages, entries and voter sets, both for frames and in the canonical form that the hash chain
+ * covers. The canonical form and the body of a `voters` entry are part of every stored history and must never change;
+ * the frame encoding may change with the protocol version.
  */
 import { assert } from '../../assert.ts';
 import { BODY_BYTES_MAX, NAME_BYTES_MAX, TIME_MAX, VOTERS_MAX } from '../../model.ts';
@@ -25,16 +25,16 @@ import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 /** Length of a SHA-256 chain hash, bytes. */
 export const HASH_BYTES = 32;
 /**
- * Highest number of an epoch that is believed: an election every millisecond for nine thousand years. Only damage or
- * malice makes a higher one, and the next election could not count on from it.
+ * Highest epoch number accepted: one election per millisecond for nine thousand years. A higher one can only be corrupt
+ * or malicious, and would leave no room for the next election.
  */
 const EPOCH_NUMBER_MAX = 2 ** 48;
 /** UTF-8 bytes of an address: eight interfaces with IPv6 addresses and ports. */
 export const ADDRESS_BYTES_MAX = 400;
 
 /**
- * What a message or an entry takes in a frame beside its body, at most: flags, two ids, author, time and length, and
- * of an entry a new epoch and the hash. Batches are measured with it.
+ * Maximum framing overhead of a message or entry: flags, two ids, author, time and length, plus an entry's epoch and
+ * hash. Used to size batches.
  */
 const FRAMING_BYTES = 128;
 
@@ -43,7 +43,7 @@ export function framedBytes(body: Uint8Array): number {
   return body.length + FRAMING_BYTES;
 }
 
-/** Fewest bytes of one item in a frame, by which a count is checked before anything is allocated. */
+/** Minimum encoded size of an item, used to validate counts before allocating. */
 const MESSAGE_BYTES_MIN = 1 + 16 + 8 + 4;
 const ENTRY_BYTES_MIN = MESSAGE_BYTES_MIN + HASH_BYTES;
 const MEMBER_BYTES_MIN = 4 + KEY_BYTES + 1 + 2;
@@ -79,8 +79,8 @@ export function readPosition(reader: ByteReader): Position {
 }
 
 /**
- * `flags` goes into the first byte beside whether there is an `after`. An author that is the one before in
- * the frame does not travel.
+ * `flags` shares the first byte with the bit for `after`. The author is omitted if it equals the previous one in the
+ * frame.
  */
 function writeContent(
   writer: ByteWriter,
@@ -138,8 +138,8 @@ export function readMessages(reader: ByteReader): Message[] {
 }
 
 /**
- * Entries directly after `prev`: their seq follows from their place and does not travel, nor does an
- * epoch that is the one before.
+ * Writes the entries that directly follow `prev`. Seqs are implicit, and an epoch is omitted if it equals the previous
+ * one.
  */
 export function writeEntries(writer: ByteWriter, prev: Position, entries: readonly Entry[]): void {
   writer.u32(entries.length);
@@ -227,7 +227,7 @@ export function readText(reader: ByteReader, length: number, max: number): strin
   return text ?? '';
 }
 
-/** Members in any order, repeats included: what an address book sends. */
+/** Writes members in any order, duplicates allowed, as in an ADDRESSES frame. */
 export function writeMemberRows(writer: ByteWriter, members: readonly Member[]): void {
   writer.u16(members.length);
   for (const member of members) writeMember(writer, member);
@@ -252,8 +252,8 @@ export function checkAscending(reader: ByteReader, ids: readonly { readonly id: 
 }
 
 /**
- * The body of a `voters` entry: the full new list, ascending by id, 1 … {@link VOTERS_MAX} members.
- * Anything else is a bug of the caller.
+ * Encodes the body of a `voters` entry. The caller must pass the full set, ascending by id, with 1 … {@link VOTERS_MAX}
+ * members.
  */
 export function encodeVoters(members: readonly Member[]): Uint8Array {
   assert(members.length > 0 && members.length <= VOTERS_MAX, 'a list has 1 to 128 members');
@@ -265,8 +265,8 @@ export function encodeVoters(members: readonly Member[]): Uint8Array {
 }
 
 /**
- * The list of voters in the body of a `voters` entry. A later version may say more of them behind it, such as what each
- * can read; where nothing stands, it is what the first release can.
+ * Decodes the body of a `voters` entry. A later version may append per-voter data, such as capabilities; its absence
+ * means the capabilities of the first release.
  */
 export function decodeVoters(body: Uint8Array): Result<Member[], string> {
   const reader = new ByteReader(body);
@@ -275,7 +275,7 @@ export function decodeVoters(body: Uint8Array): Result<Member[], string> {
   return reader.error === null ? ok(members) : err(reader.error);
 }
 
-/** Fails unless the list is one that can be in effect. */
+/** Fails unless the ids form a valid voter set. */
 export function checkList(reader: ByteReader, list: readonly { readonly id: number }[]): void {
   if (list.length === 0) reader.fail('empty list of voters');
   if (list.length > VOTERS_MAX) reader.fail('too many voters');
@@ -289,8 +289,8 @@ function writeCanonical(writer: ByteWriter, entry: UnhashedEntry, body = entry.b
 }
 
 /**
- * The one byte string that stands for an entry in the hash chain: every field but the hash, each of
- * fixed length or with its length before it, so that no two entries share one.
+ * The canonical encoding of an entry for the hash chain: every field but the hash, each fixed-length or
+ * length-prefixed, so that no two entries encode alike.
  */
 export function canonicalEntry(entry: UnhashedEntry): Uint8Array {
   const writer = new ByteWriter();
@@ -298,12 +298,12 @@ export function canonicalEntry(entry: UnhashedEntry): Uint8Array {
   return writer.take();
 }
 
-/** SHA-256 as a pure function, as the host provides it; into the memory given for a result that nobody keeps. */
+/** SHA-256, provided by the host. `into` is an optional output buffer for a result that the caller does not retain. */
 export type Sha256 = (bytes: Uint8Array, into?: Uint8Array) => Uint8Array;
 
 /**
- * The chain hash of the product: SHA-256 of the previous hash and {@link canonicalEntry}. `bodyOf`: what it covers of the
- * body, which is all of it otherwise.
+ * The production chain hash: SHA-256 of the previous hash and {@link canonicalEntry}. `bodyOf` selects what it covers
+ * of the body; by default all of it.
  */
 export function chainHashWith(
   sha256: Sha256,

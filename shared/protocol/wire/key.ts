@@ -1,6 +1,6 @@
 /**
- * Identity keys between their two forms: 64 lower-case hex digits in memory, 32 bytes in frames and on disk.
- * As text they can be compared, looked up and printed as they are.
+ * Converts public keys between 64 lower-case hex digits in memory and 32 bytes in frames and on disk. As strings they
+ * can be compared, used as map keys and printed directly.
  */
 
 /** Length of an identity key in bytes (Ed25519). */
@@ -15,7 +15,9 @@ for (let i = 0; i < 16; i++) DIGIT[i.toString(16).charCodeAt(0)] = i;
 /** Character codes of the 16 digits. */
 const CODE = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
 
-/** The key that was written last. Few people write most of the messages: copying it takes an eighth of the time. */
+/**
+ * One-entry cache of the last key written. A few authors write most messages, and a copy takes an eighth of the time.
+ */
 const last = { text: '', bytes: new Uint8Array(KEY_BYTES) };
 
 /** Writes the bytes of `text` at `at`; false, with the bytes undefined, if it is no key. */
@@ -47,6 +49,6 @@ export function readKey(bytes: Uint8Array, at: number): string {
     const byte = bytes[at + i] as number;
     codes.push(CODE[byte >> 4] as number, CODE[byte & 15] as number);
   }
-  // In one call: a text put together from pieces is flattened later, for more.
+  // One call: a concatenated string would be flattened later, at a higher cost.
   return String.fromCharCode(...codes);
 }

@@ -1,9 +1,6 @@
-/**
- * Texts as UTF-8 bytes and back. Decoding is strict: of damaged bytes there is no text, so each text
- * has one encoding.
- */
+/** UTF-8 encoding and strict decoding. Invalid bytes are rejected, so each string has exactly one encoding. */
 
-// Every platform has these two. The types of the language alone, which shared/ is held to, lack them.
+// Every platform has these two globals, but shared/ compiles with only the ECMAScript types, which lack them.
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 declare const TextDecoder: new (
   label: 'utf-8',
@@ -11,7 +8,7 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array): string };
 
 const encoder = new TextEncoder();
-// A byte order mark is part of the text: without it the text would have other bytes.
+// Keep a byte order mark: stripping it would make the text re-encode to different bytes.
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** The UTF-8 bytes of `text`; a lone surrogate becomes U+FFFD. */

@@ -1,6 +1,6 @@
 /**
- * Message ids between their two forms: lower-case UUIDv7 text in memory, 16 bytes in frames (RFC 9562).
- * Only version 7 of the standard variant has a form here, so one id is one text is one byte string.
+ * Converts message ids between lower-case UUIDv7 text in memory and 16 bytes in frames (RFC 9562). Only version 7 of
+ * the standard variant is accepted, so text and bytes map one to one.
  */
 
 /** Length of an id in bytes. */
@@ -19,7 +19,7 @@ for (let i = 0; i < 512; i++) {
   HEX[i] = ((i & 1) === 0 ? i >> 5 : (i >> 1) & 15).toString(16).charCodeAt(0);
 }
 
-/** Where the digits of each byte stand in the text. */
+/** Offset of each byte's digits in the text. */
 const PLACES = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34] as const;
 
 /** Writes the 16 bytes of `text` at `at`; false, with the bytes undefined, if it is no UUIDv7 text. */
@@ -38,9 +38,8 @@ export function writeUuid(text: string, bytes: Uint8Array, at: number): boolean 
 }
 
 /**
- * The text of the 16 bytes at `at`, or null if they are no UUIDv7. The bytes must be there. It makes all 36
- * characters in one call. A text put together from pieces is flattened when it is first compared or encoded, and that
- * costs ten times as much.
+ * The text of the 16 bytes at `at`, which must exist; null if they are not a UUIDv7. All 36 characters are created in
+ * one call, because a concatenated string is flattened on first use, at ten times the cost.
  */
 export function readUuid(bytes: Uint8Array, at: number): string | null {
   if (!isVersion7(bytes, at)) return null;

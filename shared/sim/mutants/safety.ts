@@ -29,7 +29,7 @@ export const safetyVariants: readonly Mutant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: 'return newest.seq <= s.commitIndex ? [newest] : lists.slice(-2);',
+        find: 'return newest.seq <= s.mark ? [newest] : lists.slice(-2);',
         replace: 'return [newest];',
       },
     ],
