@@ -1,28 +1,53 @@
-/**
- * How many bytes a peer may write. The allowance grows with each second, up to a limit.
- */
-export class Allowance {
-  readonly #aSecond: number;
-  readonly #most: number;
-  #left: number;
-  #at: number;
+/** The token bucket behind the rate limits. It has no clock: `now` is monotonic milliseconds. */
 
-  /** The allowance begins at its limit. `now`: monotonic milliseconds. */
-  constructor(limits: { readonly aSecond: number; readonly most: number }, now: number) {
-    this.#aSecond = limits.aSecond;
-    this.#most = limits.most;
-    this.#left = limits.most;
-    this.#at = now;
+export interface BucketLimits {
+  /** Tokens added each second. */
+  readonly rate: number;
+  /** The largest burst. */
+  readonly capacity: number;
+}
+
+export class TokenBucket {
+  readonly #rate: number;
+  readonly #capacity: number;
+  #tokens: number;
+  #refilledAt: number;
+
+  /** The bucket starts full. */
+  constructor({ rate, capacity }: BucketLimits, now: number) {
+    this.#rate = rate;
+    this.#capacity = capacity;
+    this.#tokens = capacity;
+    this.#refilledAt = now;
   }
 
-  /** What is left now, bytes; below 0 if the last time took more than there was. */
+  /** A bucket whose burst is one second's tokens. */
+  static perSecond(rate: number, now: number): TokenBucket {
+    return new TokenBucket({ rate, capacity: rate }, now);
+  }
+
+  /** Refills the bucket and returns its tokens; negative while {@link take} has left it in debt. */
   left(now: number): number {
-    this.#left = Math.min(this.#most, this.#left + ((now - this.#at) / 1_000) * this.#aSecond);
-    this.#at = now;
-    return this.#left;
+    const added = ((now - this.#refilledAt) / 1_000) * this.#rate;
+    this.#tokens = Math.min(this.#capacity, this.#tokens + added);
+    this.#refilledAt = now;
+    return this.#tokens;
   }
 
-  take(bytes: number): void {
-    this.#left -= bytes;
+  /** Takes `count` tokens if at least `reserve` then remain. */
+  tryTake(count: number, now: number, reserve = 0): boolean {
+    if (this.left(now) < count + reserve) return false;
+    this.#tokens -= count;
+    return true;
+  }
+
+  /** Takes `count` tokens, and goes into debt if there are fewer. */
+  take(count: number): void {
+    this.#tokens -= count;
+  }
+
+  /** Takes up to `count` tokens, and leaves no debt. */
+  drain(count: number): void {
+    this.#tokens = Math.max(0, this.#tokens - count);
   }
 }

@@ -19,6 +19,18 @@ function digitOf(code: number): number {
   return code <= 57 ? code - 48 : (code | 32) - 87;
 }
 
+/** Without padding. For short inputs, such as keys. */
+export function base64UrlOf(bytes: Uint8Array): string {
+  const base64 = btoa(String.fromCharCode(...bytes));
+  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/** Throws unless `text` is base64url. */
+export function bytesOfBase64Url(text: string): Uint8Array {
+  const latin1 = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(latin1, (character) => character.charCodeAt(0));
+}
+
 export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;

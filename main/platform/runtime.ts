@@ -7,6 +7,7 @@ export const runtime: Runtime = {
   setImmediate: (task) => void setImmediate(task),
   nextTick: (task) => process.nextTick(task),
   unref: (timer) => timer.unref(),
+  allocUnsafe: (length) => Buffer.allocUnsafe(length),
   crc32,
   toHex: (bytes) => asBuffer(bytes).toString('hex'),
   utf8Length: (text) => Buffer.byteLength(text),

@@ -2,7 +2,7 @@
  * Volatile state for each current or previous connection: the peer's identity, failure detector and last heartbeat. It
  * derives whether a peer is connected; other files act on that.
  */
-import type { Allowance } from '../token-bucket.ts';
+import type { TokenBucket } from '../token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { FailureDetector } from './election/failure-detector.ts';
 import type { Heartbeat, Run } from './messages.ts';
@@ -37,7 +37,7 @@ export class PeerState {
   /** Highest commit index that the peer has reported. */
   mark: Seq = 0;
   /** A non-voter's own token bucket, used when the shared one is empty; null until first needed. */
-  allowance: Allowance | null = null;
+  allowance: TokenBucket | null = null;
   detector: FailureDetector;
   readonly #config: ProtocolConfig;
 

@@ -2,11 +2,12 @@
  * The app among others in the same network. Its groups find their members there, can be made visible for a while, and take
  * people who ask. The first card shows the visible groups of others.
  */
+import { network } from '#platform/network';
+import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../../shared/ipc/contract.ts';
 import { oneLine } from '../../../shared/sanitize-line.ts';
 import type { Logger } from '../logger.ts';
-import { askToJoin, type Asker } from '../../platform/mdns/join-request.ts';
-import { type Nearby, openNearby, type Seeker } from '../../platform/mdns/discovery.ts';
+import type { Asker, LocalDiscovery, Seeker } from '../network/local-discovery.ts';
 
 /** How long a group stays visible, milliseconds. */
 const VISIBLE_MS = 15 * 60_000;
@@ -48,7 +49,7 @@ export class Neighbours {
   #waiting: readonly Waiting[] = [];
   #asked: NearbyView['asked'] = null;
   #giveUp = new AbortController();
-  #nearby: Nearby | null = null;
+  #nearby: LocalDiscovery | null = null;
   #isOfUse: boolean;
   /** Somebody looks for groups. */
   #isSearching = false;
@@ -68,7 +69,7 @@ export class Neighbours {
     const isOn = isWanted() && this.#isOfUse;
     if (isOn === (this.#nearby !== null)) return;
     if (this.#nearby === null) {
-      this.#nearby = openNearby(log, changed);
+      this.#nearby = network.openLocalDiscovery(log, changed);
       for (const seeker of this.#seekers.keys()) this.#seek(seeker);
     } else {
       this.hideAll();
@@ -138,7 +139,7 @@ export class Neighbours {
       hide();
       return;
     }
-    const timer = setTimeout(() => this.hide(group), VISIBLE_MS).unref();
+    const timer = runtime.unref(setTimeout(() => this.hide(group), VISIBLE_MS));
     this.#visible.set(group, {
       until: Date.now() + VISIBLE_MS,
       hide: () => {
@@ -201,7 +202,7 @@ export class Neighbours {
     };
     tell('waiting');
     const shown = (number: string): void => tell('waiting', number);
-    const answer = await askToJoin(group.place, name, { shown, signal });
+    const answer = await network.askToJoin(group.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
       this.giveUp();

@@ -10,6 +10,8 @@ import { assert } from '../../../shared/assert.ts';
 import type { GoneOn, PeerKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { bytesOfHex, concatBytes } from '../bytes.ts';
 import { DIGEST_BYTES, GROUP_ID_BYTES, random, sha256, SIGNATURE_BYTES } from './identity.ts';
 
 /** Bytes of chance in the id of a group: its founder may have others. */
@@ -55,11 +57,11 @@ export function createGroup(founder: PeerKey): Group {
 /** The group with these roots. */
 export function groupOf(roots: Roots): Group {
   const { branch, founder, salt } = roots;
-  const name = Buffer.from('lockstep group\0');
-  const first = Buffer.concat([name, Buffer.from(founder, 'hex'), salt]);
+  const name = encodeUtf8('lockstep group\0');
+  const first = concatBytes(name, bytesOfHex(founder), salt);
   const origin = sha256(first).slice(0, GROUP_ID_BYTES);
   if (branch === null) return { id: origin, origin, roots };
-  const next = Buffer.concat([name, origin, encodeBranch(branch)]);
+  const next = concatBytes(name, origin, encodeBranch(branch));
   return { id: sha256(next).slice(0, GROUP_ID_BYTES), origin, roots };
 }
 
@@ -93,7 +95,7 @@ export function branchBytes({ by, former, from, hash }: Omit<Branch, 'signature'
 }
 
 function encodeBranch(branch: Branch): Uint8Array {
-  return Buffer.concat([branchBytes(branch), branch.signature]);
+  return concatBytes(branchBytes(branch), branch.signature);
 }
 
 function readBranch(r: ByteReader): Branch {

@@ -8,6 +8,7 @@ import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import {
   type Admission,
   entryBytes,
@@ -17,6 +18,7 @@ import {
   type MadeInvite,
 } from '../../../shared/record/membership.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
+import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../bytes.ts';
 import {
   formatAddress,
   isElsewhere,
@@ -69,9 +71,7 @@ export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
 }
 
 function pairOf(maker: Identity, mark: Uint8Array): Identity {
-  return identityWith(
-    hmac(maker.privateKey, Buffer.concat([Buffer.from('lockstep invite\0'), mark])),
-  );
+  return identityWith(hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), mark)));
 }
 
 /** What somebody shows who comes with this ticket. */
@@ -126,7 +126,7 @@ export function formatInvite({ by = '', group, name, seeds, ticket }: Invitation
     // A colon may stand in a query as it is, which keeps the link short.
     ...unique.map((seed) => `seed=${encodeURIComponent(seed).replaceAll('%3A', ':')}`),
     // The end has a known length. So a cut is noticed, and words behind the link are no part of it.
-    `group=${Buffer.from(group).toString('base64url')}`,
+    `group=${base64UrlOf(group)}`,
   ];
   return `lockstep://join?${fields.join('&')}`;
 }
@@ -146,7 +146,7 @@ function encodeTicket({ invite, privateKey }: Ticket): string {
   w.u16(invite.uses);
   w.bytes(invite.signature);
   w.bytes(privateKey);
-  return Buffer.from(w.peek()).toString('base64url');
+  return base64UrlOf(w.peek());
 }
 
 function decodeTicket(bytes: Uint8Array): Ticket | null {
@@ -175,11 +175,11 @@ export function readInvite(text: string): Result<Invitation, string> {
 }
 
 function decodeLink(link: InviteLink): Result<Invitation, string> {
-  const ticket = decodeTicket(Buffer.from(link.ticket, 'base64url'));
+  const ticket = decodeTicket(bytesOfBase64Url(link.ticket));
   if (ticket === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
-  const group = new Uint8Array(Buffer.from(link.group, 'base64url'));
+  const group = bytesOfBase64Url(link.group);
   const { by, name } = link;
   return ok({ group, ticket, name, ...(by !== '' && { by }), seeds: seeds.value });
 }

@@ -3,7 +3,7 @@
  * person and a few minutes. Both ends make the same keys of the code, so each proves that it knows the code and says
  * nothing about it.
  */
-import { randomInt, scrypt } from 'node:crypto';
+import { crypto } from '#platform/crypto';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 
 /** Crockford's alphabet: without letters that are mistaken for digits, or for each other. */
@@ -17,7 +17,7 @@ const CODE = new RegExp(`^[${ALPHABET}]{${CODE_LENGTH}}$`);
 const MISREAD: Readonly<Record<string, string>> = { O: '0', I: '1', L: '1', U: 'V' };
 
 /** Work for each guess: 60 ms and 32 MB. With 65 bits nobody gets through the codes that there are. */
-const EFFORT = { N: 2 ** 15, r: 8, p: 1, maxmem: 64 * 1024 * 1024 };
+const EFFORT = { N: 2 ** 15, r: 8, p: 1, length: 2 * KEY_BYTES };
 
 /** What both ends make of a code. */
 export interface CodeKeys {
@@ -29,7 +29,10 @@ export interface CodeKeys {
 
 /** A new code: `K7QF-M2XA-9RTBC`. */
 export function createCode(): string {
-  const signs = Array.from({ length: CODE_LENGTH }, () => ALPHABET[randomInt(ALPHABET.length)]);
+  const signs = Array.from(
+    { length: CODE_LENGTH },
+    () => ALPHABET[crypto.randomInt(0, ALPHABET.length)],
+  );
   return [signs.slice(0, 4), signs.slice(4, 8), signs.slice(8)].map((s) => s.join('')).join('-');
 }
 
@@ -41,15 +44,7 @@ export function parseCode(text: string): string | null {
 }
 
 /** The keys of a code in the form of {@link parseCode}. */
-export function keysOfCode(code: string): Promise<CodeKeys> {
-  return new Promise((resolve, reject) => {
-    scrypt(code, 'lockstep code', 2 * KEY_BYTES, EFFORT, (error, bytes) => {
-      if (error === null) {
-        const keys = new Uint8Array(bytes);
-        resolve({ knock: keys.slice(0, KEY_BYTES), privateKey: keys.slice(KEY_BYTES) });
-      } else {
-        reject(error);
-      }
-    });
-  });
+export async function keysOfCode(code: string): Promise<CodeKeys> {
+  const keys = await crypto.scrypt(code, 'lockstep code', EFFORT);
+  return { knock: keys.slice(0, KEY_BYTES), privateKey: keys.slice(KEY_BYTES) };
 }

@@ -4,6 +4,8 @@
  */
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import type { GroupCode, MemberView } from '../../../shared/model.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { hexOf } from '../bytes.ts';
 import { sha256 } from './identity.ts';
 
 /** 99 bits each: nobody finds another group with the same code. */
@@ -13,8 +15,8 @@ const WORDS = 9;
 /** The code of these members, in digits and in words. The words are English everywhere, so that everybody can compare them. */
 export function groupCodeOf(members: readonly Pick<MemberView, 'key' | 'name'>[]): GroupCode {
   const lines = members.map(({ key, name }) => `${key} ${name}`).toSorted();
-  const digest = sha256(Buffer.from(['lockstep people', ...lines].join('\n')));
-  const number = BigInt(`0x${Buffer.from(digest).toString('hex')}`);
+  const digest = sha256(encodeUtf8(['lockstep people', ...lines].join('\n')));
+  const number = BigInt(`0x${hexOf(digest)}`);
   const digits = (number % 10n ** BigInt(DIGITS)).toString().padStart(DIGITS, '0');
   const words = Array.from({ length: WORDS }, (_, i) => {
     return wordlist[Number((number >> BigInt(11 * i)) & 2_047n)] ?? '';

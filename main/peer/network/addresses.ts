@@ -2,11 +2,14 @@
  * Where peers listen, as text: `[ID:]HOST:PORT`, IPv6 in brackets, several separated by commas. It
  * decides what an address is and what others are told; it resolves no names and opens nothing.
  */
-import { isIPv4, isIPv6 } from 'node:net';
 import { PEER_ID_MAX, type PeerId } from '../../../shared/model.ts';
 import { ADDRESS_BYTES_MAX } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { machineHosts, toldHosts } from '../../platform/network/interfaces.ts';
+import { machineHosts } from '../../platform/network/interfaces.ts';
+import { isIPv4, isIPv6 } from './ip.ts';
+
+/** The first port that the app proposes for a new group. */
+export const FIRST_PORT = 6001;
 
 /** One place to dial. */
 export interface Address {
@@ -75,7 +78,7 @@ export function isEveryInterface(host: string): boolean {
  * What others are told by a peer that listens here: the place itself, or this machine's addresses
  * when it listens everywhere (loopback only if there is no other).
  */
-export function toldAddress(listening: Address, machine: readonly string[] = toldHosts()): string {
+export function toldAddress(listening: Address, machine: readonly string[]): string {
   const { host, port } = listening;
   if (!isEveryInterface(host)) return formatAddress(listening);
   const hosts = machine.length === 0 ? ['127.0.0.1'] : machine;

@@ -2,14 +2,14 @@
  * Memory that links take for bytes that they can't use yet. One link takes little, but somebody can have many. So all of
  * them together have a limit. Beyond it the link that has held some for the longest is cut.
  */
-import type { Duplex } from 'node:stream';
+import type { ByteStream } from './byte-stream.ts';
 
 /** The limit of one kind of such memory. */
 export class CommonLimit {
   readonly #limit: number;
   /** Bytes that each stream holds, in the order in which the streams began to hold some. */
-  readonly #held = new Map<Duplex, number>();
-  readonly #watched = new WeakSet<Duplex>();
+  readonly #held = new Map<ByteStream, number>();
+  readonly #watched = new WeakSet<ByteStream>();
   #bytes = 0;
 
   /** `limit`: bytes of all streams together. */
@@ -23,7 +23,7 @@ export class CommonLimit {
   }
 
   /** The stream holds so many bytes now. */
-  hold(stream: Duplex, bytes: number): void {
+  hold(stream: ByteStream, bytes: number): void {
     if (stream.destroyed && bytes > 0) return;
     const before = this.#held.get(stream) ?? 0;
     if (bytes === before) return;
@@ -35,7 +35,7 @@ export class CommonLimit {
   }
 
   /** Forgets the bytes of a stream that closes. */
-  #watch(stream: Duplex): void {
+  #watch(stream: ByteStream): void {
     if (this.#watched.has(stream)) return;
     this.#watched.add(stream);
     stream.once('close', () => this.hold(stream, 0));

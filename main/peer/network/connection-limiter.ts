@@ -6,7 +6,8 @@
  * first time get in while somebody calls from a thousand addresses. Links that are up are no strangers, and feel nothing of
  * all this.
  */
-import { isIPv6 } from 'node:net';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { isIPv6 } from './ip.ts';
 import {
   KEPT_FOR_KNOWN,
   KNOWN_AFTER_MS,
@@ -36,44 +37,16 @@ interface Stranger {
   readonly close: () => void;
 }
 
-/** Lets a number of strangers through a second, and as many as came late at once. */
-export class Pace {
-  readonly #aSecond: number;
-  #left: number;
-  #at: number;
-
-  constructor(aSecond: number, now: number) {
-    this.#aSecond = aSecond;
-    this.#left = aSecond;
-    this.#at = now;
-  }
-
-  /** Lets one call through; false if only `kept` are left, which are for others. */
-  take(now: number, kept = 0): boolean {
-    const more = ((now - this.#at) / 1_000) * this.#aSecond;
-    this.#left = Math.min(this.#aSecond, this.#left + more);
-    this.#at = now;
-    if (this.#left < 1 + kept) return false;
-    this.#left--;
-    return true;
-  }
-
-  /** Counts further calls as if they had come through. */
-  spend(count: number): void {
-    this.#left = Math.max(0, this.#left - count);
-  }
-}
-
 /** A place that strangers come from. */
 class Place {
   /** Strangers from this place in the door. */
   here = 0;
-  readonly pace: Pace;
+  readonly bucket: TokenBucket;
   #calls = 0;
   #at: number;
 
   constructor(now: number) {
-    this.pace = new Pace(STRANGERS_A_SECOND_FROM_ONE, now);
+    this.bucket = TokenBucket.perSecond(STRANGERS_A_SECOND_FROM_ONE, now);
     this.#at = now;
   }
 
@@ -98,12 +71,12 @@ export class ConnectionLimiter {
   readonly #places = new Map<string, Place>();
   /** Addresses of people who have proven who they are. Those that were here last come last. */
   readonly #known = new Set<string>();
-  readonly #pace: Pace;
+  readonly #bucket: TokenBucket;
 
   /** `now`: a monotonic clock, milliseconds. */
   constructor(now: () => number) {
     this.#now = now;
-    this.#pace = new Pace(STRANGERS_A_SECOND, now());
+    this.#bucket = TokenBucket.perSecond(STRANGERS_A_SECOND, now());
   }
 
   /** Somebody comes from `address`; null if there have been too many. `close` makes it go. */
@@ -114,7 +87,7 @@ export class ConnectionLimiter {
     const kept = isKnown ? 0 : KEPT_FOR_KNOWN + Math.min(YIELDED_MAX, place.lately(now));
     place.called(1);
     // The pace of one place first: it must not use up what is there for all.
-    if (!place.pace.take(now) || !this.#pace.take(now, kept)) return null;
+    if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, kept)) return null;
     if (place.here >= STRANGERS_AT_ONCE_FROM_ONE) this.#sendAway(place);
     else if (this.#strangers.size >= STRANGERS_AT_ONCE) this.#sendAway(this.#busiest());
     const stranger = { place, close };
@@ -140,7 +113,7 @@ export class ConnectionLimiter {
   #charge(place: Place, bytes: number): void {
     const calls = Math.min(STRANGER_CALLS_MAX, Math.floor(bytes / STRANGER_BYTES_A_CALL));
     place.called(calls);
-    this.#pace.spend(calls);
+    this.#bucket.drain(calls);
   }
 
   #remember(address: string): void {

@@ -3,6 +3,7 @@
  * connections between the same processes the peer with the higher id chooses, because it says WELCOME last. The first
  * that it chose stays for as long as it answers. It never judges what a message says.
  */
+import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
 import { hasFeature } from '../../../shared/features.ts';
 import { type FarLink, NAME_BYTES_MAX, type NodeError } from '../../../shared/model.ts';
@@ -47,7 +48,7 @@ import {
 import { type Group, groupOf } from '../keys/group-id.ts';
 import type { Arrival, Connections, ConnectionsOptions, Refusal } from './connections.ts';
 import { Relay } from './relay.ts';
-import { createTlsTransport } from '../../platform/network/tls-transport.ts';
+import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
 
 /** How often links are looked at for silence, milliseconds. */
@@ -59,7 +60,7 @@ const ENCODED_KEPT = 4;
 /** Makes links. Nothing is opened before `listen`. `versions`: those of this program, unless a test has others. */
 export function createConnections(
   options: ConnectionsOptions,
-  carrier: Transport = createTlsTransport(),
+  carrier: Transport = network.createTransport(),
   versions: Versions = VERSIONS,
 ): Connections {
   return new Linker(options, carrier, versions);
@@ -589,7 +590,7 @@ const LISTEN_ERRORS: Readonly<Record<string, string>> = {
 /** Below it Unix asks for more rights. */
 const FIRST_FREE_PORT = 1024;
 
-function listenError(error: NodeJS.ErrnoException, at: Address): NodeError {
+function listenError(error: SystemError, at: Address): NodeError {
   const address = formatAddress(at);
   if (error.code === 'EADDRINUSE') {
     return { code: 'PORT_IN_USE', message: `${address} is in use already`, fatal: true };

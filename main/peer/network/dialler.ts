@@ -3,6 +3,7 @@
  * waits that double and vary, and none while the peer is linked. The wait for a peer that stays away grows to minutes.
  * It opens no socket and judges no peer; its owner reports how each attempt ended.
  */
+import type { Timer } from '#platform/runtime';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
 import {
   type Address,
@@ -41,7 +42,7 @@ interface Row {
   isResting: boolean;
   /** An attempt is under way. */
   busy: boolean;
-  timer: NodeJS.Timeout | null;
+  timer: Timer | null;
 }
 
 /** What the dialler asks of its owner. */

@@ -2,6 +2,7 @@
  * Whether a peer whose link has just ended is still there. It is dialled once more at once: where nothing
  * listens any more the peer is gone, which the core may hear as a certainty. Anything else says nothing.
  */
+import type { Timer } from '#platform/runtime';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import type { Address } from './addresses.ts';
 import { GOOD_LINK_MS, REDIAL_VERDICT_MS } from './limits.ts';
@@ -30,7 +31,7 @@ export interface VerdictOwner {
 /** A peer that is dialled once more. */
 interface Redial {
   readonly address: Address;
-  readonly timer: NodeJS.Timeout;
+  readonly timer: Timer;
   tries: number;
 }
 

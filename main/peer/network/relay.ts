@@ -3,24 +3,18 @@
  * nothing of them: it sends each part on, with the name of its sender. The two ends talk TLS with each other and prove
  * who they are, as on any other channel, so the member in between can read and change nothing.
  */
-import { createServer, type TLSSocket } from 'node:tls';
+import { network } from '#platform/network';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import type { PeerId } from '../../../shared/protocol/types.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
 import type { TransportOwner, Channel } from './transport.ts';
-import { type Certificate, createCertificate } from '../../platform/network/certificate.ts';
+import type { Guest } from './connection-limiter.ts';
 import { createNonce } from '../keys/identity.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
-import { Pace } from './connection-limiter.ts';
 import { FRAME } from './connection/handshake.ts';
 import { PASSED_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
 import { type Part, RelayedStream } from './relayed-stream.ts';
-import {
-  beginTls,
-  readingLittleAhead,
-  TLS,
-  tlsChannel,
-} from '../../platform/network/tls-transport.ts';
 
 /**
  * For the gate all callers through one member come from one place. Only this member says who calls, and it could make up
@@ -60,8 +54,8 @@ export class Relay {
   readonly #owner: RelayOwner;
   readonly #ends = new Map<string, End>();
   /** Who calls whom through this peer. */
-  readonly #callers = new Map<PeerId, Map<PeerId, Pace>>();
-  #certificate: Certificate | null = null;
+  readonly #callers = new Map<PeerId, Map<PeerId, TokenBucket>>();
+  readonly #openTunnel = network.createTunnelOpener();
 
   constructor(owner: RelayOwner) {
     this.#owner = owner;
@@ -97,21 +91,18 @@ export class Relay {
 
   #dial(to: PeerId, through: PeerId): Promise<Channel | null> {
     const call = { peer: to, number: createNonce(), isCaller: true };
-    const stream = this.#open(through, call);
-    this.#send(through, call, { kind: 'call' });
     return new Promise((resolve) => {
-      const timer = setTimeout(() => stream.destroy(), SECURE_MS);
       const settle = (channel: Channel | null): void => {
         clearTimeout(timer);
         resolve(channel);
       };
-      stream.once('close', () => settle(null));
-      // Most peers that are called are away, and a handshake takes a thousand times as long as the question.
-      stream.once('answered', () => {
-        const socket = beginTls(stream);
-        socket.on('error', () => stream.destroy());
-        socket.once('secureConnect', () => settle(passedChannel(socket, to, through)));
-      });
+      const stream = this.#open(through, call, () => settle(null));
+      const timer = setTimeout(() => stream.destroy(), SECURE_MS);
+      this.#send(through, call, { kind: 'call' });
+      // TLS starts only after the answer: most dialled peers are offline, and a handshake costs a thousand times the call.
+      stream.onAnswered = () => {
+        stream.tunnel.connect((secured) => settle(relayedChannel(secured, to, through)));
+      };
     });
   }
 
@@ -124,34 +115,32 @@ export class Relay {
   }
 
   #answer(through: PeerId, call: Call): void {
-    const stream = this.#open(through, call);
-    const guest = this.#owner.enter(placeBehind(through), () => stream.destroy());
+    const stream = this.#open(through, call, () => guest?.leave());
+    const guest: Guest | null = this.#owner.enter(placeBehind(through), () => stream.destroy());
     if (guest === null) {
       stream.destroy();
       return;
     }
-    stream.once('close', () => guest.leave());
-    this.#certificate ??= createCertificate();
-    const secure = createServer({ ...TLS, ...this.#certificate, handshakeTimeout: SECURE_MS });
-    secure.once('secureConnection', (socket) => {
-      socket.on('error', () => undefined);
-      this.#owner.accepted(passedChannel(socket, call.peer, through), guest);
+    stream.tunnel.accept((secured) => {
+      this.#owner.accepted(relayedChannel(secured, call.peer, through), guest);
     });
-    secure.once('tlsClientError', () => stream.destroy());
-    readingLittleAhead(() => secure.emit('connection', stream));
     this.#send(through, call, { kind: 'call' });
   }
 
   /** An end of a stream here; `call` is as this end writes it. */
-  #open(through: PeerId, call: Call): RelayedStream {
+  #open(through: PeerId, call: Call, closed: () => void): RelayedStream {
     const name = nameOf(through, call);
-    const stream = new RelayedStream((part) => {
-      // The other end may have said that it has read what has not even left.
-      if (part.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
-      else this.#send(through, call, part);
+    const stream = new RelayedStream(this.#openTunnel, {
+      send: (part) => {
+        // The other end may have said that it has read what has not even left.
+        if (part.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
+        else this.#send(through, call, part);
+      },
+      closed: () => {
+        this.#ends.delete(name);
+        closed();
+      },
     });
-    stream.on('error', () => undefined);
-    stream.once('close', () => this.#ends.delete(name));
     this.#ends.set(name, { stream, through });
     return stream;
   }
@@ -172,11 +161,11 @@ export class Relay {
 
   #mayCall(from: PeerId, to: PeerId): boolean {
     const now = performance.now();
-    const called = this.#callers.get(from) ?? new Map<PeerId, Pace>();
+    const called = this.#callers.get(from) ?? new Map<PeerId, TokenBucket>();
     this.#callers.set(from, called);
-    const pace = called.get(to) ?? new Pace(PASSED_CALLS_A_SECOND, now);
-    called.set(to, pace);
-    return pace.take(now);
+    const bucket = called.get(to) ?? TokenBucket.perSecond(PASSED_CALLS_A_SECOND, now);
+    called.set(to, bucket);
+    return bucket.tryTake(1, now);
   }
 }
 
@@ -224,6 +213,10 @@ function readPart(r: ByteReader): Part | null {
   }
 }
 
-function passedChannel(socket: TLSSocket, peer: PeerId, by: PeerId): Channel {
-  return tlsChannel(socket, `peer ${peer}`, () => ({ kind: 'passed', by }));
+function relayedChannel(
+  secured: Pick<Channel, 'stream' | 'binding'>,
+  peer: PeerId,
+  by: PeerId,
+): Channel {
+  return { ...secured, address: `peer ${peer}`, way: () => ({ kind: 'passed', by }) };
 }

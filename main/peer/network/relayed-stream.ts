@@ -2,8 +2,8 @@
  * One end of a stream whose bytes a member passes on. A sender has at most {@link PASSED_BYTES_WAITING} on the way, and
  * sends more when the other end has read them: so a slow reader costs the member in between no memory.
  */
-import { Duplex } from 'node:stream';
 import { PASSED_BYTES_AT_ONCE, PASSED_BYTES_WAITING } from './limits.ts';
+import type { OpenTunnel, Tunnel } from './tunnel.ts';
 
 /** What one end tells the other. */
 export type Part =
@@ -17,39 +17,66 @@ export type Part =
   /** The stream is gone. */
   | { readonly kind: 'cut' };
 
-/** Emits `answered` when the other end is there. */
-export class RelayedStream extends Duplex {
-  readonly #tell: (part: Part) => void;
+interface RelayedStreamOwner {
+  /** Sends a part to the other end. */
+  readonly send: (part: Part) => void;
+  readonly closed: () => void;
+}
+
+/** Carries the ciphertext of one tunnel. */
+export class RelayedStream {
+  readonly tunnel: Tunnel;
+  /** Called once, when the other end has answered the call. */
+  onAnswered: (() => void) | null = null;
+  readonly #sendPart: (part: Part) => void;
   /** How many bytes may leave before the other end has read more. */
-  #room = PASSED_BYTES_WAITING;
-  #waiting: { readonly bytes: Uint8Array; readonly done: () => void } | null = null;
+  #credit = PASSED_BYTES_WAITING;
+  #pendingWrite: { readonly bytes: Uint8Array; readonly done: () => void } | null = null;
   /** Bytes that have come, and of which the other end has not been told yet that they were read. */
-  #untold = 0;
+  #unacknowledged = 0;
   #isCut = false;
 
-  /** `tell`: sends a part to the other end. */
-  constructor(tell: (part: Part) => void) {
-    super();
-    this.#tell = tell;
+  constructor(openTunnel: OpenTunnel, { send, closed }: RelayedStreamOwner) {
+    this.#sendPart = send;
+    this.tunnel = openTunnel({
+      write: (bytes, done) => {
+        this.#pendingWrite = { bytes, done };
+        this.#flush();
+      },
+      end: () => send({ kind: 'end' }),
+      drained: () => this.#grantCredit(),
+      destroyed: (isComplete) => {
+        if (!isComplete && !this.#isCut) send({ kind: 'cut' });
+      },
+      closed,
+    });
+  }
+
+  destroy(error?: Error): void {
+    this.tunnel.destroy(error);
   }
 
   /** The other end has told this. */
   receive(part: Part): void {
     switch (part.kind) {
-      case 'call':
-        this.emit('answered');
+      case 'call': {
+        const answered = this.onAnswered;
+        this.onAnswered = null;
+        answered?.();
         return;
+      }
       case 'data':
-        this.#untold += part.bytes.length;
-        if (this.#untold > PASSED_BYTES_WAITING) this.destroy(new Error('more than was asked for'));
-        else if (this.push(part.bytes)) this.#tellMore();
+        this.#unacknowledged += part.bytes.length;
+        if (this.#unacknowledged > PASSED_BYTES_WAITING)
+          this.destroy(new Error('more than was asked for'));
+        else if (this.tunnel.push(part.bytes)) this.#grantCredit();
         return;
       case 'more':
-        this.#room += part.count;
-        this.#send();
+        this.#credit += part.count;
+        this.#flush();
         return;
       case 'end':
-        this.push(null);
+        this.tunnel.push(null);
         return;
       case 'cut':
         this.#isCut = true;
@@ -57,42 +84,22 @@ export class RelayedStream extends Duplex {
     }
   }
 
-  override _read(): void {
-    this.#tellMore();
-  }
-
-  override _write(bytes: Uint8Array, _encoding: string, done: () => void): void {
-    this.#waiting = { bytes, done };
-    this.#send();
-  }
-
-  override _final(done: () => void): void {
-    this.#tell({ kind: 'end' });
-    done();
-  }
-
-  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    const isOver = this.writableFinished && this.readableEnded;
-    if (!isOver && !this.#isCut) this.#tell({ kind: 'cut' });
-    done(error);
-  }
-
-  #send(): void {
-    while (this.#waiting !== null && this.#room > 0) {
-      const { bytes, done } = this.#waiting;
-      const now = bytes.subarray(0, Math.min(this.#room, PASSED_BYTES_AT_ONCE));
-      this.#room -= now.length;
-      this.#tell({ kind: 'data', bytes: now });
+  #flush(): void {
+    while (this.#pendingWrite !== null && this.#credit > 0) {
+      const { bytes, done } = this.#pendingWrite;
+      const now = bytes.subarray(0, Math.min(this.#credit, PASSED_BYTES_AT_ONCE));
+      this.#credit -= now.length;
+      this.#sendPart({ kind: 'data', bytes: now });
       const isAll = now.length === bytes.length;
-      this.#waiting = isAll ? null : { bytes: bytes.subarray(now.length), done };
+      this.#pendingWrite = isAll ? null : { bytes: bytes.subarray(now.length), done };
       if (isAll) done();
     }
   }
 
   /** Not for every few bytes: the other end has room left. */
-  #tellMore(): void {
-    if (this.#untold < PASSED_BYTES_WAITING / 4) return;
-    this.#tell({ kind: 'more', count: this.#untold });
-    this.#untold = 0;
+  #grantCredit(): void {
+    if (this.#unacknowledged < PASSED_BYTES_WAITING / 4) return;
+    this.#sendPart({ kind: 'more', count: this.#unacknowledged });
+    this.#unacknowledged = 0;
   }
 }

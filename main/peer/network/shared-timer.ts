@@ -2,13 +2,14 @@
  * Timers that all groups of this process share. A process that wakes up costs far more than what it then does, so it looks
  * after all of its groups at once, at the moment at which the heartbeats of quiet groups leave.
  */
+import type { Timer } from '#platform/runtime';
 import { monotonicNow } from '../clock.ts';
 
 /** Calls its listeners one after the other, whenever the clock shows a multiple of so many milliseconds. */
 export class SharedTimer {
   readonly #ms: number;
   readonly #listeners = new Set<() => void>();
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(ms: number) {
     this.#ms = ms;

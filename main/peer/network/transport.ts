@@ -3,10 +3,10 @@
  * carrier must give secrecy: what goes through one of its channels can be read and changed by nobody but the
  * two programs at its ends. Who these are is proven above (handshake.ts), with the channel's `binding`.
  */
-import type { Duplex } from 'node:stream';
 import type { PeerId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Address } from './addresses.ts';
+import type { ByteStream, SystemError } from './byte-stream.ts';
 import type { Guest } from './connection-limiter.ts';
 
 /** Length of {@link Channel.binding}, bytes. */
@@ -24,9 +24,9 @@ export type Route =
   | { readonly kind: 'passed'; readonly by: PeerId };
 
 /** A stream of bytes to one other program. */
-export interface Channel {
+export interface Channel<Stream extends ByteStream = ByteStream> {
   /** Open; an `error` of it always has a listener. */
-  readonly stream: Duplex;
+  readonly stream: Stream;
   /**
    * {@link BINDING_BYTES} that both ends of this channel know, and that no other channel has. Somebody in
    * between has two channels, and so two of these.
@@ -53,13 +53,13 @@ export interface DialFailure {
 }
 
 /** What a carrier needs of the peer that listens. */
-export interface TransportOwner {
+export interface TransportOwner<Stream extends ByteStream = ByteStream> {
   /**
    * Somebody from this address (without a port) is about to come in. Null sends them away before they cost
    * anything; else the guest leaves when it is gone, or when it has proven who it is.
    */
   readonly enter: (from: string, close: () => void) => Guest | null;
-  readonly accepted: (channel: Channel, guest: Guest) => void;
+  readonly accepted: (channel: Channel<Stream>, guest: Guest) => void;
   /**
    * Whether people elsewhere can find this peer. Told as soon as it is known, and when it changes. `missing`: why the part of
    * this program that it takes can't be loaded.
@@ -85,17 +85,17 @@ export interface Listening {
 }
 
 /** One way to reach other programs. */
-export interface Transport {
+export interface Transport<Stream extends ByteStream = ByteStream> {
   /** Starts to listen, once; resolves with the place, or the system's error. */
   readonly listen: (
     at: Address,
-    owner: TransportOwner,
-  ) => Promise<Result<Listening, NodeJS.ErrnoException>>;
+    owner: TransportOwner<Stream>,
+  ) => Promise<Result<Listening, SystemError>>;
   /** Opens a channel. Never rejects. `linked`: where peers are that may pass bytes on. */
   readonly dial: (
     to: Address,
     linked?: readonly Address[],
-  ) => Promise<Result<Channel, DialFailure>>;
+  ) => Promise<Result<Channel<Stream>, DialFailure>>;
   /** Stops to listen and gives up attempts under way. Open channels stay; resolves when they are gone too. */
   readonly close: () => Promise<void>;
 }

@@ -9,6 +9,11 @@ export interface Runtime {
   readonly nextTick: (task: () => void) => void;
   /** Lets the process end while this timer is set. Returns the timer. */
   readonly unref: (timer: Timer) => Timer;
+  /**
+   * Memory that may be uninitialised, and a view of a shared pool: for hot paths that overwrite all of it. Its `slice` may
+   * not copy, and its `buffer` must not be transferred.
+   */
+  readonly allocUnsafe: (length: number) => Uint8Array;
   /** CRC-32 as in zlib; `previous` continues an earlier result. */
   readonly crc32: (bytes: Uint8Array, previous?: number) => number;
   /** Lower-case hex. */

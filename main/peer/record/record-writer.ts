@@ -2,7 +2,7 @@
  * Makes records of this peer's messages: chains them, gives them their ids, and signs together those that were written
  * together.
  */
-import { randomFillSync } from 'node:crypto';
+import { runtime } from '#platform/runtime';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Input } from '../../../shared/protocol/ready.ts';
 import { growTree, TOGETHER_MAX } from '../../../shared/record/merkle-proof.ts';
@@ -13,7 +13,7 @@ import {
   recordId,
   SALT_BYTES,
 } from '../../../shared/record/record.ts';
-import { type Identity, sha256, signedBytes } from '../keys/identity.ts';
+import { type Identity, random, sha256, signedBytes } from '../keys/identity.ts';
 
 /** A message for the core, which itself knows the author's message before it. */
 export type SignedSubmission = Extract<Input, { kind: 'submit' }> & {
@@ -36,7 +36,7 @@ export class RecordWriter {
   readonly #group: Uint8Array;
   readonly #identity: Identity;
   #last: MessageId | null;
-  #salts = new Uint8Array(0);
+  #salts: Uint8Array = new Uint8Array(0);
   #saltAt = 0;
 
   /** `last`: this peer's last record. */
@@ -79,14 +79,14 @@ export class RecordWriter {
       const id = ids[place] as MessageId;
       const proof = { place, path: paths[place] as Uint8Array, signature };
       // Node gives short records parts of one block of memory, which costs a tenth of a block for each.
-      const body = encodeRecord(draft, proof, (length) => Buffer.allocUnsafe(length));
+      const body = encodeRecord(draft, proof, runtime.allocUnsafe);
       return { kind: 'submit', id, after: ids[place - 1] ?? before, sentAt, body };
     });
   }
 
   #salt(): Uint8Array {
     if (this.#saltAt === this.#salts.length) {
-      this.#salts = randomFillSync(new Uint8Array(SALTS_PER_DRAW * SALT_BYTES));
+      this.#salts = random(SALTS_PER_DRAW * SALT_BYTES);
       this.#saltAt = 0;
     }
     this.#saltAt += SALT_BYTES;

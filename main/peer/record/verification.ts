@@ -22,6 +22,7 @@ import {
   recordId,
   REMOVAL,
 } from '../../../shared/record/record.ts';
+import { hexOf } from '../bytes.ts';
 import { sha256, signedBytes, verifySignature } from '../keys/identity.ts';
 
 /** How many signed roots are remembered: people read together what somebody has written together. */
@@ -124,7 +125,7 @@ export class Signatures {
     if (record === null || digest === null) return false;
     const { proof } = record;
     const root = rootOf(sha256, digest, proof);
-    const name = `${author}${Buffer.from(root).toString('latin1')}${Buffer.from(proof.signature).toString('latin1')}`;
+    const name = `${author}${hexOf(root)}${hexOf(proof.signature)}`;
     const known = this.#known.get(name);
     if (known !== undefined) return known;
     const isProven = verifySignature(author, signedBytes(root), proof.signature);

@@ -2,6 +2,7 @@
  * What computers in one network hear of each other, and what strangers do not. The first tests have a network without
  * sockets, in which a test chooses the addresses; the last ones use the loopback of this computer.
  */
+import type { Duplex } from 'node:stream';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import { createLogger } from '../logger.ts';
@@ -231,7 +232,7 @@ test('nobody is believed who chooses a part of the number after hearing the othe
   const carrier = createTlsTransport();
   const host = {
     enter: () => ({ leave: () => undefined }),
-    accepted: ({ stream }: Channel) => {
+    accepted: ({ stream }: Channel<Duplex>) => {
       stream.write(`${JSON.stringify({ fixed: '00'.repeat(32) })}\n`);
       stream.once('data', () => stream.write(`${JSON.stringify({ part: '00'.repeat(16) })}\n`));
     },

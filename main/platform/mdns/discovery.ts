@@ -4,27 +4,22 @@
  * visible tells its name, and takes those who ask to join.
  */
 import { fitBytes } from '../../../shared/markup/truncate.ts';
-import type { Address } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { random } from '../../peer/keys/identity.ts';
 import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
+import type {
+  Asker,
+  LocalDiscovery,
+  Seeker,
+  VisibleGroup,
+} from '../../peer/network/local-discovery.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../../peer/logger.ts';
-import { answerAsker, type Asker } from './join-request.ts';
-import { Members, type Seeker } from './member-beacons.ts';
-import { Quota } from './rate-limit.ts';
+import { answerAsker } from './join-request.ts';
+import { Members } from './member-beacons.ts';
+import { SourceRateLimiter } from './rate-limit.ts';
 import { type Air, type Listener, MdnsSocket } from './mdns-socket.ts';
 import { type GroupWord, readWords, type Word, writeWord } from './service-records.ts';
-
-export type { Seeker } from './member-beacons.ts';
-
-/** A group that a member nearby has made visible. */
-export interface VisibleGroup {
-  readonly id: string;
-  readonly name: string;
-  /** Where one can ask to join. */
-  readonly place: Address;
-}
 
 /** Longest name of a visible group, UTF-8 bytes. Apps of version 0.1 see no group with more than 200 characters. */
 const NAME_BYTES_MAX = 200;
@@ -47,11 +42,11 @@ interface NearbyOptions {
   readonly changed: () => void;
 }
 
-export class Nearby {
+export class Nearby implements LocalDiscovery {
   readonly #options: NearbyOptions;
   readonly #air: Air;
   readonly #members = new Members();
-  readonly #questions = new Quota(QUESTIONS_A_SECOND);
+  readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
   /** Groups that this computer makes visible, by their ids. */
   readonly #shown = new Map<string, GroupWord>();
   /** Visible groups of others. */

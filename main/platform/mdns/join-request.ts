@@ -12,6 +12,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Address } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
+import type { Asker } from '../../peer/network/local-discovery.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { createTlsTransport } from '../network/tls-transport.ts';
 
@@ -21,15 +22,6 @@ const HASH_BYTES = 32;
 const MESSAGE_MAX = 8_192;
 /** One screen may show so many numbers: somebody in between meets the right one by chance only. */
 const NUMBERS = 10_000;
-
-/** Somebody who asks to join. */
-export interface Asker {
-  readonly name: string;
-  /** Four digits, which both screens show. */
-  readonly number: string;
-  /** Resolves when they have given up. */
-  readonly gone: Promise<void>;
-}
 
 /** Asks at this place. `shown` gets the number. Resolves with an invite link, or with what happened instead. */
 export async function askToJoin(
@@ -59,7 +51,7 @@ export async function askToJoin(
 
 /** Answers somebody who has come in. `decide` resolves with an invite link, or null to send them away. */
 export async function answerAsker(
-  { binding, stream }: Channel,
+  { binding, stream }: Channel<Duplex>,
   decide: (asker: Asker) => Promise<string | null>,
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));

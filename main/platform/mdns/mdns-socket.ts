@@ -6,7 +6,7 @@ import { createSocket, type Socket } from 'node:dgram';
 import { networkInterfaces } from 'node:os';
 import { watchNetwork } from '../network/network-watch.ts';
 import type { Logger } from '../../peer/logger.ts';
-import { Quota } from './rate-limit.ts';
+import { SourceRateLimiter } from './rate-limit.ts';
 
 const PORT = 5353;
 const EVERYBODY = '224.0.0.251';
@@ -57,7 +57,7 @@ interface Network {
 export class MdnsSocket implements Air {
   readonly #options: RadioOptions;
   readonly #listener: Listener;
-  readonly #quota = new Quota(DATAGRAMS_A_SECOND);
+  readonly #quota = new SourceRateLimiter(DATAGRAMS_A_SECOND);
   readonly #unwatch: () => void;
   #networks: readonly Network[] = [];
   /** Null while the port can't be had. */

@@ -12,17 +12,8 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { formatAddress } from '../../peer/network/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
+import type { Seeker } from '../../peer/network/local-discovery.ts';
 import { type Answer, ENTRY_BYTES, NUMBER_BYTES } from './service-records.ts';
-
-/** A peer of this process that others of its group may look for. */
-export interface Seeker {
-  /** The group's id: who is in the group knows it, and nobody else. */
-  readonly group: Uint8Array;
-  /** Where others find it; null if nobody is to call it. */
-  readonly port: number | null;
-  /** Another member listens there: `host:port`. */
-  readonly found: (place: string) => void;
-}
 
 /** How long a number can be answered, milliseconds. A computer in the same network takes a fraction of a second. */
 const ANSWER_MS = 5_000;

@@ -1,6 +1,6 @@
 /** Floods from one place and from many. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Quota } from './rate-limit.ts';
+import { SourceRateLimiter } from './rate-limit.ts';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['performance'] });
@@ -11,7 +11,7 @@ afterEach(() => {
 });
 
 test('one place never uses up the room of the others, and all of them together have a limit', () => {
-  const quota = new Quota({ fromOne: 3, fromAll: 5 });
+  const quota = new SourceRateLimiter({ fromOne: 3, fromAll: 5 });
   const taken = (place: string): number =>
     Array.from({ length: 100 }, () => quota.take(place)).filter(Boolean).length;
   expect(['a', 'b', 'c'].map(taken)).toEqual([3, 2, 0]);

@@ -1,28 +1,34 @@
-/** So much may come within a second, from one place and from all of them together. */
-export class Quota {
-  readonly #fromOne: number;
-  readonly #fromAll: number;
-  readonly #counts = new Map<string, number>();
-  #count = 0;
-  #second = 0;
+/** Rate limit for mDNS traffic: one token bucket for each source address, and one for all sources together. */
+import { TokenBucket } from '../../../shared/token-bucket.ts';
 
-  constructor(limits: { readonly fromOne: number; readonly fromAll: number }) {
-    this.#fromOne = limits.fromOne;
-    this.#fromAll = limits.fromAll;
+export class SourceRateLimiter {
+  readonly #fromOne: number;
+  readonly #all: TokenBucket;
+  /** Least recently served first. A source whose bucket is full needs no entry. */
+  readonly #sources = new Map<string, TokenBucket>();
+
+  /** Both limits are per second. */
+  constructor({ fromOne, fromAll }: { readonly fromOne: number; readonly fromAll: number }) {
+    this.#fromOne = fromOne;
+    this.#all = TokenBucket.perSecond(fromAll, performance.now());
   }
 
-  /** Whether there is room for one more from this place. What is sent away does not use up the room of others. */
-  take(place: string): boolean {
-    const second = Math.floor(performance.now() / 1_000);
-    if (second !== this.#second) {
-      this.#second = second;
-      this.#count = 0;
-      this.#counts.clear();
-    }
-    const count = this.#counts.get(place) ?? 0;
-    if (count >= this.#fromOne || this.#count >= this.#fromAll) return false;
-    this.#counts.set(place, count + 1);
-    this.#count++;
+  /** Whether `source` may send one more. A refusal costs no tokens. */
+  take(source: string): boolean {
+    const now = performance.now();
+    const bucket = this.#sources.get(source) ?? TokenBucket.perSecond(this.#fromOne, now);
+    if (bucket.left(now) < 1 || !this.#all.tryTake(1, now)) return false;
+    bucket.take(1);
+    this.#sources.delete(source);
+    this.#sources.set(source, bucket);
+    this.#evictIdle(now);
     return true;
+  }
+
+  #evictIdle(now: number): void {
+    for (const [source, bucket] of this.#sources) {
+      if (bucket.left(now) < this.#fromOne) return;
+      this.#sources.delete(source);
+    }
   }
 }

@@ -93,7 +93,7 @@ test('the way of a stream that was cut is forgotten', async () => {
   if (!channel.ok) throw new Error(channel.error.why);
   const { stream } = channel.value;
   stream.destroy();
-  await new Promise((resolve) => stream.once('close', resolve));
+  await new Promise<void>((resolve) => stream.once('close', resolve));
   expect(way()).toBeNull();
   await Promise.all([called.close(), caller.close()]);
 });

@@ -20,26 +20,18 @@ import type {
   Listening,
   Route,
 } from '../../peer/network/transport.ts';
+import type { DhtOptions } from '../../peer/platform/network.ts';
+import { withTimeout } from '../../peer/with-timeout.ts';
 import { DhtStream } from './dht-stream.ts';
 import { CLOSE_MS, FOUND_LOOK_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 
-/** What a peer needs to be found. */
-export interface DhtOptions {
-  /** That of the peer's identity. */
-  readonly privateKey: Uint8Array;
-  /** `host:port` of nodes to begin with; null for those of the public network. */
-  readonly bootstrap: readonly string[] | null;
-  /** The id of the group, as soon as this peer knows it. */
-  readonly group: () => Uint8Array | null;
-}
-
 /** Makes a carrier. Nothing is loaded and opened before `listen` and `dial`. */
 export function createDhtTransport(options: DhtOptions): Transport {
-  const carrier = new DhtCarrier(options);
+  const transport = new DhtTransport(options);
   return {
-    listen: (_at, owner) => carrier.listen(owner),
-    dial: (to, linked = []) => carrier.dial(to, linked),
-    close: () => carrier.close(),
+    listen: (_at, owner) => transport.listen(owner),
+    dial: (to, linked = []) => transport.dial(to, linked),
+    close: () => transport.close(),
   };
 }
 
@@ -49,7 +41,7 @@ interface Node {
   readonly relay: RelayServer;
 }
 
-class DhtCarrier {
+class DhtTransport {
   readonly #options: DhtOptions;
   /** Others find this peer by its public key. */
   readonly #place: Identity;
@@ -188,7 +180,7 @@ class DhtCarrier {
       (stream) => new Promise<void>((resolve) => stream.once('close', () => resolve())),
     );
     // The network forgets this peer, if it hears of it in time.
-    await within(Promise.all([this.#server?.close(), ...gone]), CLOSE_MS);
+    await withTimeout(Promise.all([this.#server?.close(), ...gone]), CLOSE_MS);
     await dht.destroy({ force: true });
   }
 
@@ -276,13 +268,4 @@ function forgetLostWay({ _socketPool: pool }: HyperDHT, stream: Stream, key: Uin
   stream.once('close', () => {
     if (!isEnded) pool.routes.get(key)?.gc();
   });
-}
-
-async function within(work: Promise<unknown>, ms: number): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise((resolve) => {
-    timer = setTimeout(resolve, ms);
-  });
-  await Promise.race([work, late]);
-  clearTimeout(timer);
 }

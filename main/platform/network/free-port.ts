@@ -6,8 +6,8 @@ import { createServer } from 'node:net';
 import { bareHost, isEveryInterface } from '../../peer/network/addresses.ts';
 import { asksPeople } from './firewall.ts';
 
-/** Where proposals begin. */
-export const FIRST_PORT = 6001;
+export { FIRST_PORT } from '../../peer/network/addresses.ts';
+
 /** How many ports are tried before the system is asked for any. */
 const attemptsMax = 200;
 

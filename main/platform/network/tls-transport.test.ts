@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { Channel } from '../../peer/network/transport.ts';
 import { READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
@@ -5,7 +6,7 @@ import { createTlsTransport } from './tls-transport.ts';
 
 test('both ends read little ahead, and the gate hears how much a caller has sent', async () => {
   const carrier = createTlsTransport();
-  const accepted: Channel[] = [];
+  const accepted: Channel<Duplex>[] = [];
   const left: number[] = [];
   const listening = await carrier.listen(
     { host: '127.0.0.1', port: 0 },

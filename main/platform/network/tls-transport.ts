@@ -46,16 +46,16 @@ const CUT: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 const NO_MACHINE: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
 
 /** Makes a carrier. Nothing is opened before `listen` and `dial`. `connectMs`: how long a machine may take to accept. */
-export function createTlsTransport(connectMs = CONNECT_MS): Transport {
-  const carrier = new TlsCarrier(connectMs);
+export function createTlsTransport(connectMs = CONNECT_MS): Transport<Duplex> {
+  const transport = new TlsTransport(connectMs);
   return {
-    listen: (at, owner) => carrier.listen(at, owner),
-    dial: (to) => carrier.dial(to),
-    close: () => carrier.close(),
+    listen: (at, owner) => transport.listen(at, owner),
+    dial: (to) => transport.dial(to),
+    close: () => transport.close(),
   };
 }
 
-class TlsCarrier {
+class TlsTransport {
   readonly #connectMs: number;
   readonly #dialling = new Set<Socket>();
   /** The open sockets of both directions: dialled and accepted. */
@@ -69,7 +69,7 @@ class TlsCarrier {
 
   async listen(
     at: Address,
-    owner: TransportOwner,
+    owner: TransportOwner<Duplex>,
   ): Promise<Result<Listening, NodeJS.ErrnoException>> {
     const listener = new Listener(this.#receiver(owner), owner);
     this.#listener = listener;
@@ -89,7 +89,7 @@ class TlsCarrier {
   }
 
   /** Takes those who come in. Only guests that are let in are handed to TLS, so that those sent away cost no key exchange. */
-  #receiver(owner: TransportOwner): (socket: Socket) => void {
+  #receiver(owner: TransportOwner<Duplex>): (socket: Socket) => void {
     const secure = createTlsServer({
       ...TLS,
       ...createCertificate(),
@@ -128,14 +128,14 @@ class TlsCarrier {
     socket.once('close', () => this.#open.delete(socket));
   }
 
-  dial(to: Address): Promise<Result<Channel, DialFailure>> {
+  dial(to: Address): Promise<Result<Channel<Duplex>, DialFailure>> {
     if (dhtKeyOf(to) !== null) return Promise.resolve(err(NO_MACHINE));
     return new Promise((resolve) => {
       const socket = connectTcp({ ...to, noDelay: true });
       this.#dialling.add(socket);
       let isConnected = false;
       let timer = setTimeout(() => socket.destroy(), this.#connectMs);
-      const settle = (outcome: Result<Channel, DialFailure>): void => {
+      const settle = (outcome: Result<Channel<Duplex>, DialFailure>): void => {
         clearTimeout(timer);
         this.#dialling.delete(socket);
         resolve(outcome);
@@ -168,7 +168,7 @@ class TlsCarrier {
 }
 
 /** Hands channels over as soon as they are secret. Guests are found by their `host:port`. */
-function admitTo(secure: TlsServer, owner: TransportOwner): Map<string, Guest> {
+function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, Guest> {
   const guests = new Map<string, Guest>();
   secure.on('secureConnection', (socket) => {
     socket.on('error', () => undefined);
@@ -202,14 +202,13 @@ export function beginTls(socket: Duplex): TLSSocket {
   );
 }
 
-/** The channel of a session whose keys are agreed on. */
-export function tlsChannel(
-  socket: TLSSocket,
-  address: string,
-  way: Channel['way'] = () => ({ kind: 'direct' }),
-): Channel {
-  const binding = socket.exportKeyingMaterial(BINDING_BYTES, BINDING_LABEL, Buffer.alloc(0));
-  return { stream: socket, binding, address, way };
+/** The channel binding of a session whose handshake is complete (RFC 5705). */
+export function bindingOf(socket: TLSSocket): Uint8Array {
+  return socket.exportKeyingMaterial(BINDING_BYTES, BINDING_LABEL, Buffer.alloc(0));
+}
+
+function tlsChannel(socket: TLSSocket, address: string): Channel<Duplex> {
+  return { stream: socket, binding: bindingOf(socket), address, way: () => ({ kind: 'direct' }) };
 }
 
 function placeOf({ remoteAddress = '', remotePort = 0 }: Socket): string {

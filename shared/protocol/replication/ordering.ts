@@ -3,7 +3,7 @@
  * message arrives, outstanding disk lookups, and rate limits for non-voters. Only this file changes that state;
  * submission.ts decides what happens to a message.
  */
-import { Allowance } from '../../token-bucket.ts';
+import { TokenBucket } from '../../token-bucket.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { nextRequest, read } from '../output.ts';
 import type { PeerState } from '../peers.ts';
@@ -19,14 +19,14 @@ const HELD_BYTES_MAX = 8 * 1024 * 1024;
  * Token bucket shared by all non-voters: bytes per second, and burst size. Excess messages are dropped, and honest
  * authors resubmit them. Without it, the holder of an old invite could delay all other messages.
  */
-const STRANGERS = { aSecond: 1024 * 1024, most: 2 * 1024 * 1024 };
+const STRANGERS = { rate: 1024 * 1024, capacity: 2 * 1024 * 1024 };
 /** Minimum cost of a message in the bucket, since a short one costs more than its bytes: 128 messages per second. */
 const STRANGERS_MESSAGE_BYTES_MIN = 8 * 1024;
 /**
  * Per-peer token bucket for when the shared one is empty: one short message per second, bursts of four. It keeps a
  * flooding peer from starving a joining one.
  */
-const STRANGER = { aSecond: STRANGERS_MESSAGE_BYTES_MIN, most: 4 * STRANGERS_MESSAGE_BYTES_MIN };
+const STRANGER = { rate: STRANGERS_MESSAGE_BYTES_MIN, capacity: 4 * STRANGERS_MESSAGE_BYTES_MIN };
 
 /** A message to be ordered, and the peer that sent it. */
 export interface Submission {
@@ -55,14 +55,14 @@ export interface Ordering {
   /** Peers for which a final message is being read, by request number; at most one read per peer. */
   readonly reading: Map<number, PeerId>;
   /** The token bucket shared by all non-voters. */
-  readonly strangers: Allowance;
+  readonly strangers: TokenBucket;
   /** When the pending messages are next resubmitted to the leader. */
   resubmitAt: number;
 }
 
 /** Creates the token bucket shared by all non-voters. */
-export function allowanceForStrangers(): Allowance {
-  return new Allowance(STRANGERS, 0);
+export function allowanceForStrangers(): TokenBucket {
+  return new TokenBucket(STRANGERS, 0);
 }
 
 /** Charges a non-voter's messages to the rate limit; false if they exceed it. */
@@ -81,7 +81,7 @@ export function hasRoomForStrangers(
     return true;
   }
   // The shared bucket is empty. The per-peer bucket still admits messages at human typing speed.
-  peer.allowance ??= new Allowance(STRANGER, s.now);
+  peer.allowance ??= new TokenBucket(STRANGER, s.now);
   if (peer.allowance.left(s.now) < bytes) return false;
   peer.allowance.take(bytes);
   return true;

@@ -4,7 +4,8 @@
  * identity; whether that peer is let in, and which of two connections of a pair lives, its owner decides. Whatever goes
  * wrong here ends this connection and nothing else.
  */
-import type { Duplex } from 'node:stream';
+import { runtime, type Timer } from '#platform/runtime';
+import type { ByteStream } from '../byte-stream.ts';
 import { FEATURE, hasFeature } from '../../../../shared/features.ts';
 import { LINK_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
@@ -127,13 +128,13 @@ export class Connection {
   /** Where it was dialled, or where it came from. */
   readonly address: string;
   readonly way: Channel['way'];
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   readonly #binding: Uint8Array;
   readonly #owner: ConnectionOwner;
   readonly #reader: FrameReader;
   readonly #writer: FrameWriter;
   #state: ConnectionState = 'knock';
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #keys: readonly Uint8Array[] = [];
   #secret: Uint8Array | null = null;
   /** The key with which both sides have knocked. */
@@ -172,7 +173,7 @@ export class Connection {
       damaged: (why) => this.refuse(badFrame(why)),
       flooded: () => this.destroy('too many small pieces'),
     });
-    this.#stream.on('error', (error: NodeJS.ErrnoException) => {
+    this.#stream.on('error', (error) => {
       this.#finish({ why: error.code ?? error.message });
     });
     this.#stream.on('end', () => this.#finish({ why: 'closed by the other side' }));
@@ -509,7 +510,7 @@ export class Connection {
       proven: this.#provenOnce,
       why: how.why,
     };
-    process.nextTick(() => {
+    runtime.nextTick(() => {
       this.#writer.flush();
       this.#stream.end();
       // Reads and drops the bytes that still arrive: unread ones would turn our last words into a reset.
@@ -517,7 +518,7 @@ export class Connection {
       this.#state = 'closed';
       this.#owner.ended(this, ending);
     });
-    const cut = setTimeout(() => this.#stream.destroy(), CLOSE_MS).unref();
+    const cut = runtime.unref(setTimeout(() => this.#stream.destroy(), CLOSE_MS));
     this.#stream.once('close', () => clearTimeout(cut));
   }
 }

@@ -2,7 +2,8 @@
  * Takes the frames off one stream, within the limits. A link that sends much rests now and then, so that the others have
  * their turn. Meanwhile its frames wait in the computer of the sender.
  */
-import type { Duplex } from 'node:stream';
+import { runtime } from '#platform/runtime';
+import type { ByteStream } from '../byte-stream.ts';
 import { CommonLimit } from '../buffer-budget.ts';
 import { FrameDecoder } from './frame-codec.ts';
 import {
@@ -39,7 +40,7 @@ export interface Reading {
 }
 
 export class FrameReader {
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   readonly #owner: Reading;
   readonly #decoder = new FrameDecoder(UNPROVEN_FRAME_BYTES_MAX);
   #state: 'early' | 'up' | 'over' = 'early';
@@ -50,7 +51,7 @@ export class FrameReader {
   #lastReadAt = 0;
   #bytesToldAt = -Infinity;
 
-  constructor(stream: Duplex, owner: Reading) {
+  constructor(stream: ByteStream, owner: Reading) {
     this.#stream = stream;
     this.#owner = owner;
   }
@@ -130,7 +131,7 @@ export class FrameReader {
     this.#work = 0;
     this.#stream.pause();
     this.#lastReadAt = performance.now() + ms;
-    if (ms === 0) setImmediate(() => this.#goOn());
+    if (ms === 0) runtime.setImmediate(() => this.#goOn());
     else this.#restUntil(this.#lastReadAt);
     return true;
   }
@@ -144,7 +145,7 @@ export class FrameReader {
     }
     const bytes = this.#stream.readableLength * PIECE_BYTES;
     resting.hold(this.#stream, Math.min(bytes, RESTING_BYTES));
-    setTimeout(() => this.#restUntil(end), Math.min(ms, REST_LOOK_MS)).unref();
+    runtime.unref(setTimeout(() => this.#restUntil(end), Math.min(ms, REST_LOOK_MS)));
   }
 
   /** After a rest: first what has come already. */

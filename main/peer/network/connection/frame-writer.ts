@@ -1,17 +1,20 @@
 /** Writes frames to one stream. All of one tick leave together. */
-import type { Duplex } from 'node:stream';
+import { runtime } from '#platform/runtime';
+import type { ByteStream } from '../byte-stream.ts';
 import { GATHER_BYTES_MAX } from '../limits.ts';
 import { paddingFor } from './padding.ts';
 
+const NO_BYTES = new Uint8Array(0);
+
 export class FrameWriter {
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   #queue: Uint8Array[] = [];
   #queuedBytes = 0;
   #isFlushing = false;
   #sentBytes = 0;
   #pads = false;
 
-  constructor(stream: Duplex) {
+  constructor(stream: ByteStream) {
     this.#stream = stream;
   }
 
@@ -38,7 +41,7 @@ export class FrameWriter {
     this.#sentBytes += frame.length;
     if (this.#isFlushing) return;
     this.#isFlushing = true;
-    process.nextTick(() => this.flush());
+    runtime.nextTick(() => this.flush());
   }
 
   /** Resolves once the system has taken everything that was written before; false if the stream has ended. */
@@ -47,7 +50,7 @@ export class FrameWriter {
       const isTaken = (error?: Error | null): void => resolve(!error);
       if (this.#stream.destroyed || !this.#stream.writable) resolve(false);
       else if (this.#queue.length > 0) this.flush(isTaken);
-      else this.#stream.write('', isTaken);
+      else this.#stream.write(NO_BYTES, isTaken);
     });
   }
 
@@ -64,7 +67,7 @@ export class FrameWriter {
     if (queue.length === 1) {
       this.#stream.write(queue[0] as Uint8Array, taken);
     } else if (bytes <= GATHER_BYTES_MAX) {
-      this.#stream.write(Buffer.concat(queue, bytes), taken);
+      this.#stream.write(gather(queue, bytes), taken);
     } else {
       this.#stream.cork();
       for (const frame of queue.slice(0, -1)) this.#stream.write(frame);
@@ -72,4 +75,15 @@ export class FrameWriter {
       this.#stream.uncork();
     }
   }
+}
+
+/** `bytes`: the sum of the frames' lengths. */
+function gather(frames: readonly Uint8Array[], bytes: number): Uint8Array {
+  const whole = runtime.allocUnsafe(bytes);
+  let at = 0;
+  for (const frame of frames) {
+    whole.set(frame, at);
+    at += frame.length;
+  }
+  return whole;
 }

@@ -12,14 +12,16 @@
  * KNOCK and PROOF cover the binding of the channel, so neither is worth anything elsewhere, and somebody in between can
  * pass neither on.
  */
+import { runtime } from '#platform/runtime';
 import type { Features } from '../../../../shared/features.ts';
 import { NAME_BYTES_MAX, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { ADDRESS_BYTES_MAX } from '../../../../shared/protocol/wire/codec.ts';
 import { readEpoch, readText, writeEpoch } from '../../../../shared/protocol/wire/entry-codec.ts';
-import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { concatBytes } from '../../bytes.ts';
+import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { fitBytes } from '../../../../shared/markup/truncate.ts';
 import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
@@ -110,7 +112,7 @@ export const PONG_FRAME = frame(FRAME.pong, nothing);
 
 /** A frame of a feature. It is for peers only whose HELLO has the feature: others would close the link. */
 export function featureFrame(feature: number, content: Uint8Array): Uint8Array {
-  const frame = Buffer.allocUnsafe(FEATURE_HEADER_BYTES + content.length);
+  const frame = runtime.allocUnsafe(FEATURE_HEADER_BYTES + content.length);
   fillFeatureFrame(frame, feature, content);
   return frame;
 }
@@ -124,7 +126,7 @@ export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Ui
 }
 
 function knockOf(key: Uint8Array, side: Side, binding: Uint8Array): Uint8Array {
-  return hmac(key, Buffer.concat([Buffer.from(`lockstep knock ${side}\0`), binding]));
+  return hmac(key, concatBytes(encodeUtf8(`lockstep knock ${side}\0`), binding));
 }
 
 /** KNOCK as a frame, with up to {@link KNOCK_KEYS_MAX} ids of groups. */
@@ -238,7 +240,7 @@ export interface Proven {
 }
 
 function provenBytes({ side, binding, hello }: Proven): Uint8Array {
-  return Buffer.concat([Buffer.from(`lockstep proof ${side}\0`), binding, hello]);
+  return concatBytes(encodeUtf8(`lockstep proof ${side}\0`), binding, hello);
 }
 
 /** PROOF as a frame. */

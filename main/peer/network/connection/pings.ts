@@ -1,4 +1,5 @@
 /** PINGs on one link, and who waits for their answers. These come in the order of the PINGs. */
+import type { Timer } from '#platform/runtime';
 
 /** Somebody waits for the answer to the PING of this number. */
 interface Probe {
@@ -32,7 +33,7 @@ export class Probes {
     this.ask();
     const [askedAt, question] = [performance.now(), this.#asked];
     return new Promise((resolve) => {
-      let timer: NodeJS.Timeout;
+      let timer: Timer;
       const settle = (isAnswered: boolean): void => {
         clearTimeout(timer);
         this.#probes = this.#probes.filter((each) => each.settle !== settle);

@@ -2,7 +2,7 @@
  * A peer at the level of frames, for tests of what links do with others that are silent, broken
  * or hostile: it knows the handshake but does nothing by itself.
  */
-import type { Duplex } from 'node:stream';
+import type { ByteStream } from '../byte-stream.ts';
 import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
@@ -50,7 +50,7 @@ const useless: Credentials = { kind: 'caller', signature: new Uint8Array(64) };
 /** One connection to links under test, as its dialler. */
 export class RawPeer {
   readonly hello: Hello;
-  readonly #stream: Duplex;
+  readonly #stream: ByteStream;
   readonly #binding: Uint8Array;
   readonly #options: RawPeerOptions;
   readonly #identity: Identity;

@@ -1,0 +1,50 @@
+/**
+ * Discovery in the local network: members find each other's addresses, and a group can be made visible so that people nearby
+ * can ask to join. On Node it uses mDNS.
+ */
+import type { Address } from './addresses.ts';
+
+/** A peer of this process that looks for other members of its group. */
+export interface Seeker {
+  /** The group's id, which only its members know. */
+  readonly group: Uint8Array;
+  /** The port that it announces; null if it only looks. */
+  readonly port: number | null;
+  /** Called with the `host:port` of another member. */
+  readonly found: (place: string) => void;
+}
+
+/** A group that a member nearby has made visible. */
+export interface VisibleGroup {
+  readonly id: string;
+  readonly name: string;
+  /** Where join requests go. */
+  readonly place: Address;
+}
+
+/** A person who asks to join a visible group. */
+export interface Asker {
+  readonly name: string;
+  /** The short authentication string: four digits, which both screens show. */
+  readonly number: string;
+  /** Resolves when the request's connection has closed. */
+  readonly gone: Promise<void>;
+}
+
+export interface LocalDiscovery {
+  /** Lets a peer and other members of its group find each other, until the returned function is called. */
+  readonly seek: (seeker: Seeker) => () => void;
+  /** The groups that are visible in this network now. */
+  readonly groups: () => readonly VisibleGroup[];
+  /** Drops a visible group that no longer answers. */
+  readonly forget: (id: string) => void;
+  /**
+   * Announces a group's name, until the returned function is called. `decide` resolves with an invite link, or with null to
+   * refuse the request.
+   */
+  readonly show: (
+    name: string,
+    decide: (asker: Asker) => Promise<string | null>,
+  ) => Promise<() => void>;
+  readonly close: () => void;
+}

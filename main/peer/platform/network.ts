@@ -1,0 +1,50 @@
+/** What the peer needs of the platform's network, imported as `#platform/network`. */
+import type { Answer } from '../../../shared/diagnostics/findings.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { Logger } from '../logger.ts';
+import type { Address } from '../network/addresses.ts';
+import type { LocalDiscovery } from '../network/local-discovery.ts';
+import type { Transport } from '../network/transport.ts';
+import type { OpenTunnel } from '../network/tunnel.ts';
+
+/** What a peer needs to be found through the DHT. */
+export interface DhtOptions {
+  /** The private key of the peer's identity; its DHT key is derived from it. */
+  readonly privateKey: Uint8Array;
+  /** `host:port` of the bootstrap nodes; null for those of the public DHT. */
+  readonly bootstrap: readonly string[] | null;
+  /** The group's id; null until this peer knows it. */
+  readonly group: () => Uint8Array | null;
+}
+
+export interface Network {
+  /**
+   * The transport of one peer; with `dht` it also reaches peers behind NATs. It opens nothing before `listen` or `dial`, and
+   * watches for changes of the network itself (`TransportOwner.moved`).
+   */
+  readonly createTransport: (dht?: DhtOptions) => Transport;
+  /** TLS for the relayed connections of one peer. Its tunnels share a certificate, which no other peer has. */
+  readonly createTunnelOpener: () => OpenTunnel;
+  /** This machine's IP addresses that another machine could dial, IPv4 first. */
+  readonly machineHosts: () => readonly string[];
+  /** Dials `address` as a connection would, sends nothing, and classifies the outcome for diagnostics. */
+  readonly probePort: (address: Address) => Promise<Answer>;
+  /** The shell command that opens `port` in this machine's firewall; null if no known firewall is found. */
+  readonly firewallCommand: (port: number) => string | null;
+  /** The first free port on `host` at or above `from` that is not in `except`. It is not reserved. */
+  readonly nextFreePort: (
+    host: string,
+    from: number,
+    except?: ReadonlySet<number>,
+  ) => Promise<number>;
+  /** Starts local discovery. `changed` is called when the list of visible groups has changed. */
+  readonly openLocalDiscovery: (log: Logger, changed?: () => void) => LocalDiscovery;
+  /** Sends a join request to a visible group, and resolves with an invite link. `shown` gets the number that both screens show. */
+  readonly askToJoin: (
+    place: Address,
+    name: string,
+    options: { readonly shown: (number: string) => void; readonly signal: AbortSignal },
+  ) => Promise<Result<string, 'no-answer' | 'refused'>>;
+}
+
+export declare const network: Network;

@@ -1,0 +1,26 @@
+/** `Network` on Node: TLS over TCP, HyperDHT and mDNS. */
+import { combineTransports } from '../peer/network/combined-transport.ts';
+import type { Network } from '../peer/platform/network.ts';
+import { openNearby } from './mdns/discovery.ts';
+import { askToJoin } from './mdns/join-request.ts';
+import { createDhtTransport } from './network/dht-transport.ts';
+import { commandToLetIn } from './network/firewall.ts';
+import { nextFreePort } from './network/free-port.ts';
+import { machineHosts } from './network/interfaces.ts';
+import { probePort } from './network/port-probe.ts';
+import { createTlsTransport } from './network/tls-transport.ts';
+import { createTunnelOpener } from './network/tls-tunnel.ts';
+
+export const network: Network = {
+  createTransport: (dht) =>
+    dht === undefined
+      ? createTlsTransport()
+      : combineTransports(createTlsTransport(), createDhtTransport(dht)),
+  createTunnelOpener,
+  machineHosts,
+  probePort,
+  firewallCommand: commandToLetIn,
+  nextFreePort,
+  openLocalDiscovery: openNearby,
+  askToJoin,
+};
