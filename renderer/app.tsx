@@ -1,4 +1,4 @@
-/** The list of groups, and beside it which screen stands for which phase; the theme; the window's title. */
+/** Root component: the group list, the screen for the selected group's phase, the theme and the window title. */
 import { AskerNotice } from './features/invite/nearby.tsx';
 import { useEffect, useState } from 'react';
 import { language as spoken } from '../shared/i18n/texts.ts';
@@ -25,14 +25,13 @@ import { useHasWaited } from './features/conversation/welcome-line.tsx';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 
-/** The whole window. */
 export function App() {
   const { language, theme } = useChat((state) => state.app.settings);
   const title = useChat(titleOf);
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme;
   }, [theme]);
-  // Another language draws all of the window anew.
+  // A change of language re-renders the whole window.
   useEffect(() => {
     document.documentElement.lang = spoken;
   }, [language]);
@@ -68,16 +67,16 @@ export function App() {
 function Screen({ sides }: { readonly sides: Sides }) {
   const phase = useChat((state) => state.phase);
   const { selected, start } = useChat((state) => state.app);
-  // Kept here, so that a refused or cancelled attempt finds the form as it was filled in.
+  // Held here so that the form keeps its values after a refused or cancelled attempt.
   const [typed, setTyped] = useState<Partial<TypedForm>>({});
   const hasWaited = useHasWaited();
-  // A link that the system hands over counts as typed, over whatever stands there.
+  // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;
   useEffect(() => {
     if (invite === '') return;
     setTyped((before) => ({ ...before, way: 'invite', invite }));
   }, [invite]);
-  // The form of the next group begins empty.
+  // Reset the form for the next group.
   useEffect(() => {
     if (phase.kind === 'open') setTyped({});
   }, [phase.kind]);

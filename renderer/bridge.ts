@@ -1,6 +1,6 @@
 /**
- * The only file that touches `window.lockstep`. Components get the bridge from the store's context, so that
- * tests and the gallery can hand them another one.
+ * The only module that touches `window.lockstep`. Components get the IPC bridge through the store's context, so that
+ * tests and the gallery can inject a fake.
  */
 import type { LockstepBridge } from '../shared/ipc/requests.ts';
 

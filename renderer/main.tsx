@@ -1,5 +1,5 @@
-/** Mounts the window: finds the bridge, makes the store, renders. Nothing else is decided here. */
-// First of all: the components' own rules come after, and win.
+/** Renderer entry point: finds the IPC bridge, creates the store and mounts the app. */
+// Imported first, so that the components' own styles come later and override these.
 import './styles/tokens.css';
 import './styles/base.css';
 import './styles/contrast.css';

@@ -1,9 +1,12 @@
-/** Lets the caret stand still while nobody types. Each blink draws a frame, and a window at rest has no other reason to. */
+/**
+ * Stops the caret from blinking while the user is idle. Each blink paints a frame, and an idle window paints nothing
+ * else.
+ */
 
 /** The caret blinks for this long after it was last used, milliseconds. */
 export const BLINKS_MS = 10_000;
 
-/** Sets `data-caret-rests` on the root of the page whenever that time is over; base.css does the rest. */
+/** Sets `data-caret-rests` on the root element after {@link BLINKS_MS} of inactivity; base.css stops the blinking. */
 export function restCaret(root: HTMLElement): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const blink = (): void => {

@@ -1,6 +1,6 @@
 /**
- * What the composer offers for what stands before the cursor: names behind an `@`, emoji behind a `:`, and commands behind
- * a `/` with which the text begins. Pure.
+ * Autocompletion for the text before the cursor: mentions after `@`, emoji after `:`, and slash commands after a
+ * leading `/`. Pure.
  */
 import type { Command } from '../../../shared/ui-commands.ts';
 import { isThere, type Mention } from '../../../shared/model.ts';
@@ -12,12 +12,12 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { isSelf } from '../../store/selectors.ts';
 import { commandsFor } from '../shell/palette-items.ts';
 
-/** Something that somebody has begun to type, and may let the app finish. */
+/** A partly typed mention, emoji or command. */
 export interface Begun {
   readonly kind: 'name' | 'emoji' | 'command';
-  /** Where its sign stands in the text. */
+  /** Index of the trigger character in the text. */
   readonly from: number;
-  /** What stands behind that. */
+  /** The text after the trigger character. */
   readonly typed: string;
 }
 
@@ -27,32 +27,34 @@ export type Completion =
       readonly kind: 'emoji';
       readonly emoji: string;
       readonly name: string;
-      /** Enter takes it. Else what is typed may be a smiley or a time, and Enter sends that. */
+      /**
+       * Whether Enter accepts this completion. If not, the typed text may be an emoticon or a time, and Enter sends it.
+       */
       readonly isMeant: boolean;
     }
   | { readonly kind: 'command'; readonly command: Command; readonly words: string };
 
-/** An emoji with everything that it is called, the code of other chats first. */
+/** An emoji with all its names, the shortcode first. */
 export interface NamedEmoji {
   readonly emoji: string;
   readonly label: string;
   readonly tags: readonly string[];
 }
 
-/** `:lol` and `:30` are as short as this, and may be meant as they are. */
+/** Queries this short (`:lol`, `:30`) may be meant literally. */
 const SMILEY_MAX = 3;
 
-/** More than this is not offered at once. */
+/** Maximum number of suggestions. */
 const OFFERED_MAX = 30;
 
-/** Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
+/** Trigger patterns. Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
 const SIGNS = [
   ['name', new RegExp(String.raw`${BEGINNING}@([^@\n]{0,40})$`, 'u')],
   ['emoji', /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,40})$/u],
   ['command', /^\/([^/\n]{0,40})$/u],
 ] as const;
 
-/** What is begun at the end of this text. */
+/** The completion query at the end of the text, if any. */
 export function begunIn(text: string): Begun | null {
   for (const [kind, sign] of SIGNS) {
     const found = sign.exec(text);
@@ -61,7 +63,7 @@ export function begunIn(text: string): Begun | null {
   return null;
 }
 
-/** What it may become, the likeliest first. */
+/** Suggestions for a query, best match first. */
 export function completionsFor(
   state: ChatState,
   { kind, typed }: Begun,
@@ -72,7 +74,7 @@ export function completionsFor(
   return commandsFor(state, typed);
 }
 
-/** Everybody at once first, then people by name. Nobody needs to call those who have gone. */
+/** The mention of everybody first, then members by name. Members who have left are omitted. */
 function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
   const wanted = plainLetters(typed);
   const members = status?.members ?? [];
@@ -81,7 +83,7 @@ function namesFor({ status }: ChatState, typed: string): readonly Completion[] {
     .filter(({ who }) => who === null || !(isSelf(status, who) || gone.has(who)))
     .filter(({ name }) => ` ${plainLetters(name)}`.includes(` ${wanted}`))
     .toSorted((a, b) => (a.who === null ? -1 : b.who === null ? 1 : t.compare(a.name, b.name)));
-  // Somebody who has typed the whole name needs no help.
+  // The name is already complete: suggest nothing.
   if (names.length === 1 && plainLetters(names[0]?.name ?? '') === wanted) return [];
   return names.map((mention) => ({ kind: 'name', ...mention }));
 }

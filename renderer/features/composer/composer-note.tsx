@@ -1,4 +1,4 @@
-/** A line above the composer, which its reader can close. */
+/** A dismissible note above the composer. */
 import { type LucideIcon, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -1,7 +1,7 @@
 /**
- * Where messages are written. Enter sends, Shift+Enter breaks the line. It is never blocked: a message that
- * cannot become final yet is taken all the same, and the line below says what it waits for. A text that is
- * not accepted yet stays in sight; a refused one comes back into the field.
+ * The message composer. Enter sends, Shift+Enter inserts a line break. Sending is never blocked: a message that cannot
+ * become final yet is still accepted, and the status line says why it is pending. A text stays visible until the peer
+ * accepts it; a refused text returns to the input.
  */
 import { Hourglass, SendHorizontal, X } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
@@ -33,13 +33,13 @@ import { useStrayTyping } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
 import './composer.css';
 
-/** A text that is accepted within this time is not shown as waiting for it, milliseconds. */
+/** Delay before a submitted text is shown as not yet accepted, milliseconds. */
 const ACCEPT_MS = 300;
 
-/** A longer title of the group would be cut off in the empty field, UTF-16 units. */
+/** Longest group title that fits into the placeholder, UTF-16 units. */
 const TITLE_LENGTH = 32;
 
-/** The composer of one topic; `hint` says what new messages wait for, empty when for nothing. */
+/** The composer of one topic. `hint` says why new messages stay pending; empty if they don't. */
 export function Composer({ hint }: { readonly hint: string }) {
   const files = useOwnFiles();
   const waiting = files.filter(({ taken }) => taken === null);
@@ -50,18 +50,18 @@ export function Composer({ hint }: { readonly hint: string }) {
   const { aim, text } = compose;
   const [recording, setRecording] = useState<'held' | 'pressed' | null>(null);
   const isRecording = recording !== null;
-  // A draft stays within reach when its topic is closed.
+  // A non-empty draft stays accessible when its topic is closed.
   const isEmpty = text === '' && files.length === 0;
   const isAside = useChat((state) => state.choice !== null || (isEmpty && isInClosedTopic(state)));
 
   useStrayTyping(field);
 
-  // While a text is edited, each key makes a new aim. The message in it stays the same.
+  // While editing, each keystroke creates a new `aim` object; its message id is stable.
   const aimed = aim?.kind === 'edit' ? aim.message : aim;
   useEffect(() => {
     if (isAside) return;
     field.current?.focus();
-    // A draft, and a text that is edited, go on where they end.
+    // Put the cursor at the end of a draft or of the text being edited.
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
   }, [aimed, isAside, isRecording]);
 
@@ -69,7 +69,7 @@ export function Composer({ hint }: { readonly hint: string }) {
     <form
       className="composer"
       aria-label={t.composer.title}
-      // Nobody may be recorded out of sight.
+      // Never hide the composer while the microphone is recording.
       hidden={isAside && !isRecording}
       onSubmit={(event) => {
         event.preventDefault();
@@ -110,7 +110,7 @@ export function Composer({ hint }: { readonly hint: string }) {
 
 function Field(props: {
   readonly field: RefObject<HTMLTextAreaElement | null>;
-  /** The ids of its offers and of the line below it begin with this. */
+  /** Prefix for the DOM ids of the suggestions and of the status line. */
   readonly id: string;
   readonly compose: ReturnType<typeof useCompose>;
   readonly completion: ReturnType<typeof useCompletion>;
@@ -160,7 +160,7 @@ export function SendButton({ isReady }: { readonly isReady: boolean }) {
   );
 }
 
-/** Pastes files, and cells of a table. Of a picture that only has an address nothing can be sent but that. */
+/** Handles pasted files and spreadsheet cells. For an image that comes only as a URL, only the URL can be sent. */
 function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
   const { attachFiles, report } = useActions();
   return (event) => {
@@ -182,7 +182,7 @@ function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
   };
 }
 
-/** Cells of a spreadsheet without the line break that it puts behind the last one; null for everything else. */
+/** Pasted spreadsheet cells without the trailing line break; null for any other clipboard content. */
 function cellsIn(clipboard: DataTransfer): string | null {
   const cells = clipboard.getData('text/plain').replace(/\r?\n$/, '');
   const isTable = clipboard.getData('text/html').includes('<table') || /\S\t/.test(cells);
@@ -193,7 +193,7 @@ export function placeholderIn(group: string): string {
   return group.length > TITLE_LENGTH ? t.composer.write : t.composer.writeTo(group);
 }
 
-/** What keys do in the field, after the list of offers had its turn. */
+/** Key handler of the input. The suggestion list gets each key first. */
 function useKeys(
   { aim, send, text }: ReturnType<typeof useCompose>,
   takeKey: (event: KeyboardEvent) => boolean,
@@ -210,7 +210,7 @@ function useKeys(
   };
 }
 
-/** What the text will be, if it is more than a plain message. */
+/** Banner that shows which message is being replied to or edited. */
 function AimLine({ aim }: { readonly aim: Aim }) {
   const { aimAt } = useActions();
   return (
@@ -233,7 +233,7 @@ function AimLine({ aim }: { readonly aim: Aim }) {
   );
 }
 
-/** What the field offers to finish. The focus stays in it. */
+/** The suggestion list. The focus stays in the input. */
 function Completions(props: {
   readonly id: string;
   readonly offered: readonly Completion[];
@@ -271,7 +271,7 @@ const OFFERS = {
   command: () => t.palette.commands,
 };
 
-/** A member may have the same name as the word for everybody. */
+/** A React key that is unique even if a member's name equals the word that mentions everybody. */
 function keyOf(completion: Completion): string {
   if (completion.kind === 'command') return completion.command;
   return completion.kind === 'name' ? (completion.who ?? '') : completion.emoji;
@@ -307,7 +307,7 @@ function CompletionWords({ of }: { readonly of: Completion }) {
   }
 }
 
-/** The face, as it stands beside what they say: with it people are told apart who have the same name. */
+/** A member's name with the avatar, which distinguishes members with the same name. */
 function MemberWords({ name, who }: { readonly name: string; readonly who: PersonKey }) {
   const colour = useChat(({ status }) => colourIn(status, who));
   const namesake = useChat(({ status }) => describeNamesake(status, who));
@@ -320,7 +320,7 @@ function MemberWords({ name, who }: { readonly name: string; readonly who: Perso
   );
 }
 
-/** Texts that have left the field and are no messages yet: nobody may think them sent, or lost. */
+/** Submitted texts that the peer has not accepted yet, shown so that they look neither sent nor lost. */
 function NotSentYet({ texts }: { readonly texts: readonly Leaving[] }) {
   const shown = useHeldBack(texts, (next, before) =>
     next.length > 0 && before.length === 0 ? ACCEPT_MS : 0,
@@ -341,7 +341,10 @@ function NotSentYet({ texts }: { readonly texts: readonly Leaving[] }) {
   );
 }
 
-/** One line of fixed height: an error, the room left, who is writing, or what messages wait for. Mostly it is empty. */
+/**
+ * Fixed-height status line, usually empty: an error, the remaining length, the typing indicator, or why messages are
+ * pending.
+ */
 function ComposerLine(props: {
   readonly error: string | null;
   readonly hint: string;

@@ -1,6 +1,6 @@
 /**
- * Takes what somebody drops on the window, or pastes outside the composer. It is for the group on screen, or for the one in
- * the list on which it is dropped.
+ * Handles drops on the window and pastes outside the composer. The target is the selected group, or the group list
+ * entry under the pointer.
  */
 import { Ban, Upload } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
@@ -14,9 +14,9 @@ import { filesIn, isOnlyAddress, pastedFilesIn } from '../../store/files/dropped
 import { putText } from '../../ui/insert-text.ts';
 import './drop-zone.css';
 
-/** Where somebody holds files over the window. */
+/** Position of a drag over the window. */
 interface Over {
-  /** The group in the list below them; null anywhere else. */
+  /** The group list entry under the pointer; null elsewhere. */
   readonly listed: GroupRef | null;
 }
 
@@ -37,7 +37,7 @@ export function DropZone() {
   );
 }
 
-/** Why no files can be sent to a group now; null if they can. */
+/** Why a group cannot accept files now; null if it can. */
 function refusalIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
   const group = app.groups.find((one) => one.ref === ref);
   if (group === undefined) return t.files.noGroup;
@@ -67,7 +67,7 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
       transfer.dropEffect = isTaken ? 'copy' : 'none';
       if (hasFiles) setOver({ listed: groupBelow(event.target) });
     }
-    /** Nothing is below the pointer once it has left the window. */
+    /** `relatedTarget` is null once the pointer has left the window. */
     function onDragLeave(event: DragEvent): void {
       if (event.relatedTarget === null) setOver(null);
     }
@@ -85,7 +85,7 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
       const { files, hasFolder } = filesIn(transfer);
       if (hasFolder) report(t.files.noFolders);
       else if (files.length === 0) report(t.files.noFile);
-      // They stand above the composer, which has gone while somebody chooses messages.
+      // Attachments appear above the composer, which is hidden in selection mode.
       endChoice();
       attachFiles(files, group);
       if (groupBelow(event.target) !== null) void selectGroup({ group });
@@ -101,7 +101,7 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
   }, [attachFiles, endChoice, group, isOwn, isTaken, report, selectGroup, setOver]);
 }
 
-/** Whether what is dragged comes from this page: only the system's own way is right for that. */
+/** Whether the current drag started in this window. Such drags keep the browser's default behaviour. */
 function useOwnDrag(): RefObject<boolean> {
   const isOwn = useRef(false);
   useEffect(() => {
@@ -110,8 +110,8 @@ function useOwnDrag(): RefObject<boolean> {
     const note = ({ type }: Event): void => {
       isOwn.current = type === 'dragstart';
     };
-    // The drag of a file is the main process's, and has no `dragend` here. It is over when the pointer is free again, or
-    // the user has turned to another window.
+    // The main process runs file drags, so they fire no `dragend` here. Treat the drag as over when the button is
+    // released or the window loses the focus.
     for (const type of ['dragstart', 'dragend', 'blur']) {
       window.addEventListener(type, note, { signal });
     }
@@ -123,7 +123,7 @@ function useOwnDrag(): RefObject<boolean> {
   return isOwn;
 }
 
-/** Files that are pasted into a search or a dialog are for the conversation, too. */
+/** Attaches files to the draft even if they are pasted into the search or a dialog. */
 function usePastes(isTaken: boolean): void {
   const { attachFiles, report } = useActions();
   useEffect(() => {
@@ -141,7 +141,7 @@ function usePastes(isTaken: boolean): void {
   }, [attachFiles, isTaken, report]);
 }
 
-/** Words from elsewhere go where they would be written, wherever they are dropped. */
+/** Inserts dropped text into the composer, wherever it was dropped. */
 function write(event: DragEvent, text: string): void {
   event.preventDefault();
   const field = document.querySelector<HTMLTextAreaElement>('.composer-field');

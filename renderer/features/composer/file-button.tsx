@@ -1,4 +1,4 @@
-/** Chooses files with the system's dialog, to be sent with the next message. */
+/** Opens the native file picker and attaches the chosen files to the draft. */
 import { Paperclip } from 'lucide-react';
 import { useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -17,7 +17,7 @@ export function FileButton() {
         aria-label={t.files.choose}
         onChange={({ target }) => {
           attachFiles([...(target.files ?? [])]);
-          // The same file can be chosen again.
+          // Reset, so that choosing the same file again fires `change`.
           target.value = '';
         }}
       />

@@ -1,4 +1,4 @@
-/** What will be sent with the next message, above the field of the composer. Each file can be taken off again. */
+/** Cards for the draft's attachments, above the composer's input. Each attachment can be removed. */
 import { File as FileIcon, Files, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { oneLine } from '../../../shared/sanitize-line.ts';
@@ -10,7 +10,7 @@ import { dataOf, FileName } from '../files/file-parts.tsx';
 import { OwnSound } from '../media/audio-player.tsx';
 import './file-cards.css';
 
-/** The files of the draft on screen that are not sent yet. */
+/** The unsent attachments of the visible draft. */
 export function useOwnFiles(): readonly OwnFile[] {
   return useChat(useShallow((state) => state.ownFiles.filter((file) => isDraftShown(state, file))));
 }
@@ -32,7 +32,7 @@ export function FileCards({ files }: { readonly files: readonly OwnFile[] }) {
   );
 }
 
-/** Whether the files tell where they were taken, and a way to let photos do that. */
+/** Says whether the files carry location metadata, and offers to send photos with it. */
 function Place({ files }: { readonly files: readonly OwnFile[] }) {
   const { keepUnchanged } = useActions();
   const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
@@ -61,7 +61,7 @@ function Place({ files }: { readonly files: readonly OwnFile[] }) {
   );
 }
 
-/** One card for many files. */
+/** A single summary card for many files. */
 function CommonCard({ files }: { readonly files: readonly OwnFile[] }) {
   const { detachFile } = useActions();
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);

@@ -1,4 +1,4 @@
-/** Does somebody mean to send so many files? A whole folder is dropped easily. */
+/** Confirmation before attaching many files: a whole folder is easily dropped by accident. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';

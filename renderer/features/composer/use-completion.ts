@@ -1,4 +1,6 @@
-/** Finishes what somebody types (completions.ts). The arrows choose, Enter and Tab take it, Escape takes none. */
+/**
+ * Autocompletion state of the composer (see completions.ts). Arrow keys select, Enter and Tab accept, Escape dismisses.
+ */
 import { useEffect, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import { begunIn, completionsFor } from './completions.ts';
@@ -9,21 +11,21 @@ import { putText } from '../../ui/insert-text.ts';
 
 const NOTHING: readonly Completion[] = [];
 
-/** No line of the list is chosen. */
+/** No suggestion is selected. */
 const NONE = -1;
 
 export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text: string) {
   const { run } = useActions();
   const [cursor, setCursor] = useState(0);
-  /** What the arrows have chosen; null before that. */
+  /** Index selected with the arrow keys; null until one is pressed. */
   const [at, setAt] = useState<number | null>(null);
-  /** The sign for which nothing more is offered. */
+  /** Position of the trigger character whose suggestions were dismissed or accepted. */
   const [done, setDone] = useState<number | null>(null);
   const begun = begunIn(text.slice(0, cursor));
   const isOpen = begun !== null && begun.from !== done;
-  // They take a moment to load, and whoever types fast presses Enter before that.
+  // Start loading the emoji data at the colon: a fast typist would otherwise press Enter before it arrives.
   const emojis = useEmojis(text.slice(0, cursor).endsWith(':') || begun?.kind === 'emoji');
-  // Everything may matter for what is offered, and nothing while nothing is.
+  // Suggestions may depend on any state, so subscribe to all of it, but only while the list is open.
   const state = useChat((now) => (isOpen ? now : null));
   const offered = isOpen && state !== null ? completionsFor(state, begun, emojis) : NOTHING;
   const [first] = offered;
@@ -39,17 +41,17 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
       return;
     }
     const isName = completion.kind === 'name';
-    // A blank behind the cursor is replaced by the one behind the name.
+    // The inserted name ends with a space, so replace a space after the cursor.
     const to = isName && text[cursor] === ' ' ? cursor + 1 : cursor;
     putText(field.current, { from, to, text: isName ? `@${completion.name} ` : completion.emoji });
     setDone(from);
   }
 
-  /** True if the key was meant for the list. */
+  /** Returns true if the suggestion list consumed the key. */
   function takeKey(event: KeyboardEvent): boolean {
     const option = offered[Math.max(chosen, 0)];
     if (option === undefined || event.nativeEvent.isComposing) return false;
-    // In other chats the second colon ends the name of an emoji.
+    // As in other chat apps, a closing colon completes an emoji shortcode.
     const isEnd = event.key === ':' && option.kind === 'emoji';
     if (event.shiftKey && !isEnd) return false;
     if (event.key === 'Enter' && chosen === NONE) return false;
@@ -64,7 +66,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
 
   return {
     ...{ offered, chosen, choose, takeKey },
-    /** The cursor has moved, or the text is another one. */
+    /** Call when the cursor or the text changes. */
     look: (now: number): void => {
       setCursor(now);
       setAt(null);
@@ -73,7 +75,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   };
 }
 
-/** All emoji, once they are wanted. */
+/** Lazily loads the emoji data. */
 function useEmojis(areWanted: boolean): readonly NamedEmoji[] {
   const [emojis, setEmojis] = useState<readonly NamedEmoji[]>([]);
   useEffect(() => {

@@ -1,6 +1,7 @@
 /**
- * What is written, and sending it. A new text is kept as the topic's draft; another text for an old message lies over it
- * and is not. A text that is not accepted yet stays in sight, and a refused one comes back into the field.
+ * The composer's text and its submission. New text is saved as the topic's draft; the text of an edit temporarily
+ * replaces it and is not saved as that draft. A text stays visible until the peer accepts it; a refused text returns to
+ * the input.
  */
 import { useEffect, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
@@ -13,10 +14,10 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { previewIn, useLinkPreview } from './use-link-preview.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 
-/** From here on the composer says how much room is left, in bytes. */
+/** Size from which the composer shows the remaining length, in bytes. */
 export const NEARLY_FULL = TEXT_BYTES_MAX * 0.9;
 
-/** A text on its way from the field to the disk. */
+/** A submitted text that is not persisted yet. */
 export interface Leaving {
   readonly key: number;
   readonly text: string;
@@ -47,7 +48,7 @@ export function useCompose(hasFiles: boolean) {
   };
 }
 
-/** Another text for a message of one's own; null while none is written. */
+/** State of editing an own message; null when not editing. */
 function useEdit() {
   const { aimAt, editMessage } = useActions();
   const aim = useChat((state) => (state.aim?.kind === 'edit' ? state.aim : null));
@@ -75,7 +76,7 @@ function useEdit() {
   };
 }
 
-/** A new message, as an answer to `re` if that is not null. It goes with the files that stand above it. */
+/** State of a new message, which replies to `re` unless that is null. It is sent with the draft's attachments. */
 function useDraft(re: MessageId | null, hasFiles: boolean) {
   const { addLinkPreview, aimAt, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
@@ -85,7 +86,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   const [leaving, setLeaving] = useState<readonly Leaving[]>([]);
   const sends = useRef(0);
   const mounted = useMounted();
-  /** Refused texts with which the field begins. */
+  /** Refused texts that were restored at the start of the input. */
   const returned = useRef('');
 
   function change(next: string): void {
@@ -94,7 +95,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     put(next);
   }
 
-  /** Typing goes on while an answer is awaited: refused texts return, in order, above what was typed. */
+  /** The user can type during a send, so refused texts are restored in order, above the newly typed text. */
   function putBack(refused: string): void {
     const before = returned.current;
     const typedSince = latest.current.slice(before.length).replace(/^\n/, '');
@@ -116,11 +117,11 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     setLeaving((others) => [...others, { key, text: sent }]);
     const said = await sendMessage({ text: sent, re });
     if (said.ok && preview !== null && group !== null) {
-      // The text is sent. If this fails, the message has a link like any other.
+      // The text is already sent. If this fails, the link just has no preview.
       void addLinkPreview({ group, message: said.value, preview });
     }
     setLeaving((all) => all.filter((one) => one.key !== key));
-    // Another group or topic may be on screen by now; the draft of this one has the text.
+    // Another group or topic may be selected by now; the original draft still holds the text.
     if (said.ok || !mounted.current) return;
     setError(said.error.message);
     putBack(sent);
@@ -130,7 +131,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   return {
     ...{ text, error, leaving, change, refuse: setError },
     send: (preview: LinkPreview | null): void => {
-      // In this order: at no moment does main know of neither the message nor its draft.
+      // Order matters: the main process must always hold either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
       change('');
       if (re !== null) aimAt(null);
@@ -138,7 +139,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   };
 }
 
-/** The text in the field: the stored draft until a key changes it. */
+/** The input's text: the stored draft until the user types. */
 function useDraftText() {
   const { keepDraft } = useActions();
   const draft = useChat((state) => state.draft);
@@ -146,7 +147,7 @@ function useDraftText() {
   const typed = useRef(false);
   const latest = useRef(draft);
 
-  // The snapshot with the draft may come after the composer; it must not undo what was typed since.
+  // The snapshot with the draft may arrive after mount; it must not overwrite text typed since.
   useEffect(() => {
     if (typed.current) return;
     latest.current = draft;
@@ -163,7 +164,7 @@ function useDraftText() {
   return { text, latest, put };
 }
 
-/** Puts a text back into this composer's draft, after another one has come on screen. */
+/** Restores a text to this composer's draft after the user has switched to another group or topic. */
 function useReturnToDraft(): (text: string) => void {
   const { returnToDraft } = useActions();
   const group = useChat(({ app }) => app.selected);

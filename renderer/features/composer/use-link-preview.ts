@@ -1,6 +1,6 @@
 /**
- * The preview of the first link in a text that somebody writes. Nothing is asked of the site before a click. What the site
- * has answered belongs to its address: if that changes while somebody types, the preview is offered anew.
+ * Link preview for the first link in the composer. The site is not contacted until the user clicks. A result is tied to
+ * its URL: if the URL changes, the preview is offered again.
  */
 import { useMemo, useState } from 'react';
 import { hasAddress, isAddress, type LinkPreview } from '../../../shared/record/link-preview.ts';
@@ -10,11 +10,11 @@ import { previewOf } from '../../store/files/thumbnail.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
 
-/** What has come of the click; null before it. */
+/** State of the preview request; null before the click. */
 type Asked =
   | { readonly kind: 'asking' }
   | { readonly kind: 'ready'; readonly preview: LinkPreview }
-  /** The page has no preview, or can't be reached. */
+  /** The web page has no preview or is unreachable. */
   | { readonly kind: 'none' };
 
 export interface OfferedPreview {
@@ -24,12 +24,12 @@ export interface OfferedPreview {
   readonly remove: () => void;
 }
 
-/** What goes with the text if it is sent now. */
+/** The preview to attach if the text is sent now. */
 export function previewIn(offered: OfferedPreview | null): LinkPreview | null {
   return offered?.asked?.kind === 'ready' ? offered.asked.preview : null;
 }
 
-/** Null if there is no link for which one could be sent. */
+/** Returns null if the text has no link that can have a preview. */
 export function useLinkPreview(text: string, isPossible: boolean): OfferedPreview | null {
   const { lookAtPage } = useActions();
   const isOn = useChat(({ app }) => app.settings.linkPreviews);
@@ -54,7 +54,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
             preview: { ...look, address: of, picture: await drawnSmall(look.picture) },
           };
     if (!mounted.current) return;
-    // Somebody may have gone on to another address, or thought better of it.
+    // Ignore the result if the user has changed the URL or dismissed the preview meanwhile.
     setLast((now) =>
       now?.address === of && now.asked.kind === 'asking' ? { address: of, asked } : now,
     );
@@ -68,7 +68,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   };
 }
 
-/** An address that stands in the text as it is, once its host has been typed as far as a dot. */
+/** The first bare URL in the text whose host already contains a dot. */
 function firstAddressIn(text: string): string | undefined {
   if (!/https:\/\//i.test(text)) return undefined;
   return linksIn(parseText(text)).find(
@@ -76,7 +76,7 @@ function firstAddressIn(text: string): string | undefined {
   );
 }
 
-/** Only pixels are sent of a picture that comes from elsewhere. */
+/** Re-encodes the site's image as a thumbnail, so that only its pixels are sent. */
 async function drawnSmall(bytes: Uint8Array): Promise<Uint8Array> {
   const nothing = new Uint8Array(0);
   if (bytes.length === 0) return nothing;
@@ -86,7 +86,7 @@ async function drawnSmall(bytes: Uint8Array): Promise<Uint8Array> {
     picture.close();
     return small;
   } catch {
-    // The site's picture is damaged. The rest of the preview is good.
+    // The image is corrupt; keep the rest of the preview.
     return nothing;
   }
 }

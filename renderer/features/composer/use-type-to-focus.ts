@@ -1,19 +1,19 @@
-/** What is typed outside every field is meant for the composer. */
+/** Redirects typing outside any input to the composer. */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 
-/** Keeps typing in this field: letters that are typed elsewhere go there, and clicks on buttons leave it. */
+/** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
 export function useStrayTyping(field: RefObject<HTMLTextAreaElement | null>): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || !isTyping(event) || belongsTo(event.target)) return;
-      // The letter itself arrives after this event, wherever the focus is by then.
+      // The character is inserted after this event, into the element that has the focus by then.
       field.current?.focus();
     }
-    // A button that has the focus would be pressed by the next blank. The keyboard still reaches all of them.
+    // A focused button would be activated by the next space. Buttons stay reachable by keyboard.
     function onMouseDown(event: MouseEvent): void {
       const button = event.target instanceof Element ? event.target.closest('button') : null;
-      // A press that is prevented can't begin a drag.
+      // A drag cannot start if mousedown is prevented.
       if (button?.closest('[draggable="true"]')) lendFocus();
       else if (button !== null) event.preventDefault();
     }
@@ -26,7 +26,7 @@ export function useStrayTyping(field: RefObject<HTMLTextAreaElement | null>): vo
   }, [field]);
 }
 
-/** Gives the focus back when the press of the mouse has become a click or a drag. */
+/** Restores the focus once the mouse press has become a click or a drag. */
 function lendFocus(): void {
   const owner = document.activeElement;
   const end = new AbortController();
@@ -40,7 +40,7 @@ function lendFocus(): void {
   }
 }
 
-/** Letters, the accents before them, the keys of an input method, and pasting. A blank presses or scrolls. */
+/** True for characters, dead keys, IME keys and paste. Space is excluded: it activates or scrolls. */
 export function isTyping(event: KeyboardEvent): boolean {
   const { altKey, ctrlKey, key, metaKey } = event;
   if ((ctrlKey || metaKey) && key.toLowerCase() === 'v') return true;
@@ -49,7 +49,7 @@ export function isTyping(event: KeyboardEvent): boolean {
   return !isShortcut && (isText || key === 'Dead' || key === 'Process');
 }
 
-/** Fields, menus and small dialogs keep their letters, and nothing behind an open dialog can be reached. */
+/** Inputs, menus and popovers handle their own keys, and an open modal dialog makes the composer inert. */
 function belongsTo(target: EventTarget | null): boolean {
   if (document.querySelector('dialog[open]') !== null) return true;
   const owners = 'input, textarea, select, [role="menu"], [role="dialog"]';

@@ -1,4 +1,4 @@
-/** Records a voice message in the place of the field. It can be sent at once, or heard before that. */
+/** Voice message recorder, shown in place of the input. A recording can be sent at once or played back first. */
 import { Mic, SendHorizontal, Square, Trash2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
@@ -12,10 +12,10 @@ import { formatLength } from '../../text/duration.ts';
 import { ComposerNote } from './composer-note.tsx';
 import './voice-recorder.css';
 
-/** As many tenths of a second are shown. */
+/** Number of level samples shown, one per tenth of a second. */
 const SHOWN_LEVELS = 60;
 
-/** Whoever holds the microphone for longer sends the recording by letting it go, milliseconds. */
+/** Holding the microphone button longer than this sends the recording on release, milliseconds. */
 const HOLD_MS = 500;
 
 export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed') => void }) {
@@ -36,9 +36,9 @@ export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed
 }
 
 interface VoiceRecorderProps {
-  /** The mouse is still down on the microphone. */
+  /** The mouse button is still down on the microphone button. */
   readonly isHeld: boolean;
-  /** The message that it answers. */
+  /** The message being replied to. */
   readonly re: MessageId | null;
   readonly onEnd: () => void;
 }
@@ -99,12 +99,12 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
   );
 }
 
-/** What becomes of a recording when it ends. */
+/** What to do with a recording when it ends. */
 type Fate =
   | { readonly kind: 'kept' | 'discarded' }
   | { readonly kind: 'sent'; readonly re: MessageId | null };
 
-/** Records while it is on screen. Unless it is sent or discarded, it waits in the draft of its topic afterwards. */
+/** Records while mounted. A recording that is neither sent nor discarded is attached to its topic's draft. */
 function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   const actions = useActions();
   const group = useChat(({ app }) => app.selected) ?? '';
@@ -114,7 +114,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   const fate = useRef<Fate>({ kind: 'kept' });
   const end = useRef(onEnd);
   useEffect(() => {
-    // The microphone would hear it.
+    // Pause playback, which the microphone would pick up.
     takeTurn(null);
     const now = new Recording(setLevels);
     recording.current = now;
@@ -138,7 +138,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
     };
   }, [actions, group, topic]);
   const finish = (chosen: Fate): void => {
-    // The first choice counts: the mouse may be let go after Escape.
+    // The first decision wins: the mouse may be released after Escape.
     if (fate.current.kind === 'kept') fate.current = chosen;
     recording.current?.stop();
   };
@@ -155,7 +155,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   };
 }
 
-/** Offers to bring back the recording that was discarded last. */
+/** Offers to restore the last discarded recording. */
 export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
   const { keepRecording, noteDiscarded } = useActions();
   const recorded = useChat((state) =>
@@ -183,7 +183,7 @@ export function DiscardedRecording({ goOn }: { readonly goOn: () => void }) {
   );
 }
 
-/** Sends when the mouse is let go, unless that was a short click. */
+/** Sends on mouse release, unless the press was a short click. */
 function useLetGo(isHeld: boolean, send: () => void): void {
   const latest = useRef(send);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What the conversation asks of the page: focus, the day, and words for screen readers. */
+/** Hooks of the message list: window focus, the current day, and screen reader announcements. */
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { fitLength } from '../../../shared/markup/truncate.ts';
@@ -9,7 +9,7 @@ import { authorIn } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf } from '../../text/dates.ts';
 
-/** Whether this window is the one that somebody works in. */
+/** Whether this window has the focus. */
 export function useFocused(): boolean {
   return useSyncExternalStore(subscribeFocus, isFocused);
 }
@@ -30,12 +30,12 @@ function subscribeFocus(onChange: () => void): () => void {
 }
 
 /**
- * The day is looked up this often, milliseconds. A timer for midnight would stand still while the computer sleeps, and
- * know nothing of a clock or a time zone that was set.
+ * Polling interval for the current day, milliseconds. A timer set for midnight would pause during system sleep and miss
+ * changes of the clock or time zone.
  */
 const DAY_LOOK_MS = 10_000;
 
-/** Start of the present local day; renders again when it is another one, or begins at another time. */
+/** Start of the current local day. Re-renders when the day or the time zone changes. */
 export function useToday(): number {
   return useSyncExternalStore(subscribeDay, today);
 }
@@ -49,14 +49,14 @@ function subscribeDay(onChange: () => void): () => void {
   return () => clearInterval(timer);
 }
 
-/** More new messages at once than this are announced as a number. */
+/** Larger batches of new messages are announced as a count. */
 const ANNOUNCED_MAX = 3;
 
 /** Longest part of a message that is announced, UTF-16 units. */
 const ANNOUNCED_LENGTH = 300;
 
 /**
- * What a screen reader says about new messages of others; empty at first. A message is new when it appears,
+ * Live region text for new messages from other members; initially empty. A message is announced when it first appears,
  * final or not.
  */
 export function useAnnouncement(self: PersonKey): string {
@@ -67,7 +67,7 @@ export function useAnnouncement(self: PersonKey): string {
   useEffect(() => {
     const before = said.current;
     said.current = conversation;
-    // The first filling of the list is no news.
+    // Don't announce the initial load.
     if (before.places === 0 || before === conversation) return;
     const news = newsOf(before, conversation).filter(({ author }) => author !== self);
     if (news.length > ANNOUNCED_MAX) {
@@ -83,7 +83,7 @@ export function useAnnouncement(self: PersonKey): string {
   return text;
 }
 
-/** Messages that a conversation has and had not before. */
+/** Messages that are in `now` but not in `before`. */
 function newsOf(before: Conversation, now: Conversation): readonly Line[] {
   const stood = new Set(before.waiting.map(({ id }) => id));
   const news: Line[] = now.onTop.rows.flatMap((row) =>

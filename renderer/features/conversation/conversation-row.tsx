@@ -1,4 +1,4 @@
-/** One position of the conversation, with the dividers that stand above it. */
+/** One row of the conversation, with the dividers above it. */
 import { Flag, LogIn, LogOut, PenLine, TriangleAlert } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -26,24 +26,23 @@ import { useGap } from './use-gap.ts';
 
 export interface ConversationRowProps extends RowInPlace {
   readonly self: PersonKey;
-  /** The newest time at which any row above it was written, but for times to come; 0 if there is none. */
+  /** Latest timestamp of any row above, ignoring future timestamps; 0 if there is none. */
   readonly newestAbove: number;
-  /** How its picture stands beside others. */
+  /** Position of the row's picture in an album. */
   readonly tile: Tile;
-  /** Start of the present day. */
+  /** Start of the current day. */
   readonly today: number;
-  /** The divider “new since you looked” stands above it. */
+  /** Show the unread divider above the row. */
   readonly fresh: boolean;
-  /** Elections and changes of the voters have lines. */
+  /** Show elections and voter set changes. */
   readonly protocol: boolean;
-  /** Its long text is shown in full. */
+  /** The row's long text is expanded. */
   readonly unfolded: boolean;
   readonly onToggle: (id: string) => void;
-  /** It is the newest message: from the composer the keyboard comes here first. */
+  /** The newest message, which is the first tab stop from the composer. */
   readonly isLast: boolean;
 }
 
-/** A row with its dividers. */
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
   const { above, arrivedAbove, arrivedBelow, end, fresh, newestAbove, protocol, row, today } =
     props;
@@ -84,7 +83,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
 });
 
-/** The name and colour of a message's author, and the state of its delivery. Null for a row that is no message. */
+/** The author's name and colour and the delivery state of a message. Null for other rows. */
 function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   if (row.kind !== 'message') return null;
   const { author, seq } = row;
@@ -105,8 +104,8 @@ function standingOf(chat: ChatState, row: ShownRow, self: PersonKey) {
 }
 
 /**
- * Rows stand in the order of their numbers, and a message may be final days after it was written: a day that has begun does
- * not begin again. A clock that is ahead begins none.
+ * Decides on the day divider. Rows are in sequence order, and a message may become final days after it was written, so
+ * a day gets its divider only once. A future timestamp starts no day.
  */
 function inCalendar(sentAt: number, newestAbove: number, today: number) {
   const [written, begun] = [dayOf(sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
@@ -132,7 +131,7 @@ function DayDivider({ day }: { readonly day: string }) {
   );
 }
 
-/** Stands in the place of a row that can't be drawn, whatever is wrong with it. */
+/** Error boundary fallback for a row that fails to render. */
 export function BrokenLine({ seq }: { readonly seq: number | null }) {
   return (
     <div className="row row-note" role="note" data-seq={seq ?? undefined}>
@@ -154,7 +153,7 @@ function GapLine() {
   );
 }
 
-/** The result of elections and changes of the voters, however many there were. */
+/** One summary line for any number of consecutive elections and voter set changes. */
 function RunLine({ run }: { readonly run: ProtocolRun }) {
   const { from, to } = run;
   const words = useChat((state) => describeRun(state.status, run));
@@ -173,7 +172,7 @@ function RunLine({ run }: { readonly run: ProtocolRun }) {
   );
 }
 
-/** It stands where a message has its face, so that nobody reads the note as a part of the message above. */
+/** The icon takes the avatar's position, so that a note is not read as part of the message above. */
 const NOTE_ICONS = {
   founded: Flag,
   joined: LogIn,
@@ -184,7 +183,7 @@ const NOTE_ICONS = {
   'member-name': PenLine,
 } satisfies Record<NoteRow['about']['kind'], unknown>;
 
-/** `isFirst`: a message stands above it. */
+/** `isFirst`: the row above is a message. */
 function NoteLine(props: {
   readonly row: NoteRow;
   readonly seqAbove: Seq | null;
@@ -219,7 +218,7 @@ function NoteLine(props: {
   );
 }
 
-/** Says who has joined while too few are here for numbers. A {@link NoteLine} takes its place later. */
+/** Shows a join that is still pending for lack of a quorum. A {@link NoteLine} replaces it once it is final. */
 function ArrivalLine(props: { readonly people: readonly PersonKey[]; readonly isFirst: boolean }) {
   const words = useChat((state) => describeWaitingArrival(state.status, props.people));
   if (words === '') return null;

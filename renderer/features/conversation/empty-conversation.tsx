@@ -1,11 +1,14 @@
-/** What stands above the notes where nothing has been said yet; it takes room and covers nothing. */
+/** Empty state for a conversation without messages. It is laid out above the system notes, not over them. */
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { rowAt, rowCount } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
 
-/** More notes than this fill the screen. The list keeps so many rows beyond it that what stands above hides none. */
+/**
+ * More notes than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
+ * none.
+ */
 const NOTES_MAX = 12;
 
 export function EmptyConversation(props: {

@@ -1,4 +1,4 @@
-/** Explains ticks, numbers and the leader's badge after a click, during somebody's first day in a group. */
+/** Legend for delivery ticks, sequence numbers and the leader badge. Offered during the user's first day in a group. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useToday } from './conversation-hooks.ts';

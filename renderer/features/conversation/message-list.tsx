@@ -1,8 +1,8 @@
 /**
- * The conversation: a virtual list over the places of a band (virtual-range.ts). It opens at the end, or where what was missed begins. It follows the end while the
- * reader is there, but not past messages that were missed, and otherwise keeps its place whatever arrives
- * above or below. Rows that are not loaded have an estimated height and are measured once they are; the
- * difference is scrolled away.
+ * The message list: a virtual list over a band of rows (virtual-range.ts). It opens at the end or at the first missed
+ * message. It auto-scrolls while the user is at the end, but never past missed messages; otherwise it keeps its scroll
+ * position when rows arrive above or below. Unloaded rows have an estimated height; once they are measured, the scroll
+ * offset compensates for the difference.
  */
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
@@ -34,19 +34,19 @@ import { useCopying } from './use-copying.ts';
 import { useMarks } from '../search/use-highlights.ts';
 import './message-list.css';
 
-/** Height of a row before it is measured, px: one line of text with its name. */
+/** Estimated height of an unmeasured row, px: one line of text with the author's name. */
 const ROW_ESTIMATE = 44;
 
-/** This close to the end counts as being there, px. */
+/** Distance from the end that still counts as being at the end, px. */
 const END_THRESHOLD = 48;
 
-/** Room above the row that the list is scrolled to, px: it shows that something stands there. */
+/** Margin above the row that the list scrolls to, px. It shows that there are earlier rows. */
 const ROOM_ABOVE = 32;
 
-/** No distance from the end is that small. */
+/** A threshold that no distance can meet, which disables auto-scrolling. */
 const NEVER = -1;
 
-/** Rows beyond the screen on each side that are loaded. */
+/** Number of rows to prefetch on each side of the viewport. */
 const LOAD_AHEAD = 60;
 
 interface MessageListProps {
@@ -55,7 +55,7 @@ interface MessageListProps {
   readonly onInvite: () => void;
 }
 
-/** The list and what lies over it. Where places mean something else, nothing of the old list is of use. */
+/** The list and its overlays. Remounts when the row numbering changes, which invalidates all list state. */
 export function MessageList(props: MessageListProps) {
   const numbering = useChat((state) => state.conversation.numbering);
   return <NumberedList key={numbering} {...props} />;
@@ -78,10 +78,10 @@ function NumberedList(props: MessageListProps) {
   const opening = isAlone ? t.conversation.nobodyHere : t.conversation.opening;
 
   const { atEnd, jumping, showsEnd } = list;
-  // Until the list stands still, its rows may turn out to be higher than the screen.
+  // Until the list settles, measured rows may turn out taller than the viewport.
   const isMoving = jumping !== null || list.virtualizer.isScrolling;
   useEffect(() => {
-    // Missed messages that have just come may reach beyond the screen already.
+    // Missed messages that just arrived may already extend beyond the viewport.
     if (!isMoving) setLooking(focused && atEnd && (!returning || showsEnd()));
   }, [atEnd, focused, isMoving, returning, setLooking, showsEnd]);
   useEffect(() => {
@@ -97,17 +97,17 @@ function NumberedList(props: MessageListProps) {
 
   return (
     <section className="conversation" aria-label={t.conversation.area}>
-      {/* Rows come and go while scrolling, so the list itself is silent; what is new is announced below. */}
+      {/* Rows mount and unmount while scrolling, so the list is no live region; new messages are announced below. */}
       <div
         ref={list.scroller}
         className="list"
         role="log"
         aria-label={t.conversation.title}
         aria-live="off"
-        // The keyboard scrolls it: a scroll area has to be reachable.
+        // A scroll area must be focusable to be scrolled by keyboard.
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
-        // For the style sheet: what comes now is new.
+        // Enables the style sheet's entry animation for rows that mount from now on.
         data-still={hasOpened && !isMoving}
         onKeyDown={onKeyDown}
         onScroll={list.onScroll}
@@ -136,7 +136,7 @@ function NumberedList(props: MessageListProps) {
   );
 }
 
-/** People who write want to see what they have written. */
+/** Scrolls to the end when the user sends a message. */
 function useJumpOnSending({ atEnd, jump, wanted }: List): void {
   const lastSent = useChat((state) => state.lastSent);
   const shown = useRef(lastSent);
@@ -147,7 +147,7 @@ function useJumpOnSending({ atEnd, jump, wanted }: List): void {
   }, [atEnd, jump, lastSent, wanted]);
 }
 
-/** Goes where somebody wants to be taken, and back to where the first of those ways began. */
+/** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
 function useDestination({ jump, spot, standAt }: List): void {
   const destination = useChat((state) => state.destination);
   const followed = useRef<Destination | null>(null);
@@ -168,18 +168,18 @@ function useDestination({ jump, spot, standAt }: List): void {
 
 type List = ReturnType<typeof useList>;
 
-/** A jump is asked for, is under way until its scroll event comes, or there is none. */
+/** The requested jump; `landing` until its scroll event arrives; null if there is none. */
 type Jump = 'start' | 'end' | 'missed' | 'spot' | 'landing' | null;
 
-/** Where the list stands: so far below its top a row begins, px; null for a row in the middle. */
+/** A scroll position: a row and its offset from the top of the viewport, px. A null offset centres the row. */
 interface Spot {
   readonly place: Place;
   readonly below: number | null;
 }
 
 /**
- * The virtual list: its band, its place, and what makes them move. `missed` is where messages begin that were
- * missed and that nobody has read to the end since; null if there are none.
+ * State of the virtual list: band, scroll position and jumps. `missed` is the first missed message, until the user has
+ * read to the end; null if there is none.
  */
 function useList(conversation: Conversation, missed: Place | null) {
   const total = rowCount(conversation);
@@ -197,14 +197,14 @@ function useList(conversation: Conversation, missed: Place | null) {
     setJumping((now) => (now === 'landing' ? null : now));
   }, [keepEnd, setJumping]);
 
-  /** Until it is known where the end is, now that rows are about to change. */
+  /** Stops following the end before row heights change, until the end's position is known again. */
   const leaveEnd = useCallback(() => {
-    // A way to the end lasts some frames, and would go after the end wherever that moves meanwhile.
+    // Scrolling to the end takes several frames, and would chase the end as it moves.
     virtualizer.cancelScroll();
     setAtEnd(false);
   }, [setAtEnd, virtualizer]);
 
-  /** Where the list is now; null without any row. */
+  /** The current scroll position; null if there are no rows. */
   const spot = useCallback((): Spot | 'end' | null => {
     if (atEnd) return 'end';
     const top = scroller.current?.scrollTop ?? 0;
@@ -221,13 +221,13 @@ function useList(conversation: Conversation, missed: Place | null) {
 
 type Way = ReturnType<typeof useWay>;
 
-/** Which part of the conversation is laid out, where the list is on its way to, and where it is to stay. */
+/** The band that is laid out, the pending jump, and the position to hold. */
 function useWay(total: number, missed: Place | null) {
   const opening = missed === null ? endBand(total) : bandAround(missed, total);
   const [band, setBand] = useState<Band>(opening);
   const [atEnd, setAtEnd] = useState(true);
   const [jumping, setJumping] = useState<Jump>(missed === null ? 'end' : 'missed');
-  /** Where somebody was taken, until they do something with the list. */
+  /** The target of the last jump, until the user interacts with the list. */
   const [wanted, setWanted] = useState<Spot | null>(null);
   const bounded = boundBand(band, total, atEnd);
   if (bounded !== band) {
@@ -264,14 +264,14 @@ function useWay(total: number, missed: Place | null) {
   };
 }
 
-/** Moves the list where it is on its way to, and keeps it there while rows change their heights. */
+/** Performs the pending jump and holds the position while row heights change. */
 function useMoves(
   scroller: RefObject<HTMLDivElement | null>,
   { count: length, virtualizer }: ReturnType<typeof useRows>,
   way: Way & { readonly missed: Place | null; readonly total: number },
 ) {
   const { atEnd, band, jumping, missed, setAtEnd, setJumping, setWanted, total, wanted } = way;
-  /** Where the missed messages begin, in the band; behind its end if there are none. */
+  /** Index of the first missed message in the band; past the band's end if there is none. */
   const missedAt = missed === null ? length : Math.max(0, missed - band.from);
   const isEndBand = band.to === null;
   const showsEnd = useCallback(
@@ -290,8 +290,8 @@ function useMoves(
     [band.from, virtualizer],
   );
   /**
-   * Stays where somebody was taken. Otherwise goes towards the end, until what was missed begins at the top; past that
-   * if the reader went there.
+   * Holds the jump target. Without one, scrolls towards the end until the first missed message is at the top, or
+   * further if the user has scrolled past it.
    */
   const goOn = useCallback(() => {
     if (wanted !== null) {
@@ -322,7 +322,7 @@ function useMoves(
     else if (jumping === 'spot' && wanted !== null) stand(wanted);
     else if (jumping === 'start' || missed === null) virtualizer.scrollToOffset(0);
     else virtualizer.scrollToIndex(missedAt, { align: 'start' });
-    // Already there: no scroll event will tell.
+    // If the position is unchanged, no scroll event will fire.
     setJumping(element.scrollTop === before ? null : 'landing');
     setAtEnd(isEndBand && (jumping === 'end' || showsEnd()));
   }, [
@@ -343,8 +343,8 @@ function useMoves(
 }
 
 /**
- * Whether the list stays where the missed messages begin, or where somebody was taken: until the reader does something
- * with it. Meanwhile rows above may turn out to be hidden, and those below to be higher than they were thought to be.
+ * Whether the list is pinned to the first missed message or to a jump target. The pin lasts until the user interacts
+ * with the list, because rows above may turn out hidden and rows below taller than estimated.
  */
 function useHold(
   scroller: RefObject<HTMLDivElement | null>,
@@ -384,7 +384,7 @@ function useRows(at: {
   const { from } = band;
   const total = rowCount(conversation);
   const count = Math.max(0, Math.min(band.to ?? total, total) - from + 1);
-  // Final rows are known by their place, whether loaded or not, so that their measured height stays.
+  // Final rows are keyed by position, loaded or not, so that their measured height is retained.
   const getItemKey = useCallback(
     (index: number) => {
       const place = from + index;
@@ -392,13 +392,13 @@ function useRows(at: {
     },
     [from, onTop, places],
   );
-  // The list asks for estimates already while it is being made.
+  // The virtualizer asks for estimates during its own construction.
   const made = useRef<RowVirtualizer>(null);
   const virtualizer = useVirtualizer<HTMLDivElement, HTMLDivElement>({
     count,
     getScrollElement: () => scroller.current,
     getItemKey,
-    // A message that has just become final is as high as it was while it waited, and has been measured.
+    // A message that just became final keeps the height measured while it was pending.
     estimateSize: (index): number => {
       const place = from + index;
       const id = finalRowAt(conversation, place)?.id;
@@ -422,15 +422,15 @@ function useRows(at: {
     scrollPaddingStart: ROOM_ABOVE,
     anchorTo: 'end',
     followOnAppend: follows,
-    // A reader who has left the end may stand so close to it that growth would take them along.
+    // A user who has scrolled up may still be so close to the end that new rows would trigger auto-scrolling.
     scrollEndThreshold: follows ? END_THRESHOLD : NEVER,
   });
   made.current = virtualizer;
-  // Asked for here, so that the range belongs to this band and not to the one before it moved.
+  // Read here, so that the range belongs to the current band and not to the previous one.
   return { items: virtualizer.getVirtualItems(), count, virtualizer };
 }
 
-/** Loads what is near the screen, and moves the band before an edge comes near. */
+/** Loads rows near the viewport, and moves the band before the viewport reaches its edge. */
 function useLoadedRange(
   virtualizer: RowVirtualizer,
   at: {
@@ -445,7 +445,7 @@ function useLoadedRange(
   const { band, jumping, places, setBand, total } = at;
   const first = band.from + (virtualizer.range?.startIndex ?? 0);
   const last = band.from + (virtualizer.range?.endIndex ?? 0);
-  // Until a jump has landed the range tells of where the list was.
+  // The range is stale until a jump has landed.
   const known = virtualizer.range !== null && jumping === null;
   useEffect(() => {
     if (!known || places === 0) return;
@@ -457,8 +457,8 @@ function useLoadedRange(
 }
 
 /**
- * A list that stands at its end stays there when its rows, the window or the composer change their height;
- * only scrolling up leaves the end. Returns what to do on a scroll event.
+ * Keeps the list at its end when rows, the window or the composer change height; only scrolling up leaves the end.
+ * Returns the scroll handler.
  */
 function useKeptEnd(
   scroller: RefObject<HTMLDivElement | null>,
@@ -477,7 +477,7 @@ function useKeptEnd(
   const zoom = useRef(devicePixelRatio);
   keeps.current = atEnd;
 
-  // Rows that turn out to be lower than they were thought to be take the list up, just as a reader does.
+  // Rows that measure shorter than estimated reduce `scrollTop`, which looks like the user scrolling up.
   useLayoutEffect(() => {
     top.current = scroller.current?.scrollTop ?? 0;
   });
@@ -500,12 +500,12 @@ function useKeptEnd(
     const element = scroller.current;
     if (element === null) return;
     top.current = element.scrollTop;
-    // The element itself: this handler may run before the virtualizer's own.
+    // Read the element directly: this handler may run before the virtualizer's.
     const isThere = isEndBand && distanceFromEnd(element) <= END_THRESHOLD;
-    // With larger text the same place has a smaller number.
+    // Zooming in also reduces `scrollTop` for the same position.
     const isByReader = top.current < before && zoom.current === devicePixelRatio;
     zoom.current = devicePixelRatio;
-    // The end moved away by itself; the observer goes after it.
+    // The end moved without user input; the resize observer will follow it.
     if (keeps.current && isEndBand && !isThere && !isByReader) return;
     keeps.current = isThere;
     setAtEnd(isThere);

@@ -1,7 +1,7 @@
-/** The place of a message in the one order, quietly, at the right of its row. */
+/** A message's sequence number and delivery tick, at the right of its row. */
 import { Check, CheckCheck, Clock } from 'lucide-react';
 
-/** The state of one's own message: it waits on this computer, others have it, or everybody has read it. */
+/** Delivery state of an own message: only on this computer, delivered to others, or read by all. */
 export type Tick = 'waits' | 'arrived' | 'read';
 
 const SIGNS = { waits: Clock, arrived: Check, read: CheckCheck };
@@ -14,10 +14,10 @@ export function TickSign({ tick }: { readonly tick: Tick }) {
 export function RowNumber(props: {
   readonly text: string;
   readonly title?: string;
-  /** What took the numbers before this one; the tooltip begins with it. */
+  /** Explains the gap in sequence numbers before this one; the tooltip starts with it. */
   readonly gap?: string;
   readonly tick?: Tick | null;
-  /** A few words below the number. They take no room from the row. */
+  /** A short note below the number. It does not affect the row's layout. */
   readonly note?: string | undefined;
 }) {
   const { gap = '', note, text, tick = null, title } = props;

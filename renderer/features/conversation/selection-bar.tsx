@@ -1,4 +1,4 @@
-/** What can be done with the chosen messages. It stands in the place of the composer while somebody chooses them. */
+/** Actions for the selected messages. Replaces the composer in selection mode. */
 import { Copy, Forward, Trash2, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
@@ -73,11 +73,11 @@ export function ChoiceBar() {
 
 function Act(props: {
   readonly words: string;
-  /** Why it is not possible, where that is not plain to see. */
+  /** Why the action is disabled, if that is not obvious. */
   readonly hint?: string | undefined;
   readonly isPossible: boolean;
   readonly onClick: () => void;
-  /** Its sign, which stands alone in a narrow window. */
+  /** The icon, shown without the label in a narrow window. */
   readonly children: ReactNode;
 }) {
   const { children, hint, isPossible, onClick, words } = props;
@@ -95,7 +95,7 @@ function Act(props: {
   );
 }
 
-/** The keyboard begins at the message that is chosen already, or else at the last one on the screen. */
+/** Focuses the checkbox of the selected message, or else of the last visible one. */
 function useFirstBox(): void {
   useEffect(() => {
     const boxes = [...document.querySelectorAll<HTMLInputElement>('.choice-box')];
@@ -106,7 +106,7 @@ function useFirstBox(): void {
   }, []);
 }
 
-/** Escape ends the choice, and copying copies it, unless the keyboard is busy with something else. */
+/** Escape leaves selection mode and the copy shortcut copies the selection, unless another element handles the key. */
 function useKeys({ copy, end }: { readonly copy: () => void; readonly end: () => void }): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
@@ -123,7 +123,7 @@ function useKeys({ copy, end }: { readonly copy: () => void; readonly end: () =>
   });
 }
 
-/** What lies over the conversation, and the search above it, have keys of their own. */
+/** Overlays and the search panel handle their own keys. */
 function belongsHere(target: EventTarget | null): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest('dialog, [role="menu"], [role="dialog"]') !== null) return false;

@@ -1,4 +1,4 @@
-/** The checkbox of a message while somebody chooses messages. It stands in the place of the author's face. */
+/** A message's checkbox in selection mode. It replaces the author's avatar. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { lineOf } from '../../../shared/view/row-text.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
@@ -8,9 +8,9 @@ import './selection-checkbox.css';
 
 export function ChoiceBox(props: {
   readonly message: TextRow;
-  /** Who wrote the message, and when. */
+  /** The message's author and time. */
   readonly written: string;
-  /** From the bar below, the keyboard comes here first. */
+  /** The first tab stop from the selection bar. */
   readonly isLast: boolean;
 }) {
   const { id, said } = props.message;
@@ -28,7 +28,7 @@ export function ChoiceBox(props: {
   );
 }
 
-/** Browsers make a click of each press of the space bar, with the same keys held. */
+/** Browsers turn a press of Space into a click with the same modifier keys. */
 function isWithShift(event: Event): boolean {
   return event instanceof MouseEvent && event.shiftKey;
 }

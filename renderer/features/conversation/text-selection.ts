@@ -1,10 +1,10 @@
-/** Which rows of the conversation are selected. The list gives each of its rows an element with `data-place`. */
+/** Maps the DOM text selection to conversation rows, through each row's `data-place` attribute. */
 import type { Place } from '../../../shared/view/row.ts';
 import type { Span } from '../../store/conversation/rows.ts';
 
 /**
- * The rows in which the selection begins and ends. While they are drawn the browser keeps it, however far somebody scrolls
- * before they select on.
+ * The rows that contain the ends of the selection. As long as these stay mounted, the browser keeps the selection
+ * however far the user scrolls.
  */
 export function endsOfSelection(list: HTMLElement | null): readonly Place[] {
   const range = selectedRange();
@@ -14,7 +14,7 @@ export function endsOfSelection(list: HTMLElement | null): readonly Place[] {
     .flatMap((slot) => (slot !== null && list.contains(slot) ? [placeOf(slot)] : []));
 }
 
-/** The rows that are selected, if there are several; `last` is the place of the last one. */
+/** The selected rows, if there are several. `last` is the position of the conversation's last row. */
 export function selectedIn(list: HTMLElement | null, last: Place): Span | null {
   const range = selectedRange();
   if (list === null || range === null || range.collapsed) return null;
@@ -45,7 +45,7 @@ function placeOf(slot: HTMLElement): Place {
   return Number(slot.dataset['place']);
 }
 
-/** A selection may end before the first word of a row, or begin behind the last one. */
+/** A selection may end before a row's first word or start after its last. */
 function hasWords(range: Range, slot: HTMLElement): boolean {
   const part = range.cloneRange();
   if (!slot.contains(range.startContainer)) part.setStart(slot, 0);

@@ -1,6 +1,6 @@
 /**
- * Copies what somebody has selected in the conversation. The browser knows only the rows that are drawn, so the text of
- * several messages is made of the rows themselves. Within one message the browser copies.
+ * Copies the text selection in the conversation. The DOM holds only the mounted rows, so a selection across messages is
+ * built from row data. Within one message the browser's default applies.
  */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
@@ -14,7 +14,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { selectedIn } from './text-selection.ts';
 
-/** Rows that are asked for at once. */
+/** Rows per request. */
 const LOADED_AT_ONCE = 500;
 
 export function useCopying(list: RefObject<HTMLElement | null>, conversation: Conversation): void {
@@ -44,7 +44,7 @@ export function useCopying(list: RefObject<HTMLElement | null>, conversation: Co
   }, [conversation, copyText, list, loadRows, report, status]);
 
   useEffect(() => {
-    /** Who selects everything means the conversation, and not what stands around it. */
+    /** Limits Select All to the conversation. */
     function keepToList(): void {
       const selection = document.getSelection();
       if (list.current === null || selection?.containsNode(list.current) !== true) return;
@@ -60,7 +60,7 @@ function isInField({ target }: ClipboardEvent): boolean {
   return target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
 }
 
-/** Asks for all rows of a span: null if some can't be had, or if they say more than can be copied. */
+/** Loads all rows of a span. Returns null if some are unavailable or their text exceeds the copy limit. */
 async function load(
   conversation: Conversation,
   { from, to }: Span,

@@ -1,11 +1,11 @@
-/** Explains a jump in the numbers, once the pointer or the keyboard is at the row behind it. */
+/** Explains a gap in the sequence numbers when the row after it is hovered or focused. */
 import { useEffect, useState } from 'react';
 import type { Seq } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Gap } from '../../../shared/view/gap.ts';
 import { useActions } from '../../store/store-context.tsx';
 
-/** What took the numbers between the row above and this one; empty without a gap, and until it is known. */
+/** Describes the entries between the row above and this one; empty without a gap, and while loading. */
 export function useGap(seqAbove: Seq | null, seq: Seq | null, isWanted: boolean): string {
   const { getGap } = useActions();
   const [from, to] = seqAbove === null || seq === null ? [1, 0] : [seqAbove + 1, seq - 1];

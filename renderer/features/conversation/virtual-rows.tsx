@@ -1,4 +1,4 @@
-/** The rows that the virtual list (message-list.tsx) has on the screen or near it, each at its offset. */
+/** Renders the rows of the virtual list (message-list.tsx) in and near the viewport, each at its offset. */
 import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
 import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
@@ -22,7 +22,7 @@ import { useShift } from './use-row-offset.ts';
 
 export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
-/** This many rows at the end of the conversation move to their places when they come. */
+/** Number of rows at the end of the conversation that animate on arrival. */
 const MOVING_ROWS = 3;
 
 export function ListRows(props: {
@@ -50,7 +50,7 @@ export function ListRows(props: {
   const newest = newestAbove(conversation, { from, to, until: dayAfter(today) });
   const tiles = tilesIn(conversation, {
     ...{ from, to },
-    // A line above a row ends the album before it.
+    // A divider above a row ends the preceding album.
     isApart: (row, place) =>
       place === freshFrom || (protocol && row.kind === 'message' && row.protocol !== null),
   });
@@ -60,7 +60,7 @@ export function ListRows(props: {
     const place = band.from + index;
     const inPlace = rowInPlace(conversation, place);
     const id = inPlace.row.kind === 'gap' ? null : inPlace.row.id;
-    // A leader may lie, and use an id twice; of two elements with one key the first would never go away.
+    // A malicious leader may use an id twice, and React would never remove the first of two elements with one key.
     const isRepeated = id !== null && ids.has(id);
     if (id !== null) ids.add(id);
     return (
@@ -98,20 +98,20 @@ interface SlotProps extends ConversationRowProps {
   readonly index: number;
   readonly place: Place;
   readonly isNearEnd: boolean;
-  /** Offset from the top of the element that holds all slots, px. */
+  /** Offset from the top of the slots' container, px. */
   readonly top: number;
   readonly measure: (slot: HTMLDivElement | null) => void;
-  /** Ends the highlight of the row that somebody was taken to; null for every other row. */
+  /** Ends the highlight of a jump's target row; null for every other row. */
   readonly fade: (() => void) | null;
 }
 
-/** Scrolling draws the list again and again, and leaves the props of most slots as they are. */
+/** Memoised: scrolling re-renders the list constantly, but leaves the props of most slots unchanged. */
 const Slot = memo(function Slot(props: SlotProps) {
   const { fade, index, isNearEnd, measure, place, top, ...shown } = props;
   const { row } = shown;
   return (
     <div
-      // An unmeasured gap leaves the first measurement, which keeps the place, to the loaded row.
+      // Don't measure a placeholder: only a row's first measurement preserves the scroll position.
       ref={row.kind === 'gap' ? undefined : measure}
       className="list-slot"
       data-index={index}
@@ -130,7 +130,7 @@ const Slot = memo(function Slot(props: SlotProps) {
   );
 });
 
-/** The place of the row that somebody was taken to, for a moment; `fade` ends it. */
+/** Position of the briefly highlighted jump target; `fade` ends the highlight. */
 function useSought(): { readonly sought: Place | null; readonly fade: () => void } {
   const destination = useChat((state) => state.destination);
   const [faded, setFaded] = useState<Destination | null>(null);
@@ -138,12 +138,12 @@ function useSought(): { readonly sought: Place | null; readonly fade: () => void
   return { sought: isNew ? destination.place : null, fade: () => setFaded(destination) };
 }
 
-/** The long texts that are shown in full. */
+/** Tracks which long texts are expanded. */
 function useUnfolded(leaveEnd: () => void) {
   const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(new Set());
   const toggle = useCallback(
     (id: string) => {
-      // People read an unfolded text from its beginning, so the list must not follow its end.
+      // An expanded text is read from its start, so stop auto-scrolling to the end.
       leaveEnd();
       setUnfolded((ids) => {
         const next = new Set(ids);
@@ -156,12 +156,12 @@ function useUnfolded(leaveEnd: () => void) {
   return { toggle, unfolded };
 }
 
-/** Rounds of measuring in one frame. React gives up a page that draws itself anew fifty times in a row. */
+/** Measurement passes per frame. React throws after fifty nested updates. */
 const ROUNDS_MAX = 16;
 
 /**
- * Measures rows as they come. Where hundreds come at once, each round may bring further rows on the screen, whose heights
- * bring others. After some rounds the next one waits for the next frame.
+ * Measures rows as they mount. When hundreds arrive at once, each pass may bring more rows into the viewport, so passes
+ * beyond {@link ROUNDS_MAX} are deferred to the next frame.
  */
 function useMeasure(virtualizer: RowVirtualizer): (row: HTMLDivElement | null) => void {
   const rounds = useRef(0);

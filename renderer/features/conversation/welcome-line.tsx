@@ -1,4 +1,4 @@
-/** Tells somebody who had to wait that the group has let them in. */
+/** Tells a user who had to wait for admission that they have joined. */
 import { Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -6,7 +6,7 @@ import { selectedGroup } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { ComposerNote } from '../composer/composer-note.tsx';
 
-/** Whether the group on screen has opened after this page showed that nobody answered. */
+/** Whether the selected group opened after the window had shown that no member answered. */
 export function useHasWaited(): boolean {
   const selected = useChat((state) => state.app.selected);
   const isWaiting = useChat(({ phase }) => phase.kind === 'joining' && phase.notice !== null);
@@ -16,7 +16,7 @@ export function useHasWaited(): boolean {
   return now !== null;
 }
 
-/** It stays until its reader types something or closes it, or somebody else writes. */
+/** Shown until the user types or dismisses it, or another member writes. */
 export function WelcomeLine() {
   const [isClosed, setClosed] = useState(false);
   const [since] = useState(() => Date.now());

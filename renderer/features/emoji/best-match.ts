@@ -1,20 +1,16 @@
-/**
- * Finds the emoji that somebody means who types and presses Enter at once. Pure.
- */
+/** Picks the best emoji when the user types a query and presses Enter at once. Pure. */
 
-/** An emoji with what it is called. */
 interface NamedEmoji {
   readonly emoji: string;
   readonly label: string;
   readonly tags: readonly string[];
-  /** Groups stand in the order of these numbers. */
+  /** Sort order of the emoji's category. */
   readonly category: number;
 }
 
 /**
- * The list of emoji is renewed a moment after the typing, and until then Enter would take the first one of the old
- * list. So this returns the chosen emoji if its name fits what was typed, else the first one whose name fits; null if
- * none does.
+ * The picker's list lags behind typing, so Enter could pick from stale results. Returns the highlighted emoji if its
+ * name matches the query, else the first match; null if nothing matches.
  */
 export function meantEmoji(
   typed: string,
@@ -26,7 +22,7 @@ export function meantEmoji(
   return fitting.some(({ emoji }) => emoji === chosen) ? chosen : (fitting[0]?.emoji ?? null);
 }
 
-/** The emoji that the list will show first for this search; null if nothing is typed, or no name fits. */
+/** The emoji that the picker will list first; null if the query is empty or nothing matches. */
 export function firstEmoji(typed: string, all: readonly NamedEmoji[]): string | null {
   return typed.trim() === '' ? null : (fittingEmojis(typed, all)[0]?.emoji ?? null);
 }

@@ -1,4 +1,4 @@
-/** Emoji for the text that is being written. */
+/** The composer's emoji picker button. */
 import { Popover } from '@base-ui/react/popover';
 import { Smile } from 'lucide-react';
 import { useRef, useState } from 'react';
@@ -8,12 +8,12 @@ import { EmojiChoice } from './quick-reactions.tsx';
 import { putText } from '../../ui/insert-text.ts';
 
 export function EmojiButton(props: {
-  /** Gets the emoji, and then the focus. */
+  /** The input that receives the emoji and then the focus. */
   readonly field: RefObject<HTMLTextAreaElement | null>;
 }) {
   const { field } = props;
   const [isOpen, setOpen] = useState(false);
-  // The choice stays in the part of the page that it belongs to.
+  // Portal container: keeps the popover inside its own region of the DOM.
   const home = useRef<HTMLSpanElement>(null);
   return (
     <span ref={home} className="composer-emoji">
@@ -48,7 +48,7 @@ export function EmojiButton(props: {
   );
 }
 
-/** Puts something where the cursor is, in the place of what is selected. */
+/** Inserts text at the cursor, replacing the selection. */
 function insert(field: HTMLTextAreaElement | null, text: string): void {
   if (field === null) return;
   putText(field, { from: field.selectionStart, to: field.selectionEnd, text });

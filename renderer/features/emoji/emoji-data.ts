@@ -1,12 +1,9 @@
-/**
- * All emoji with their names in the language of the window, and the codes that people know from other chats. They are half
- * a megabyte for each language, and come with the app.
- */
+/** Emoji data: localised names and shortcodes. Bundled with the app, about half a megabyte per language. */
 import type { EmojiData } from 'frimousse';
 import { language } from '../../../shared/i18n/texts.ts';
 import type { Language } from '../../../shared/i18n/texts.ts';
 
-/** Parts of others, which nobody sends alone. */
+/** The Unicode group of emoji components, which are not sent alone. */
 const COMPONENTS = 2;
 
 const FILES = {
@@ -24,7 +21,7 @@ const FILES = {
 
 const loaded = new Map<Language, Promise<EmojiData>>();
 
-/** The same promise each time, so that a component can wait for it. */
+/** Returns a cached promise, so that a component can suspend on it. */
 export function loadEmojis(): Promise<EmojiData> {
   const known = loaded.get(language) ?? load(language);
   loaded.set(language, known);

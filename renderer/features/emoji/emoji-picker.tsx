@@ -1,15 +1,15 @@
-/** All emoji, by group and by name. Their list comes with the app: the page loads nothing from elsewhere. */
+/** Emoji picker with categories and search. The data is bundled: the renderer makes no network request. */
 import { type EmojiData, EmojiPicker as Picker } from 'frimousse';
 import { type RefObject, use, useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { loadEmojis } from './emoji-data.ts';
 import { firstEmoji, meantEmoji } from './best-match.ts';
 
-/** In one row. */
+/** Emoji per row. */
 const COLUMNS = 8;
 
 export function EmojiPicker(props: {
-  /** What the search begins with. */
+  /** Initial search query. */
   readonly typed: string;
   readonly onChoose: (emoji: string) => void;
 }) {
@@ -36,7 +36,7 @@ export function EmojiPicker(props: {
         className="field-input"
         aria-label={t.emoji.search}
         placeholder={t.words.search}
-        // It may stand inside the form of the message, which Enter would send.
+        // Detach from the composer's form, which Enter would submit.
         form=""
         defaultValue={typed}
         ref={search}
@@ -75,7 +75,7 @@ export function EmojiPicker(props: {
   );
 }
 
-/** The picker ignores Enter while its list is not drawn. Then Enter takes the emoji that will be the first. */
+/** The picker ignores Enter until its list has rendered. Meanwhile Enter picks the emoji that will be listed first. */
 function useEarlyEnter(
   search: RefObject<HTMLInputElement | null>,
   data: EmojiData,
@@ -89,7 +89,7 @@ function useEarlyEnter(
       const first = firstEmoji(search.current?.value ?? '', data.emojis);
       if (first !== null) onChoose(first);
     }
-    // The picker listens on the document, so the window hears the key after it.
+    // The picker listens on the document, so a listener on the window runs after it.
     window.addEventListener('keydown', onKeyDown);
     return () => window.removeEventListener('keydown', onKeyDown);
   }, [data, onChoose, search]);

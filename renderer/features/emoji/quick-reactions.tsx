@@ -1,4 +1,4 @@
-/** A few emoji at hand, and all others behind a button. */
+/** Common reactions, and a button that opens the full picker. */
 import { Plus } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -11,7 +11,7 @@ import '../message/reactions.css';
 
 const QUICK = ['👍', '❤️', '😂', '🎉', '😮', '😢', '🙏'];
 
-/** Half a megabyte, loaded only when somebody wants to choose among all. */
+/** Loaded lazily: the picker and its data take half a megabyte. */
 const EmojiPicker = lazy(async () => {
   const { EmojiPicker: picker } = await import('./emoji-picker.tsx');
   return { default: picker };
@@ -29,7 +29,7 @@ export function EmojiChoice({ onChoose }: { readonly onChoose: (emoji: string) =
     if (first !== null && mounted.current) onChoose(first);
   }
 
-  /** Whoever types looks for an emoji. The search has the letters also if it is still being loaded. */
+  /** Typing starts an emoji search. Characters typed while the picker loads are buffered for it. */
   function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
     const search = event.currentTarget.querySelector('input');
     if (event.key === 'Enter' && search === null && typed !== '') {
@@ -39,7 +39,7 @@ export function EmojiChoice({ onChoose }: { readonly onChoose: (emoji: string) =
     }
     if (event.target === search || !isTyping(event.nativeEvent)) return;
     if (search !== null) {
-      // The letter itself arrives after this event.
+      // The character is inserted after this event.
       search.focus();
       return;
     }

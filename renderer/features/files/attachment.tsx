@@ -1,6 +1,6 @@
 /**
- * The file that came with a message. A picture has its place before it is here, so that nothing jumps: first stands its
- * small copy there, then the picture itself. Sounds and videos play, and every other file is a line with its name.
+ * A message's attachment. A picture reserves its space to avoid layout shift and shows its thumbnail until it is
+ * downloaded. Audio and video get players; any other file is a line with its name.
  */
 import { useState } from 'react';
 import { DRAWN_PIXELS_MAX } from '../../../shared/files/sniff.ts';
@@ -40,9 +40,9 @@ function Picture(props: StatedProps) {
   const words = t.files.named(t.files.media.picture, file.name);
   const { isAnimated, isMoving, ...signs } = useMoving(props);
   const dragOut = useDragOut(props);
-  // The viewer shows it all the same.
+  // Too large to show inline; the lightbox still shows it.
   const isLarge = file.width * file.height > DRAWN_PIXELS_MAX;
-  // The headless peers of older versions tell neither size nor thumbnail.
+  // Older headless peers send neither dimensions nor a thumbnail.
   const isUnsized = file.width === 0 || file.height === 0;
   if (isUnsized && (drawn === 'never' || (state !== undefined && !isWhole(state))))
     return <FileLine {...props} />;

@@ -1,4 +1,4 @@
-/** How much the files of all groups take on this computer, and may take. */
+/** Disk usage and quota for the files of all groups. */
 import { useEffect, useState } from 'react';
 import { FILE_ROOMS, type FileRoom, type Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -33,7 +33,7 @@ export function FileRoomPart(props: {
   );
 }
 
-/** Asked anew when files come or go, and when they may take another amount. */
+/** Reloads when files are added or removed, and when the quota changes. */
 function useFileRoom(limit: number): FileRoom | null {
   const { getFileRoom } = useActions();
   const files = useChat((state) => state.files);

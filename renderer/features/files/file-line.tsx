@@ -1,4 +1,4 @@
-/** A file as a line with its name, its size, and what can be done with it. */
+/** A file as one line: name, size and actions. */
 import { File, Film, Music } from 'lucide-react';
 import { canBeOpened } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -15,7 +15,7 @@ import { useDragOut } from './use-drag-out.ts';
 
 const ICONS = { file: File, picture: File, sound: Music, video: Film };
 
-/** `note` says why it is only a line. */
+/** `note` says why the file is not shown inline. */
 export function FileLine(props: StatedProps & { readonly note?: string }) {
   const { file, isReachable, message, note, state } = props;
   const { openFileOf } = useActions();

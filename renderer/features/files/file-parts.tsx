@@ -1,16 +1,16 @@
-/** What every place that shows a file needs: its name, its small picture, and its place. */
+/** Helpers shared by all file views: file name, thumbnail and frame size. */
 import type { CSSProperties } from 'react';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 
-/** Pixels of the window that a picture or a video takes at most. */
+/** Maximum size of an inline picture or video, CSS pixels. */
 const WIDTH_MAX = 400;
 const HEIGHT_MAX = 320;
-/** A smaller one has room around it for a button. */
+/** A smaller picture is padded to leave room for a button. */
 const WIDTH_MIN = 96;
-/** Wider and higher pictures are cut, so that there is something to see. */
+/** Pictures with a more extreme aspect ratio are cropped. */
 const RATIO_MAX = 4;
 
-/** The place of a picture or a video in its row. Where its size is not known, that of most videos. */
+/** The frame of a picture or video in its row. Without known dimensions it has the usual video aspect ratio. */
 export function frameOf({ height, width }: Pick<Attachment, 'height' | 'width'>): CSSProperties {
   const isKnown = width > 0 && height > 0;
   const ratio = isKnown ? Math.min(RATIO_MAX, Math.max(1 / RATIO_MAX, width / height)) : 16 / 9;
@@ -21,15 +21,15 @@ export function frameOf({ height, width }: Pick<Attachment, 'height' | 'width'>)
   };
 }
 
-/** A small picture that the record itself has. */
+/** Data URL for the thumbnail embedded in a record. */
 export function dataOf(preview: Uint8Array): string {
   return `data:image/webp;base64,${btoa(String.fromCharCode(...preview))}`;
 }
 
-/** Longest ending of a name that always stays in sight, with its dot. */
+/** Longest extension that is never truncated, including the dot. */
 const ENDING_MAX = 12;
 
-/** Where there is no room, the middle of a name is left out: its ending says what it is. */
+/** Truncates a long name in the middle, so that the extension stays visible. */
 export function FileName({ name }: { readonly name: string }) {
   const dot = name.lastIndexOf('.');
   const end = dot > 0 && name.length - dot <= ENDING_MAX ? dot : name.length;

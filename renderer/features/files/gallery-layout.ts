@@ -1,4 +1,4 @@
-/** What the gallery of a group shows: its files by month, in lines of as many as fit beside each other. Pure. */
+/** Layout of a group's gallery: files grouped by month and split into grid rows. Pure. */
 import type { Attachment, Media } from '../../../shared/record/attachment.ts';
 import { isGone } from '../../../shared/view/row.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
@@ -12,12 +12,12 @@ export type GalleryLine =
   | { readonly kind: 'month'; readonly at: number }
   | { readonly kind: 'files'; readonly files: readonly SentFile[] };
 
-/** What somebody would type to find files of these kinds. */
+/** The search query for files of these kinds. */
 export function searchFor(kinds: readonly Media[]): string {
   return kinds.map((kind) => `has:${kind}`).join(' ');
 }
 
-/** The files among what was found, without those that were deleted or hidden since. */
+/** The files among search hits, except those deleted or hidden since the search. */
 export function filesIn(conversation: Conversation, hits: readonly AnyHit[]): readonly SentFile[] {
   return hits
     .map(({ row }) => row)

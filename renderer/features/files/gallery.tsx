@@ -1,6 +1,6 @@
 /**
- * Everything that was sent with the messages of a group: pictures and videos as a grid, other files as lists. Only what is
- * on screen is drawn, and older files come when somebody gets near to the last.
+ * Gallery of a group's attachments: pictures and videos as a grid, other files as lists. It is a virtual list that
+ * loads older files as the user nears the end.
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { useVirtualizer } from '@tanstack/react-virtual';
@@ -28,15 +28,15 @@ const TABS = {
   sound: ['sound'],
 } as const satisfies Readonly<Record<string, readonly Media[]>>;
 
-/** A picture in the grid is at least this wide, px; between two stands a gap. */
+/** Minimum tile width and the gap between tiles, px. */
 const TILE_MIN = 128;
 const GAP = 4;
-/** Heights before anything is measured, px. */
+/** Estimated heights, px. */
 const MONTH_HEIGHT = 48;
 const FILE_HEIGHT = 96;
-/** Older files are looked for when so few lines are left below the screen. */
+/** Older files are loaded when this few rows remain below the viewport. */
 const LINES_LEFT = 10;
-/** So many come at a time. */
+/** Files per request. */
 const FILES_AT_ONCE = 200;
 
 export function Gallery({ onClose }: { readonly onClose: () => void }) {
@@ -117,9 +117,9 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
   );
 }
 
-/** The viewer over the gallery, which leads to the pictures and videos around one. */
+/** The lightbox for the gallery, which navigates to the neighbouring pictures and videos. */
 function GalleryViewer(props: {
-  /** The newest stands first. */
+  /** Newest first. */
   readonly files: readonly SentFile[];
   readonly shown: MessageId;
   readonly onShow: (message: MessageId | null) => void;
@@ -142,7 +142,7 @@ function GalleryViewer(props: {
   );
 }
 
-/** The files in lines that fill the width, of which only those on screen are drawn. */
+/** Splits the files into rows that fill the width, and virtualises them. */
 function useLines({ isGrid, kinds }: FilesProps) {
   const { findOlder, hits, result } = useHits(searchFor(kinds), FILES_AT_ONCE);
   const conversation = useChat((state) => state.conversation);
@@ -166,14 +166,14 @@ function useLines({ isGrid, kinds }: FilesProps) {
   useLayoutEffect(() => {
     if (last + LINES_LEFT >= lines.length) findOlder();
   }, [findOlder, last, lines.length]);
-  // Where the heading of a month is above the screen, this takes its place.
+  // The month for the sticky heading, shown when the real heading has scrolled out of view.
   const first = virtualizer.range?.startIndex ?? 0;
   const heading = lines.findLast((line, index) => index < first && line.kind === 'month');
   const month = heading?.kind === 'month' ? heading.at : null;
   return { columns, files, lines, month, result, scroller, tile, virtualizer };
 }
 
-/** The width inside of an element, px; 0 before it is there. */
+/** An element's inner width, px; 0 before mount. */
 function useWidth(of: RefObject<HTMLElement | null>): number {
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
@@ -187,7 +187,7 @@ function useWidth(of: RefObject<HTMLElement | null>): number {
   return width;
 }
 
-/** The arrows lead from picture to picture. */
+/** Arrow key navigation between tiles. */
 function move(event: KeyboardEvent<HTMLElement>, columns: number): void {
   const { currentTarget, key } = event;
   const steps: Readonly<Record<string, number>> = {
@@ -204,11 +204,11 @@ function move(event: KeyboardEvent<HTMLElement>, columns: number): void {
 
 const Tile = memo(function Tile(props: {
   readonly sent: SentFile;
-  /** Of each side, px. */
+  /** Side length, px. */
   readonly size: number;
   /** Tiles in a line. */
   readonly columns: number;
-  /** The keyboard comes here first, and from here to the others. */
+  /** The grid's only tab stop; arrow keys reach the other tiles. */
   readonly isFirst: boolean;
   readonly onChoose: (message: MessageId) => void;
 }) {
@@ -250,7 +250,7 @@ function Line(props: { readonly sent: SentFile; readonly onChoose: (sent: SentFi
   );
 }
 
-/** Who has sent it, and when. */
+/** The file's sender and time. */
 function useWords({ author, sentAt }: SentFile): string {
   const name = useChat(({ status }) => authorIn(status, author));
   return `${name} · ${formatShortDay(sentAt, useToday())}`;

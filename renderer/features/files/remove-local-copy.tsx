@@ -1,4 +1,7 @@
-/** Takes a file off this computer. Others keep it, so it can be fetched again; where nobody does, somebody is asked first. */
+/**
+ * Removes the local copy of a file. It can be downloaded again from other members; if none has it, the user must
+ * confirm first.
+ */
 import { Menu } from '@base-ui/react/menu';
 import { HardDrive } from 'lucide-react';
 import type { MessageId } from '../../../shared/model.ts';
@@ -7,7 +10,7 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
-/** Offered while something of the file is here. */
+/** Menu item, shown while any part of the file is stored locally. */
 export function FreeItem(props: {
   readonly message: MessageId;
   readonly digest: string;

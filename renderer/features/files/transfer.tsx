@@ -1,4 +1,4 @@
-/** How much is here of a file that came with a message, and the buttons that fetch, stop and save it. */
+/** Download progress of an attachment, and the buttons to download, cancel and save it. */
 import { ArrowDownToLine, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { FileState, MessageId } from '../../../shared/model.ts';
@@ -7,24 +7,25 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { awaitedHolders } from '../../store/conversation/holders.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
-/** Pictures and voice messages come when their row is on screen, if they are not larger than this, bytes. */
+/** Pictures and voice messages up to this size are downloaded when their row is visible, bytes. */
 const AUTO_BYTES_MAX = 10 * 1024 * 1024;
 
 export interface AttachmentProps {
   readonly message: MessageId;
   readonly file: Attachment;
-  /** The keyboard reaches its buttons; otherwise only from its message. */
+  /** Whether the buttons are in the tab order; if not, they are reached through their message. */
   readonly isReachable: boolean;
-  /** It stands beside other pictures, which gives it its size. */
+  /** The picture is an album tile, which determines its size. */
   readonly isTile?: boolean;
 }
 
-/** How much of it is here; undefined until that is known. */
+/** The attachment's download state; undefined while loading. */
 export function useFileState(message: MessageId, file: Attachment): FileState | undefined {
   const { fetchFile, needFile } = useActions();
   const state = useChat(({ files }) => files.get(file.digest));
   const hasAsked = useRef(false);
-  // A snapshot forgets all files, and the row may stay on screen through it. It brings a new phase each time.
+  // A snapshot clears all file states while the row may stay mounted. Each snapshot has a new phase object, which
+  // triggers a reload.
   const phase = useChat((chat) => chat.phase);
   useEffect(() => needFile(message), [message, needFile, phase]);
   const isMissing =
@@ -60,7 +61,7 @@ export function SaveButton({ isReachable, message }: AttachmentProps) {
 
 type TransferProps = AttachmentProps & { readonly state: FileState };
 
-/** Fetching a picture, and how far that is. */
+/** Download button and progress for a picture. */
 export function Transfer(props: TransferProps) {
   return (
     <div className="transfer">
@@ -73,7 +74,7 @@ export function Transfer(props: TransferProps) {
 export function TransferWords({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
   const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
-  // Somebody may answer in a moment.
+  // No source yet, but a peer may answer soon.
   if (sources === 0) {
     return (
       <span className="transfer-nobody" title={t.files.nobodyHint}>

@@ -1,4 +1,4 @@
-/** Saves a whole conversation in a file, in one of three forms. */
+/** Exports the whole conversation as HTML, text or JSON. */
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { ExportForm, GroupCard } from '../../../shared/ipc/contract.ts';

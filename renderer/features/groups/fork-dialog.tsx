@@ -1,4 +1,4 @@
-/** Asks once before the group goes on without people who never come back. */
+/** Confirmation before forking the group without voters who are permanently gone. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { lostVoters } from '../../store/selectors.ts';
@@ -10,7 +10,7 @@ export function GoOnDialog({ onClose }: { readonly onClose: () => void }) {
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const [problem, setProblem] = useState<string | null>(null);
-  // Somebody has come.
+  // A missing voter has returned.
   if (names === '' && !isStale) return null;
   return (
     <Dialog title={isStale ? t.goingOn.oldCopyTitle : t.goingOn.title(names)} onClose={onClose}>

@@ -1,4 +1,4 @@
-/** The groups of this app: what was said last in each, and how much of it nobody has looked at. */
+/** The group list, with each group's last message and unread count. */
 import { ContextMenu } from '@base-ui/react/context-menu';
 import { BellOff, Plus, Settings } from 'lucide-react';
 import { useMemo, useRef } from 'react';
@@ -19,13 +19,13 @@ import { withKeys } from '../../hooks/use-shortcuts.ts';
 import type { Sides } from '../shell/use-sidebars.ts';
 import './group-list.css';
 
-/** More than this is not told apart at a glance. */
+/** Larger unread counts are capped. */
 const UNREAD_SHOWN_MAX = 99;
 
-/** Longest part of a name in the line of a group, UTF-16 units. */
+/** Author names in the preview are truncated to this length, UTF-16 units. */
 const NAME_LENGTH = 14;
 
-/** The left side; nothing before there is a first group. */
+/** The left sidebar; renders nothing until there is a group. */
 export function GroupList({ sides }: { readonly sides: Sides }) {
   const { groups, selected } = useChat((state) => state.app);
   const { run, selectGroup } = useActions();
@@ -144,7 +144,7 @@ function GroupLine(props: {
   );
 }
 
-/** What is wrong, else what was said last. Words in another direction end at the other side, and are cut there. */
+/** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
 function GroupWords({ group: { newest, state, trouble } }: { readonly group: GroupCard }) {
   if (trouble !== null || newest === null) {
     return (
@@ -164,7 +164,10 @@ function stateOf(state: GroupCard['state']): string {
   return state === 'joining' ? t.joining.inList : t.groups.noMessages;
 }
 
-/** Leaves room for what was said. A name is isolated after it is cut, because half an isolate turns all that follows. */
+/**
+ * Truncates a name to leave room for the message. Bidi isolation comes after truncation, because an unclosed isolate
+ * would affect all following text.
+ */
 function shortName(name: string): string {
   return oneLine(shortened(name, NAME_LENGTH));
 }

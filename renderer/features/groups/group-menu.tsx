@@ -1,4 +1,4 @@
-/** What can be done with a whole group: from its line in the list, and from the head of its conversation. */
+/** The group menu, opened from the group list or the conversation header. */
 import { Menu } from '@base-ui/react/menu';
 import {
   Bell,
@@ -23,10 +23,9 @@ import { MenuButton } from '../../ui/menu-button.tsx';
 import { NameDialog } from '../people/name-dialog.tsx';
 import '../../ui/menu.css';
 
-/** What is asked before it is done. */
+/** Group actions that open a dialog first. */
 type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>['kind'], 'export'>;
 
-/** The button that opens the menu of a group. */
 export function GroupMenu({ group }: { readonly group: GroupCard }) {
   return (
     <MenuButton label={t.words.more} icon={<Ellipsis size={18} aria-hidden />}>
@@ -78,7 +77,7 @@ export function GroupMenuItems({ group }: { readonly group: GroupCard }) {
 
 const CHOICES: readonly (Announced | null)[] = [null, 'all', 'calls', 'off'];
 
-/** Which messages of the group the system announces. */
+/** Submenu for the group's notification level. */
 function NotificationsMenu({ group: { announced, ref } }: { readonly group: GroupCard }) {
   const { announceGroup } = useActions();
   const general = useChat(({ app }) => app.settings.notifications);
@@ -152,11 +151,11 @@ export function GroupDialog(props: {
   }
 }
 
-/** There is no way back but a new invitation, so it is asked once. */
+/** Asks for confirmation, since rejoining needs a new invite. */
 function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
   const { leaveGroup } = useActions();
-  // Of another group than the one on screen it is not known who is there.
+  // Member status is known only for the selected group.
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
   const company = status === null ? 'here' : companyIn(status);
   const isRemoved = removerIn(status) !== null;

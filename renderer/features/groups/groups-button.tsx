@@ -1,4 +1,4 @@
-/** Shows the groups where there is no room for them beside the conversation. */
+/** Opens the group list when the window is too narrow to show it beside the conversation. */
 import { PanelLeft } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';

@@ -1,4 +1,7 @@
-/** How others get in: first where they are, then an invitation that works there. Everything else is out of the way. */
+/**
+ * The invite dialog: asks where the invitees are, then shows an invite link that works from there. Other options are
+ * collapsed.
+ */
 import { Check, Copy } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Friends, Identity, Phase } from '../../../shared/ipc/contract.ts';
@@ -28,7 +31,7 @@ export function InviteDialog(props: {
 }) {
   const { self } = props.phase;
   const { choose, friends, isBusy, problem } = useFriends(self);
-  // Somebody who has kept other computers out may want to invite from this one.
+  // A user who listens on loopback only may still want to invite a peer on this computer.
   const isShut = reachOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
@@ -37,13 +40,13 @@ export function InviteDialog(props: {
       {problem !== '' && <p role="alert">{problem}</p>}
       {isBusy && <UnderWay friends={friends} />}
       {!isBusy && (friends !== null || isShut) && <Invitation friends={friends} self={self} />}
-      {/* A code ends when the group is opened anew for other computers. */}
+      {/* A join code expires when the group is reopened for other computers. */}
       {!isBusy && <JoinByAddress />}
     </Dialog>
   );
 }
 
-/** Says who has joined since the dialog was opened. */
+/** Lists the members who joined since the dialog opened. */
 function Newcomers() {
   const status = useChat((state) => state.status);
   const [known] = useState(() => new Set(status?.members.map(({ key }) => key)));
@@ -62,7 +65,7 @@ function Newcomers() {
   );
 }
 
-/** The invitation to send now, and what can be done about it and the others. */
+/** The current invite, its actions, and the other open invites. */
 function Invitation({
   friends,
   self,
@@ -73,7 +76,7 @@ function Invitation({
   const { openDialog } = useActions();
   const { invites, isMaking, keep, make, own, problem, takeBack } = useInvites();
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
-  // The dialog covers the notice, and a wrong clock matters most here.
+  // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const works =
     own !== null &&
@@ -119,7 +122,7 @@ function Invitation({
   );
 }
 
-/** An invitation that works where the friends are. */
+/** An invite that works from the invitees' location. */
 function ToSend(props: {
   readonly friends: Friends | null;
   readonly link: string;
@@ -142,7 +145,7 @@ function ToSend(props: {
   );
 }
 
-/** The people of whom one has to be online for the link to work. Any of them can make another link. */
+/** Names the members of whom one must be online for the link to work. Any of them can create another link. */
 function Hosts({ link, self }: { readonly link: string; readonly self: PeerId }) {
   const status = useChat((state) => state.status);
   const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));
@@ -154,7 +157,7 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
 
 function CopyButton(props: {
   readonly link: string;
-  /** Somebody on another computer can join with it. */
+  /** The link works from another computer. */
   readonly isOfUse: boolean;
   readonly onCopy: () => void;
 }) {
@@ -182,7 +185,7 @@ function CopyButton(props: {
   );
 }
 
-/** The bare link. It is long and tells people nothing, so it stands among the other options. */
+/** The raw link. It is long and opaque, so it is shown only among the other options. */
 function LinkField({ link }: { readonly link: string }) {
   const id = useId();
   return (

@@ -1,4 +1,4 @@
-/** From where people can join a group: what keeps them out, and the switch for those who are elsewhere. */
+/** Invite reachability: warnings about who cannot join, and the switch that allows joining over the internet. */
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { Friends } from '../../../shared/ipc/contract.ts';
@@ -6,12 +6,12 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Option } from '../../ui/toggle.tsx';
 
-/** Nobody on another computer can join with the link. */
+/** Warns that the link works only on this computer. */
 export function OnlyThisComputer({ isOffline }: { readonly isOffline: boolean }) {
   return <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>;
 }
 
-/** People elsewhere can't join yet, or not in this network. It goes away by itself when they can. */
+/** Warns that joining over the internet does not work yet, or is blocked on this network. Disappears once it works. */
 export function NotElsewhere({ isBlocked }: { readonly isBlocked: boolean }) {
   if (isBlocked) {
     return (
@@ -23,7 +23,7 @@ export function NotElsewhere({ isBlocked }: { readonly isBlocked: boolean }) {
   return <UnderWay friends="elsewhere" />;
 }
 
-/** There will be an invitation in a moment. */
+/** Placeholder while the invite is being created. */
 export function UnderWay({ friends }: { readonly friends: Friends | null }) {
   return (
     <p className="invite-seeking" role="status">
@@ -33,7 +33,7 @@ export function UnderWay({ friends }: { readonly friends: Friends | null }) {
   );
 }
 
-/** Lets people join from wherever they are, and says what that shows of this computer. */
+/** Switch for joining over the internet, with a note on what it reveals about this computer. */
 export function Elsewhere() {
   const { reachAnywhere } = useActions();
   const reachability = useChat((state) => state.status?.anywhere ?? 'off');

@@ -1,4 +1,4 @@
-/** Reminds somebody who is alone in a group of the invitation that nobody has used yet, and copies it again. */
+/** Reminds a group's only member of their unused invite, and offers to copy it again. */
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
 import type { NodeStatus } from '../../../shared/model.ts';
@@ -30,7 +30,7 @@ export function OpenInvitation({ status }: { readonly status: NodeStatus }) {
   );
 }
 
-/** Somebody on another computer can join with the link, as far as is known. */
+/** Whether the link is expected to work from another computer. */
 function isOfUse(link: string, { anywhere, id }: NodeStatus): boolean {
   const seeds = seedsIn(link);
   return anywhere === 'off' ? reachOf(seeds) !== 'computer' : leadsElsewhere(seeds, id, anywhere);

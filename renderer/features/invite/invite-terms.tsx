@@ -1,4 +1,4 @@
-/** For how many and how long an invite is, in a sentence that can be changed. */
+/** An invite's use limit and expiry, as a sentence with inline selects. */
 import { useState } from 'react';
 import type { InviteTerms } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -6,7 +6,7 @@ import { formatSince } from '../../text/dates.ts';
 import { Select } from '../../ui/select.tsx';
 import { Sentence } from '../../ui/rich-sentence.tsx';
 
-/** What is offered; 0 stands for everybody, and for ever. */
+/** The choices; 0 means unlimited uses, or no expiry. */
 const USES = [1, 10, 0];
 const DAYS = [1, 7];
 
@@ -18,7 +18,7 @@ export function describeTerms({ until, uses }: InviteTerms, now: number) {
   };
 }
 
-/** Other terms make another invite. People who have this link keep what was promised. */
+/** Changing the terms creates a new invite; links already shared keep their terms. */
 export function TermsLine(props: {
   readonly invite: InviteTerms;
   readonly onChange: (terms: InviteTerms) => Promise<void>;
@@ -50,7 +50,7 @@ export function TermsLine(props: {
   );
 }
 
-/** A part of the sentence. What is chosen stands among the offers, also where it is none of them. */
+/** An inline select. The current value is listed even if it is not one of the presets. */
 function Choice(props: {
   readonly label: string;
   readonly chosen: number;
@@ -60,7 +60,7 @@ function Choice(props: {
 }) {
   const { chosen, describe, offered } = props;
   const words = describe(chosen);
-  // Two times of the same day are one offer.
+  // Two times on the same day have the same label, so list only one.
   const others = offered.filter((each) => describe(each) !== words);
   const isOffered = others.length < offered.length;
   const all = isOffered

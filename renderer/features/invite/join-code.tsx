@@ -1,4 +1,4 @@
-/** The address and the one-time code with which one person joins by address, as the invite dialog shows them. */
+/** The invite dialog's section for joining by address: this peer's address and a one-time code. */
 import { useCallback, useEffect, useId, useState } from 'react';
 import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -48,7 +48,7 @@ function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnoth
       </div>
     );
   }
-  // The first is the likeliest of those that this computer has.
+  // The first of this computer's addresses is the most likely to work.
   const [address = ''] = code.address.split(',');
   return (
     <>
@@ -67,7 +67,7 @@ function ToRead({ code, onAnother }: { readonly code: JoinCode; readonly onAnoth
   );
 }
 
-/** Milliseconds until a time, once a second. */
+/** Milliseconds left until a time, updated every second. */
 function useTimeLeft(until: number): number {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {

@@ -1,10 +1,10 @@
-/** Asks where the people are whom somebody invites. Once that is known, it shows the answer, and a click changes it. */
+/** Asks where the invitees are. Once answered, it shows the answer, which a click can change. */
 import { Globe, Wifi } from 'lucide-react';
 import type { Friends } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import './location-question.css';
 
-/** The answer that works for everybody comes first. */
+/** The choice that works from anywhere comes first. */
 const PLACES = [
   ['elsewhere', Globe],
   ['here', Wifi],
@@ -26,7 +26,7 @@ export function FriendsQuestion(props: {
             type="button"
             className="friends-place"
             aria-pressed={answer === place}
-            // It keeps the focus while the group is opened to them.
+            // Not `disabled`, so that the button keeps the focus while the group reopens.
             aria-disabled={isBusy}
             onClick={() => {
               if (!isBusy && answer !== place) onAnswer(place);

@@ -1,4 +1,4 @@
-/** Groups in the same network: on the first card those that one can ask, and anywhere those who ask this app's user. */
+/** LAN discovery: the start card's list of nearby groups, and the notice for incoming join requests. */
 import { Radio, UserPlus } from 'lucide-react';
 import { createPortal } from 'react-dom';
 import type { FormError, NearbyView } from '../../../shared/ipc/contract.ts';
@@ -10,12 +10,12 @@ import { useTopDialog } from '../../ui/top-dialog.ts';
 import { WhoSeesWhat } from '../onboarding/privacy-note.tsx';
 import './nearby.css';
 
-/** Asks to join a group that a member has made visible, with the name that is typed as one's own. */
+/** Lists the groups that a member has made discoverable. A click requests to join under the name in the form. */
 export function NearbyGroups(props: {
   readonly name: string;
-  /** The name is missing: the members could not know who asks. */
+  /** Called if the name is empty: members could not tell who is asking. */
   readonly onRefuse: (error: FormError) => void;
-  /** Enter in the form around it asks the group, if there is only one. */
+  /** Enter in the surrounding form sends the request if exactly one group is listed. */
   readonly takesEnter?: boolean;
 }) {
   const name = props.name.trim();
@@ -71,7 +71,7 @@ export function NearbyGroups(props: {
   );
 }
 
-/** What has come of asking a group. */
+/** Status of a join request. */
 function Asked(props: {
   readonly asked: NonNullable<NearbyView['asked']>;
   readonly onEnd: () => void;
@@ -98,7 +98,7 @@ function Asked(props: {
   );
 }
 
-/** Lets people in the same network see the selected group for a while. They then ask to join. */
+/** Makes the selected group discoverable on the LAN for a limited time, so that others can request to join. */
 export function VisibleNearby() {
   const { showNearby } = useActions();
   const { nearby, selected, settings } = useChat((state) => state.app);
@@ -115,7 +115,9 @@ export function VisibleNearby() {
   );
 }
 
-/** Somebody nearby wants to join a group of this app. It stands in the dialog that is open, or nobody could answer. */
+/**
+ * Notice for an incoming join request. It renders inside the topmost modal dialog, since everything outside is inert.
+ */
 export function AskerNotice() {
   const { answerAsker } = useActions();
   const asker = useChat((state) => state.app.nearby.asker);
@@ -125,7 +127,7 @@ export function AskerNotice() {
   const group = groups.find(({ ref }) => ref === asker.group)?.name ?? '';
   const name = asker.name.trim() || t.words.somebody;
   const answer = (isWelcome: boolean): void => {
-    // The button that has the focus is about to go.
+    // The focused button is about to unmount.
     dialog?.focus();
     void answerAsker({ asker: asker.id, isWelcome });
   };

@@ -1,4 +1,4 @@
-/** Everybody's invites with which somebody can still join. */
+/** Lists the valid invites of all members. */
 import { useState } from 'react';
 import type { InviteView, InviteKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -1,10 +1,10 @@
-/** Copies an invitation as a message that tells people what to do with it. */
+/** Copies an invite link, together with instructions for the recipient. */
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { invitationWith, isNear } from '../../text/invite-link.ts';
 
-/** `copied` says how that went with this link, and `done` what people are told if it went well. */
+/** `copied` is the outcome of copying this link; `done` is the text to show on success. */
 export function useInvitationCopy(link: string) {
   const { copyText } = useActions();
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');

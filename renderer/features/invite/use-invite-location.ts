@@ -1,4 +1,4 @@
-/** Where the people are whom somebody invites to the selected group, and what lets these in. */
+/** The invitees' location for the selected group, and the network settings that it requires. */
 import { useState } from 'react';
 import type { Friends, Identity } from '../../../shared/ipc/contract.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -6,7 +6,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { reachOf } from '../../text/reach.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 
-/** `self`: this app's user in that group. */
+/** `self` is the user's identity in that group. */
 export function useFriends(self: Identity) {
   const { placeFriends, showNearby } = useActions();
   const known = useChat((state) => friendsIn(state, self));
@@ -27,17 +27,17 @@ export function useFriends(self: Identity) {
   }
 
   return {
-    /** Null while nobody has said it. */
+    /** Null until the user has answered. */
     friends: chosen ?? known,
-    /** The group is just being opened to them. */
+    /** The group is being reopened for that location. */
     isBusy,
-    /** Why it could not be opened to them; empty if nothing went wrong. */
+    /** Why reopening failed; empty otherwise. */
     problem,
     choose,
   };
 }
 
-/** What somebody has said, as long as these people still get in. */
+/** The stored answer, provided that the group is still reachable from that location. */
 function friendsIn({ app, status }: ChatState, { host }: Identity): Friends | null {
   const group = selectedGroup(app);
   if (group?.friends === 'here' && reachOf([host]) !== 'computer') return 'here';

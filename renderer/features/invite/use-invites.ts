@@ -1,19 +1,21 @@
-/** The open invites of the selected group. One's own newest is the one to send; the first is made without a question. */
+/**
+ * The open invites of the selected group. The user's newest is the one to share; the first is created automatically.
+ */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
-/** An invite is for so many people and for so long, milliseconds, if nobody says otherwise. */
+/** Default use limit and lifetime (milliseconds) of an invite. */
 const FIRST_USES = 10;
 const FIRST_MS = 7 * 86_400_000;
 
-/** An invite whose link is known here. */
+/** An invite whose link this peer knows. */
 export type OwnInvite = InviteView & { readonly link: string };
 
-/** Everybody's open invites, and the newest of one's own. */
+/** All members' open invites, and the user's newest. */
 export function useOpenInvites() {
   const { getInvites } = useActions();
-  // The status changes when somebody joins or makes an invite, and then the list is asked for again.
+  // Reload on each status change, which includes joins and new invites.
   const status = useChat((state) => state.status);
   const [invites, setInvites] = useState<readonly InviteView[] | null>(null);
   const load = useCallback(async () => {
@@ -22,7 +24,7 @@ export function useOpenInvites() {
   }, [getInvites]);
   useEffect(() => void load(), [load, status]);
   return {
-    /** Null before they are known. */
+    /** Null while loading. */
     invites,
     own: invites?.findLast(isOwn) ?? null,
     load,
@@ -35,7 +37,7 @@ export function useInvites() {
   const [problem, setProblem] = useState<string | null>(null);
   const [isMaking, setMaking] = useState(false);
   const hasMade = useRef(false);
-  /** Made in this dialog and not copied yet: one with other terms takes its place. */
+  /** An invite created in this dialog and not copied yet. Changing the terms replaces it. */
   const unsent = useRef<InviteKey | null>(null);
 
   const make = useCallback(
@@ -63,7 +65,7 @@ export function useInvites() {
   return {
     invites,
     own,
-    /** There will be one in a moment. */
+    /** An invite is being created or loaded. */
     isMaking: isMaking || invites === null,
     problem,
     make,
@@ -73,7 +75,7 @@ export function useInvites() {
       setProblem(revoked.ok ? null : revoked.error.message);
       await load();
     },
-    /** Somebody has copied the link: it stays as it is. */
+    /** Call once the link is copied, so that its invite is no longer replaced. */
     keep: () => {
       unsent.current = null;
     },

@@ -1,4 +1,4 @@
-/** The options of a list, below its question. One click puts this user on an option, and a second one takes them off. */
+/** A list's options, below its question. A click toggles the user's pick of an option. */
 import { Check, Lock, Plus } from 'lucide-react';
 import { type CSSProperties, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
@@ -15,23 +15,23 @@ import { mayManage } from '../../store/topics.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import './list-card.css';
 
-/** More people than this on an option are counted, not shown. */
+/** Maximum number of avatars per option; further members are counted. */
 const FACES_MAX = 12;
-/** Of more people than this only the faces are shown, unless they stand in line. */
+/** With more members than this, only avatars are shown, except in a queue. */
 const NAMED_MAX = 4;
 
 interface ListCardProps {
   readonly message: TextRow;
   readonly list: List;
   readonly self: PersonKey;
-  /** The keyboard reaches it; otherwise only from its message. */
+  /** Whether the card is in the tab order; if not, it is reached through its message. */
   readonly isReachable: boolean;
 }
 
 export function ListCard(props: ListCardProps) {
   const { list, message, self } = props;
   const { pick, report } = useActions();
-  /** The option that was clicked last: screen readers hear what has come of it. */
+  /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const option = list.options.find(({ number }) => number === clicked);
   const news = option && standingOf(self, option, { list, settled: message.settled }).words;
@@ -59,7 +59,6 @@ export function ListCard(props: ListCardProps) {
   );
 }
 
-/** What an option is called. */
 export function labelOf({ look }: List, { label }: ListOption): string {
   return label === '' ? t.lists.take[look] : oneLine(label);
 }
@@ -71,7 +70,7 @@ function OptionButton(
   const isFixed = useChat(({ status }) => !canSpeak(status)) || list.isClosed;
   const { isSoFar, words } = standingOf(self, option, { list, settled: message.settled });
   const isOn = option.by.includes(self);
-  // The tick says that much.
+  // The check mark already conveys this.
   const isPlain = !isSoFar && option.seats === 0 && list.look !== 'queue';
   const line = lineIn(option);
   return (
@@ -109,13 +108,13 @@ function OptionButton(
   );
 }
 
-/** The part of the bar behind an option that is filled, from 0 to 1: by its seats, or beside the option with the most people. */
+/** Fill ratio of an option's bar, 0 to 1: relative to its seats, or else to the most picked option. */
 function shareOf({ options }: List, { by, seats }: ListOption): number {
   if (seats > 0) return Math.min(1, by.length / seats);
   return options.length === 1 ? 0 : by.length / Math.max(1, ...options.map((one) => one.by.length));
 }
 
-/** A few people have their names beside their faces. `isLine`: their order matters. */
+/** Avatars, with names if there are few. `isLine`: the order matters. */
 function Faces({
   isLine,
   people,
@@ -144,7 +143,7 @@ function Faces({
   );
 }
 
-/** What kind of list it is, and what else can be done with it. */
+/** The card's footer: the list's kind and further actions. */
 function Foot({ isReachable, list, message: { author, id, said, settled } }: ListCardProps) {
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;

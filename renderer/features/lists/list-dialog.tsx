@@ -1,4 +1,4 @@
-/** What opens for a list: another option, the question before it is closed, and everybody who is on it. */
+/** Dialogs of a list: add an option, confirm closing, and show all participants. */
 import { useEffect } from 'react';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
@@ -25,7 +25,7 @@ export function ListDialog({
   const { onClose } = props;
   const row = useMessage(props.message);
   const list = row?.said.kind === 'text' ? row.said.list : undefined;
-  // Somebody has deleted, hidden or closed it meanwhile.
+  // The list was deleted, hidden or closed meanwhile.
   const isOver =
     row !== undefined && (list === undefined || (list.isClosed && kind !== 'list-result'));
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What is typed into the form for a list, and whether a list can be made of it. Pure. */
+/** State and validation of the list form. Pure. */
 import {
   type Look,
   LOOKS,
@@ -21,7 +21,7 @@ export interface TypedList {
   readonly isSingle: boolean;
 }
 
-/** The form that a text like `/poll Where do we eat?` asks for; null for any other text. */
+/** Parses a slash command such as `/poll Where do we eat?`; null for any other text. */
 export function formIn(text: string): { readonly kind: Look; readonly question: string } | null {
   const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];
   const kind = LOOKS.find((look) => look === name?.toLowerCase());
@@ -32,7 +32,7 @@ export function blankOption(seats: number): TypedOption {
   return { label: '', seats: seats === 0 ? '' : String(seats) };
 }
 
-/** The options; with `hasLabels` those without a label are left out. The error is a sentence. */
+/** Validates the options; with `hasLabels`, unlabelled ones are dropped. The error is user-facing text. */
 export function optionsIn(
   typed: readonly TypedOption[],
   hasLabels: boolean,

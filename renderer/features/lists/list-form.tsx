@@ -1,4 +1,4 @@
-/** The one form for polls, tasks, lists and queues, and the one for another option. Each look begins with other values. */
+/** The form for polls, tasks, lists and queues, each with its own defaults, and the form that adds an option. */
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
@@ -35,7 +35,7 @@ export function ListForm(props: {
 
   function change(next: TypedOption, index: number): void {
     const all = typed.with(index, next);
-    // An empty line always stands at the end.
+    // Always keep an empty option at the end.
     const isLastUsed = index === all.length - 1 && next.label !== '' && all.length < OPTIONS_MAX;
     draft.change({ options: isLastUsed ? [...all, { ...next, label: '' }] : all });
   }
@@ -163,7 +163,7 @@ function Options(props: {
   );
 }
 
-/** Names those who would only see that there is something. */
+/** Names the members whose app is too old to display lists. */
 function OlderApps() {
   const status = useChat((state) => state.status);
   const older = membersWithout(FEATURE.lists, status?.members ?? []);
@@ -175,7 +175,10 @@ function OlderApps() {
   );
 }
 
-/** Enter in a filled field leads to the next option, so that nobody sends half a poll. In an empty one it sends. */
+/**
+ * Enter in a filled field moves to the next option, so that a poll is not sent half finished. In an empty field it
+ * submits.
+ */
 function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
   const { currentTarget, key, nativeEvent, target } = event;
   const isFilled =
@@ -191,9 +194,9 @@ function goToNextOption(event: KeyboardEvent<HTMLFormElement>): void {
 function Form(props: {
   readonly title: string;
   readonly action: string;
-  /** Sends what is typed, or says what is wrong with it. */
+  /** Submits the form, or returns a validation error. */
   readonly send: () => Promise<SendOutcome> | string;
-  /** Escape and a click beside the dialog keep it; sending and the button that cancels discard it. */
+  /** Escape and a click outside keep the draft; submitting and Cancel discard it. */
   readonly draft: Pick<ReturnType<typeof useTypedList>, 'discard' | 'keep'>;
   readonly onClose: () => void;
   readonly children: ReactNode;

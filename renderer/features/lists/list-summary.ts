@@ -1,17 +1,17 @@
-/** How a list stands, and where this user stands on it, in words. Pure. */
+/** Text summaries of a list's state and of the user's own pick. Pure. */
 import type { PersonKey } from '../../../shared/model.ts';
 import type { List, ListOption } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
 
 export interface Standing {
-  /** Empty where nothing needs to be said. */
+  /** Empty if there is nothing to report. */
   readonly words: string;
-  /** Picks without a number are part of it, so it may still change. */
+  /** The result includes pending picks, so it may still change. */
   readonly isSoFar: boolean;
 }
 
-/** `settled` is the list by its final steps alone; undefined while the list itself has no number. */
+/** `settled` is the list computed from final entries only; undefined while the list itself is pending. */
 export function standingOf(
   self: PersonKey,
   option: ListOption,

@@ -1,4 +1,4 @@
-/** The lists of a group that nobody has closed, so that a task is not lost far up. A click leads to one. */
+/** The group's open lists, so that a task does not get lost in the history. A click jumps to the list. */
 import { useEffect, useRef, useState } from 'react';
 import type { List } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -9,10 +9,10 @@ import { PreviewLine } from '../../text/preview-line.tsx';
 import { describeList } from './list-summary.ts';
 import './open-lists.css';
 
-/** Older ones are found by the search. */
+/** Older lists can be found through search. */
 const LISTS_MAX = 100;
 
-/** While messages pour in, the lists are asked for this often, milliseconds. */
+/** Throttle interval for reloading while messages arrive, milliseconds. */
 const AGAIN_MS = 500;
 
 export function OpenLists() {
@@ -57,7 +57,7 @@ function OpenList(props: {
   );
 }
 
-/** Null until they have come. */
+/** Null while loading. */
 function useFinalLists(): readonly Row[] | null {
   const { getLists } = useActions();
   const seq = useChat(({ conversation }) => conversation.seq);

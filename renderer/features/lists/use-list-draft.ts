@@ -1,9 +1,9 @@
-/** What is typed into a list's form outlives the dialog, until it is sent or cancelled with the button. */
+/** Keeps a list form's draft after its dialog closes, until it is submitted or explicitly cancelled. */
 import { useState } from 'react';
 import type { TypedList } from './list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
-/** `form` names the form within the topic on screen. `begin` gets what was kept, and answers what the form opens with. */
+/** `form` identifies the form within the visible topic. `begin` maps the saved draft to the form's initial values. */
 export function useTypedList(form: string, begin: (kept: TypedList | undefined) => TypedList) {
   const { keepTypedList } = useActions();
   const shownKey = useChat(({ app, conversation }) =>

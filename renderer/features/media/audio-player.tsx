@@ -1,4 +1,4 @@
-/** A sound with a button to play it and a bar to seek in. A voice message has its wave there. */
+/** Inline audio player with a play button and a seek bar. Voice messages show their waveform in the bar. */
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from 'react';
@@ -26,10 +26,10 @@ import { isWhole, type StatedProps, Transfer } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import './audio-player.css';
 
-/** Seconds that an arrow key leads on or back. */
+/** Seek step of an arrow key, seconds. */
 const KEY_SECONDS = 5;
 
-/** The sound that came with a message. One that can't be played is a file to save. */
+/** Player for an audio attachment. Falls back to a file line if it cannot be played. */
 export function Sound(props: StatedProps) {
   const { file, isReachable, message, state } = props;
   const { fetchFile } = useActions();
@@ -72,7 +72,7 @@ export function Sound(props: StatedProps) {
   );
 }
 
-/** True for a voice message that this user has not played. The first play ends that. */
+/** True for a voice message until the user first plays it. */
 function useNews({ file, message, state }: StatedProps, address: string | null): boolean {
   const { hearFile } = useActions();
   const isNew = isVoice(file) && state?.isHeard === false;
@@ -83,7 +83,7 @@ function useNews({ file, message, state }: StatedProps, address: string | null):
   return isNew;
 }
 
-/** One that is not sent yet. */
+/** Player for an unsent attachment. */
 export function OwnSound({ facts, file }: { readonly facts: FileFacts; readonly file: File }) {
   const [address, setAddress] = useState<string | null>(null);
   useEffect(() => {
@@ -108,13 +108,13 @@ export function OwnSound({ facts, file }: { readonly facts: FileFacts; readonly 
   );
 }
 
-/** Seconds; null until they are known. */
+/** Duration in seconds; null while unknown. */
 type Length = number | 'never' | null;
 
-/** Those that are known, by the addresses of the sounds: rows come and go. */
+/** Cache of durations by URL, since rows unmount while scrolling. */
 const lengths = new Map<string, number>();
 
-/** How long a sound is; `never` if it can't be played. */
+/** The audio's duration; `never` if it cannot be played. */
 function useLength(address: string | null): Length {
   const [length, setLength] = useState<Length>(() => lengths.get(address ?? '') ?? null);
   useEffect(() => {
@@ -140,16 +140,16 @@ function useLength(address: string | null): Length {
 }
 
 interface SoundPlayerProps {
-  /** Null while it is not here. */
+  /** Null until the file is downloaded. */
   readonly address: string | null;
   readonly file: Pick<Attachment, 'media' | 'name' | 'preview'>;
   readonly length: number | null;
-  /** Nobody has played it here. */
+  /** Not played on this computer yet. */
   readonly isNew?: boolean;
   readonly dragOut?: ReturnType<typeof useDragOut>;
   readonly isReachable: boolean;
   readonly onPlay: () => void;
-  /** Stands in the place of the time until that is known. */
+  /** Shown in place of the time until the duration is known. */
   readonly children?: ReactNode;
 }
 
@@ -213,7 +213,7 @@ function SoundPlayer(props: SoundPlayerProps) {
   );
 }
 
-/** Tells the player whether the row of its sound is on screen. */
+/** Reports to the shared player whether the current audio's row is visible. */
 function useSight(row: RefObject<HTMLElement | null>, isCurrent: boolean): void {
   useEffect(() => {
     if (!isCurrent || row.current === null) return undefined;
@@ -232,7 +232,7 @@ function titleOf(file: SoundPlayerProps['file']): string {
   return isVoice(file) ? t.voice.title : file.name;
 }
 
-/** How long it is; once it has begun, also how far that is. */
+/** The duration, and the position once playback has started. */
 function timeOf(at: number, length: number): string {
   return at === 0 ? formatLength(length) : `${formatLength(at)} / ${formatLength(length)}`;
 }

@@ -1,4 +1,4 @@
-/** A picture or a video as large as the window. The arrows lead to the ones before and after it, and Escape back to the conversation. */
+/** Full-window viewer for a picture or video. Arrow keys go to the previous and next one; Escape closes it. */
 import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -21,7 +21,7 @@ import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
 import './lightbox.css';
 
-/** The viewer over the conversation, which leads to the pictures above and below. */
+/** The lightbox for the conversation, which navigates to the neighbouring pictures. */
 export function ConversationViewer({ message }: { readonly message: MessageId }) {
   const { goToMessage, openDialog } = useActions();
   const before = useChat((state) => pictureBeside(state, message, -1));
@@ -61,17 +61,17 @@ export function Viewer(props: ViewerProps) {
   useEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    // Else the first button would have a ring around it.
+    // Otherwise the first button would get the focus ring.
     element?.focus();
     return () => element?.close();
   }, []);
   const file = row && isText(row) ? row.said.file : undefined;
-  // Of a message far away nothing is known for a moment.
+  // A message outside the loaded rows is undefined while it loads.
   const isGone = row !== undefined && file === undefined;
   const close = useRef(onClose);
   close.current = onClose;
   useEffect(() => {
-    // Its author has deleted it.
+    // The author has deleted the message.
     if (isGone) close.current();
   }, [isGone]);
 
@@ -79,12 +79,12 @@ export function Viewer(props: ViewerProps) {
     if (other !== null) onShow(other);
   };
   const onKeyDown = ({ ctrlKey, defaultPrevented, key, metaKey, target }: KeyboardEvent): void => {
-    // There the arrows lead through the video, or move an enlarged picture.
+    // Arrow keys seek in a video and pan a zoomed picture.
     if (target instanceof HTMLVideoElement || defaultPrevented) return;
     if (key === 'ArrowLeft') show(before);
     else if (key === 'ArrowRight') show(after);
     else if (key === 'c' && (ctrlKey || metaKey) && file?.media === 'picture') {
-      // Selected words are copied by the system.
+      // Leave copying of selected text to the browser.
       if (document.getSelection()?.isCollapsed !== false) void copyPictureOf(message);
     }
   };
@@ -114,7 +114,7 @@ export function Viewer(props: ViewerProps) {
   );
 }
 
-/** The picture or the video, or its small copy until all of it is here. */
+/** The picture or video, or its thumbnail until the download completes. */
 function Shown(props: AttachmentProps) {
   const { file, message } = props;
   const group = useChat(({ app }) => app.selected);
@@ -155,7 +155,7 @@ function Shown(props: AttachmentProps) {
   );
 }
 
-/** Who has sent it, and what can be done with it. */
+/** The header with the sender and the actions. */
 function ViewerHead(
   props: Pick<ViewerProps, 'onClose' | 'onGo'> & {
     readonly row: MessageRow;
@@ -210,7 +210,7 @@ function ViewerHead(
   );
 }
 
-/** Leads to the next picture on one side. */
+/** The previous or next button. */
 function Turn(props: {
   readonly side: 'after' | 'before';
   readonly to: MessageId | null;

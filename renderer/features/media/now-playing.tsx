@@ -1,4 +1,4 @@
-/** The sound that plays while its row is not in sight, so that somebody can pause it from everywhere. */
+/** The now-playing bar: lets the user pause audio whose row is not visible. */
 import { Pause, Play, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -1,7 +1,4 @@
-/**
- * Pictures that move do so only while somebody points at them, and never in a window that nobody works in. So there is never
- * more than one.
- */
+/** Animated pictures play only while hovered in a focused window, so at most one plays at a time. */
 import { useEffect, useState } from 'react';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useFocused } from '../conversation/conversation-hooks.ts';
@@ -9,7 +6,7 @@ import { isWhole, type StatedProps } from '../files/transfer.tsx';
 
 type Shown = Pick<StatedProps, 'file' | 'message' | 'state'>;
 
-/** Whether a picture has several frames. The app reads that from its bytes, once all of them are here. */
+/** Whether a picture is animated. This is read from the file once it is fully downloaded. */
 export function useAnimated({ file, message, state }: Shown): boolean {
   const { isAnimated } = useActions();
   const [animated, setAnimated] = useState<string | null>(null);

@@ -20,7 +20,7 @@ const PINCH_DOUBLING_PX = 70;
 /** One event zooms by at most this power of two: a mouse wheel with Ctrl takes large steps. */
 const WHEEL_STEP_MAX = 0.5;
 
-/** Answers the next zoom, or null if nothing changes. */
+/** Returns the next zoom, or null if nothing changes. */
 type Change = (zoom: Zoom, sizes: Sizes) => Zoom | null;
 
 export function useZoom(
@@ -44,7 +44,7 @@ export function useZoom(
   );
   return {
     zoom: shown.zoom,
-    /** Of the picture's actual size. */
+    /** Scale relative to the picture's natural size. */
     share: shown.zoom.factor / shown.actual,
     isLargest: shown.isLargest,
     measure: () => void change(refitted),
@@ -71,7 +71,7 @@ function listen(frame: HTMLElement, change: (next: Change) => boolean): () => vo
     );
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    // With these, plus and minus change the size of all text.
+    // With a modifier, plus and minus zoom the whole UI.
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (change((zoom, sizes) => afterKey(zoom, event.key, sizes))) event.preventDefault();
   };
@@ -85,7 +85,7 @@ function listen(frame: HTMLElement, change: (next: Change) => boolean): () => vo
   return () => end.abort();
 }
 
-/** Properties for the frame. */
+/** Returns the frame's pointer handlers. */
 function usePointers(change: (next: Change) => boolean) {
   const down = useRef(new Map<number, Point>());
   const release = ({ pointerId }: PointerEvent): void => void down.current.delete(pointerId);

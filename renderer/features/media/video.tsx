@@ -1,4 +1,4 @@
-/** A video in its row. It shows a frame and its length until somebody plays it. */
+/** Inline video player. Shows a poster frame and the duration until the user plays it. */
 import { Maximize2, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -13,19 +13,19 @@ import { isWhole, type StatedProps, Transfer } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import './video.css';
 
-/** Seconds; null until they are known, and `never` if it can't be played. */
+/** Duration in seconds; null while unknown, `never` if the video cannot be played. */
 type Length = number | 'never' | null;
 
-/** Where the frame is taken, in seconds: many videos begin in the dark. */
+/** Time of the poster frame, in seconds: many videos start black. */
 const FRAME_AT = 1;
 
-/** The video that came with a message. One that can't be played is a file to save. */
+/** Player for a video attachment. Falls back to a file line if it cannot be played. */
 export function Video(props: StatedProps) {
   const { file, isReachable, message, state } = props;
   const { fetchFile, openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [length, setLength] = useState<Length>(null);
-  /** Somebody wants to see it; if it is not here yet, it plays as soon as it is. */
+  /** The user has pressed play; playback starts once the file is downloaded. */
   const [isOn, setOn] = useState(false);
   const dragOut = useDragOut(props);
   if (length === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
@@ -39,7 +39,7 @@ export function Video(props: StatedProps) {
       className="picture video"
       style={frameOf(file)}
       aria-label={t.files.named(t.files.media.video, file.name)}
-      // While it has its controls, dragging seeks.
+      // While the controls are shown, dragging seeks instead of dragging the file out.
       {...(!isOn && dragOut)}
     >
       {file.preview.length > 0 && (
@@ -83,7 +83,7 @@ export function Video(props: StatedProps) {
 }
 
 function PlayButton(props: {
-  /** How long it is, or how large. */
+  /** The duration or the file size. */
   readonly words: string;
   readonly isReachable: boolean;
   readonly onPress: () => void;
@@ -107,7 +107,7 @@ function PlayButton(props: {
 
 interface VideoPlayerProps {
   readonly address: string;
-  /** It plays, and has buttons. */
+  /** Play the video and show its controls. */
   readonly isOn: boolean;
   readonly isReachable: boolean;
   readonly onLength: (length: Length) => void;
@@ -125,12 +125,12 @@ export function VideoPlayer({ address, isOn, isReachable, onLength }: VideoPlaye
     const video = player.current;
     if (!isOn || video === null) return;
     video.currentTime = 0;
-    // If it can't be played, it says so.
+    // The element's error event reports playback errors.
     video.play().catch(() => undefined);
     video.focus();
   }, [isOn]);
   return (
-    // There are no subtitles for what people send each other.
+    // User videos have no captions.
     // oxlint-disable-next-line jsx-a11y/media-has-caption
     <video
       ref={player}

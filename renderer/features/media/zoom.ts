@@ -5,15 +5,15 @@ export interface Point {
   readonly y: number;
 }
 
-/** The point is where the picture's centre is. */
+/** The point is the position of the picture's centre. */
 export interface Zoom extends Point {
-  /** 1 while all of the picture is shown. */
+  /** 1 when the whole picture fits the frame. */
   readonly factor: number;
 }
 
 export interface Sizes {
   readonly frame: Point;
-  /** The picture at the factor 1. */
+  /** The picture's size at factor 1. */
   readonly fitted: Point;
   /** The factor at which a pixel of the picture is a CSS pixel; 1 for one that fits as it is. */
   readonly actual: number;
@@ -22,14 +22,14 @@ export interface Sizes {
 export const CENTRE: Point = { x: 0, y: 0 };
 export const FITTED: Zoom = { factor: 1, ...CENTRE };
 
-/** A pixel of the picture is drawn at most this large. */
+/** Maximum magnification, in CSS pixels per picture pixel. */
 const PIXEL_MAX = 8;
 
 export function factorMax({ actual }: Sizes): number {
   return actual * PIXEL_MAX;
 }
 
-/** Moves the picture, but no edge of it further in than the frame's. A side that fits stays centred. */
+/** Pans the picture, clamped so that no edge moves inside the frame. An axis that fits stays centred. */
 export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: Sizes): Zoom {
   const within = (offset: number, side: keyof Point): number => {
     const room = (fitted[side] * factor - frame[side]) / 2;
@@ -38,7 +38,7 @@ export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: Siz
   return { factor, x: within(x + by.x, 'x'), y: within(y + by.y, 'y') };
 }
 
-/** Zooms so that what is under `anchor` stays there. */
+/** Zooms around `anchor`, which stays fixed. */
 export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: Sizes): Zoom {
   const factor = Math.min(factorMax(sizes), Math.max(1, zoom.factor * times));
   const grown = factor / zoom.factor;
@@ -46,12 +46,12 @@ export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: Sizes): 
   return panned({ ...zoom, factor }, by, sizes);
 }
 
-/** From the whole picture to its actual size, or to twice the size if that is more; and back. */
+/** Toggles between the fitted size and the larger of natural size and 2×. */
 export function toggled(zoom: Zoom, anchor: Point, sizes: Sizes): Zoom {
   return zoom.factor > 1 ? FITTED : zoomed(zoom, Math.max(2, sizes.actual), anchor, sizes);
 }
 
-/** Follows one pointer that drags, or two that pinch, from where they were to where they are. */
+/** Applies a one-pointer drag or a two-pointer pinch, given the previous and current positions. */
 export function followed(
   zoom: Zoom,
   before: readonly Point[],
@@ -73,7 +73,7 @@ const STEP = 1.5;
 const ARROW_PX = 80;
 const PAGE_SHARE = 0.9;
 
-/** What a key does; null if it is not for the picture. Arrows pan only while the picture is enlarged. */
+/** The zoom after a key press; null for unhandled keys. Arrow keys pan only while zoomed in. */
 export function afterKey(zoom: Zoom, key: string, sizes: Sizes): Zoom | null {
   if (key === '+' || key === '=') return zoomed(zoom, STEP, CENTRE, sizes);
   if (key === '-') return zoomed(zoom, 1 / STEP, CENTRE, sizes);

@@ -1,4 +1,4 @@
-/** Asks before messages are deleted: there is no way back, for anybody. */
+/** Confirmation before deleting messages, which is irreversible and applies to all members. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { isChangeable } from '../../store/conversation/references.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
@@ -6,7 +6,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
 export function DeletionDialog(props: {
-  /** Those that this user can't delete stay. */
+  /** Messages that the user may not delete are skipped. */
   readonly messages: readonly TextRow[];
   readonly onDelete?: () => void;
   readonly onClose: () => void;

@@ -1,4 +1,4 @@
-/** In which group shall this be said, too? It then shows that group, where everybody sees what has become of it. */
+/** Picks the group to forward messages to, then switches to it so that the user sees the result. */
 import { useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
@@ -18,7 +18,7 @@ export function ForwardDialog(props: {
   const [error, setError] = useState<string | null>(null);
   const forward = useForwarding();
   const isBusy = useRef(false);
-  /** How many of them each group has got. If one is refused, the next attempt goes on there. */
+  /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
   const arrived = useRef(new Map<GroupRef, number>());
   const state = useChat((now) => now);
 
@@ -35,9 +35,9 @@ export function ForwardDialog(props: {
     void selectGroup({ group });
   }
 
-  /** Each waits for the one before it, so that they keep their order. Answers why not all could be sent. */
+  /** Sends sequentially to preserve the order. Returns an error text, or null if all were sent. */
   async function forwardAll(rest: readonly Forwarded[], group: GroupRef): Promise<string | null> {
-    // First, so that none is sent without the others.
+    // Check the files first, so that a missing one does not cause a partial forward.
     const files = rest.flatMap(({ file }) => file ?? []);
     const states = await Promise.all(files.map((message) => getFile({ message })));
     const missing = states.filter((file) => file !== null && !isWhole(file));
@@ -64,7 +64,7 @@ export function ForwardDialog(props: {
   );
 }
 
-/** Says a message of the selected group in another one. */
+/** Sends a message of the selected group to another group. */
 function useForwarding(): (message: Forwarded, group: GroupRef) => Promise<SendOutcome> {
   const { addLinkPreview, forwardFile, forwardText } = useActions();
   const from = useChat(({ app }) => app.selected);
@@ -74,7 +74,7 @@ function useForwarding(): (message: Forwarded, group: GroupRef) => Promise<SendO
         ? await forwardText({ group, text })
         : await forwardFile({ from, message: file, to: group, text });
     if (said.ok && linkPreview !== null) {
-      // It goes along as it came: nobody asks the site again.
+      // Reuse the existing preview without contacting the site again.
       void addLinkPreview({ group, message: said.value, preview: linkPreview });
     }
     return said;

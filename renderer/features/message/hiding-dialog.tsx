@@ -1,4 +1,4 @@
-/** Asks an admin before a message of somebody else is hidden, and says what that does not do. */
+/** Confirmation before an admin hides another member's message. Explains the limits of hiding. */
 import { useState } from 'react';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';

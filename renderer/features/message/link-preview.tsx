@@ -1,4 +1,4 @@
-/** The preview of a link: what the page is called, where it is, and a small picture. All of it came with the message. */
+/** Link preview card: title, host and thumbnail. All data comes from the message; nothing is fetched. */
 import { Globe, Link, X } from 'lucide-react';
 import { sizeOfWebp } from '../../../shared/files/webp.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
@@ -8,11 +8,11 @@ import { dataOf } from '../files/file-parts.tsx';
 import type { OfferedPreview } from '../composer/use-link-preview.ts';
 import './link-preview.css';
 
-/** Pixels of a card's height, and of the width that a picture can take. */
+/** Card height and range of thumbnail widths, pixels. */
 const HEIGHT = 76;
 const [WIDTH_MIN, WIDTH_MAX] = [56, 128];
 
-/** Below the text with the link. It opens the page as the link does. */
+/** The card below a message's text. A click opens the link. */
 export function LinkCard(props: { readonly preview: LinkPreview; readonly isReachable: boolean }) {
   const { isReachable, preview } = props;
   return (
@@ -39,7 +39,7 @@ function PreviewBody({ of }: { readonly of: LinkPreview }) {
         <bdi className="link-title">{of.title}</bdi>
         <span className="link-site">
           {of.site !== '' && of.site.toLowerCase() !== site && <bdi>{of.site}</bdi>}
-          {/* A page can call itself anything. Its address can't. */}
+          {/* Always show the host: a page can spoof its title, but not its URL. */}
           <bdi>{site}</bdi>
         </span>
       </span>
@@ -47,18 +47,18 @@ function PreviewBody({ of }: { readonly of: LinkPreview }) {
   );
 }
 
-/** About as wide as the picture is where all cards have one height, so that little of it is cut off. */
+/** The thumbnail's approximate width at the fixed card height, to minimise cropping. */
 function widthOf(picture: Uint8Array): number {
   const { height, width } = sizeOfWebp(picture) ?? { height: 1, width: 1 };
   return Math.round(Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, (HEIGHT * width) / height)));
 }
 
-/** The host of an address, as people call it. */
+/** A URL's host, for display. */
 function siteOf(address: string): string {
   return URL.canParse(address) ? new URL(address).hostname.replace(/^www\./, '') : address;
 }
 
-/** Above the composer: offers a preview, and shows the one that will be sent. After each click one goes on writing. */
+/** Offers a preview above the composer and shows the one to be sent. Each click returns the focus to the input. */
 export function OfferedLinkPreview(props: {
   readonly of: OfferedPreview | null;
   readonly goOn: () => void;

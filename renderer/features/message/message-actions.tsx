@@ -1,6 +1,4 @@
-/**
- * What can be done with a message at once. The buttons stand over the row that has the pointer or the focus.
- */
+/** Quick action buttons of the hovered or focused message. */
 import { CornerUpLeft, Ellipsis, SmilePlus } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -17,8 +15,7 @@ export function MessageActions({ message }: { readonly message: TextRow }) {
   const isAnswerable = useChat(({ status }) => canSpeak(status));
   const isClosed = useChat(isInClosedTopic);
   const { id } = message;
-  // What stands beside a button would jump to the corner of the window when the row is scrolled away. It closes before
-  // anybody sees that.
+  // A popup anchored to a button would jump to the window's corner when the row unmounts, so close it before paint.
   useLayoutEffect(() => () => closeBeside(id), [closeBeside, id]);
   return (
     <div className="row-actions" role="group" aria-label={t.message.actions}>

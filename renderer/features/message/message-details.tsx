@@ -1,4 +1,4 @@
-/** What is known of one message: when it was written and final, who has stored it, and what it said before. */
+/** Message details: when it was written and became final, which members store it, and its edit history. */
 import { Eye } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { MessageDetails as Details, Version } from '../../../shared/ipc/contract.ts';
@@ -76,7 +76,7 @@ export function MessageDetails(props: {
   );
 }
 
-/** The app asks those who are here when the details open. */
+/** The members who have the file. Online members are queried when the dialog opens. */
 function FileHolders({ digest }: { readonly digest: string }) {
   const status = useChat((state) => state.status);
   const file = useChat(({ files }) => files.get(digest));
@@ -103,7 +103,7 @@ function EarlierTexts({ versions }: { readonly versions: readonly Version[] }) {
       <h3 className="section-title">{t.about.saidBefore}</h3>
       <ol className="versions">
         {versions.map((version, index) => (
-          // A text never moves: later ones come behind it.
+          // Versions are append-only, so the index is a stable key.
           // oxlint-disable-next-line react/no-array-index-key
           <li key={index}>
             <time>{formatFull(version.sentAt)}</time>
@@ -115,7 +115,7 @@ function EarlierTexts({ versions }: { readonly versions: readonly Version[] }) {
   );
 }
 
-/** Null before they have come, and for a message that is not final. */
+/** Null while loading, and for a message that is not final. */
 function useDetails(id: string): Details | null {
   const { getDetails } = useActions();
   const [details, setDetails] = useState<Details | null>(null);

@@ -1,6 +1,6 @@
 /**
- * A message: who said what, what it answers, and what came of it. The number stands at the right; how settled a message
- * is shows there in a word, a tooltip and words for screen readers, and never changes a row's height.
+ * One message: author, quoted message, body and reactions. The sequence number is at the right. The delivery state is
+ * shown there as a label, a tooltip and screen reader text, and never changes the row's height.
  */
 import { TriangleAlert } from 'lucide-react';
 import { memo, useState } from 'react';
@@ -33,24 +33,24 @@ type MessageLineProps = MessageRow &
   Tile & {
     readonly name: string;
     readonly colour: number;
-    /** It was written on another day than it stands under. */
+    /** The message was written on another day than that of the divider above it. */
     readonly isLate: boolean;
-    /** Start of the present day. With it the times change, too: the computer may be in another time zone now. */
+    /** Start of the current day. It also changes with the time zone, which re-renders the times. */
     readonly today: number;
     readonly self: PersonKey;
-    /** The number of the row above; null if that has none, or is not loaded. */
+    /** Sequence number of the row above; null if that row is pending or not loaded. */
     readonly seqAbove: Seq | null;
-    /** The people that the message waits for; empty where nobody is named. */
+    /** Names of the members needed to make the message final; may be empty. */
     readonly awaited: string;
-    /** One's own message, which nobody else has yet. */
+    /** An own message that no other member has yet. */
     readonly isHeldBack: boolean;
-    /** One's own message, whose file nobody else has had yet. */
+    /** An own message whose file no other member has downloaded yet. */
     readonly isUndelivered: boolean;
-    /** How often its file was damaged and has become whole again. */
+    /** How many times the file was repaired after corruption. */
     readonly repairs: number;
-    /** One's own message, which everybody has read. */
+    /** An own message that all members have read. */
     readonly isRead: boolean;
-    /** First of a group of an author's rows: it carries the name. */
+    /** First of an author's consecutive rows; it shows the name. */
     readonly first: boolean;
     readonly isLast: boolean;
     readonly unfolded: boolean;
@@ -63,7 +63,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const written = formatFull(sentAt);
   const arrived = describeArrival(props);
   const { isActive: isBusy, ...signs } = useActive(id);
-  // Only the tooltip names them, so the other rows are spared the work.
+  // Only the tooltip lists the readers, so other rows skip the computation.
   const readers = useChat((chat) =>
     isBusy && author === self ? t.and(readersOf(chat, props)) : '',
   );
@@ -90,14 +90,14 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-open={props.isOpen}
       data-chosen={isText(props) ? isChosen : undefined}
       style={columns > 1 ? placeIn(props) : undefined}
-      // The newest is reached by the keyboard, the others from there with the arrows: what can be done with a message
-      // stands in it.
+      // Roving tabindex: Tab reaches the newest message and arrow keys the others. A message must be focusable because
+      // it contains its actions.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={props.isLast ? 0 : -1}
       onKeyDown={moveToNeighbour}
       onClickCapture={(event) => {
         if (!isChoosing || isBox(event.target)) return;
-        // Neither links nor pictures open meanwhile.
+        // In selection mode, clicks open neither links nor pictures.
         event.preventDefault();
         event.stopPropagation();
         if (isText(props)) choose(id, event.shiftKey);
@@ -151,17 +151,17 @@ function MessageHead(
   );
 }
 
-/** Empty for a message that has come in time. */
+/** Empty unless the message arrived late. */
 function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string {
   return arrivedAt === undefined ? '' : t.delivery.arrived(formatArrival(arrivedAt, sentAt, today));
 }
 
-/** For album.css. */
+/** CSS variables for album.css. */
 function placeIn({ column, columns }: Tile): CSSProperties {
   return { '--column': column, '--columns': columns } as CSSProperties;
 }
 
-/** The keyboard reaches what is in it once it has reached the message. */
+/** The body's controls enter the tab order once the message is active. */
 function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
   switch (props.said.kind) {
     case 'text':
@@ -178,7 +178,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
   }
 }
 
-/** Only who has hidden it. Admins can show it again. */
+/** A hidden message shows only who hid it. Admins can unhide it. */
 function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message: MessageId }) {
   const { hideMessage } = useActions();
   const name = useChat(({ status }) => authorIn(status, by));
@@ -209,7 +209,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
     <div className="row-body">
       {re !== undefined && <Quote id={re} isReachable={isActive} />}
       {file !== undefined && (
-        // A picture or a player that has failed on damaged bytes begins anew.
+        // The key remounts a picture or player that failed on corrupt data, once the file is repaired.
         <AttachedFile
           key={props.repairs}
           message={id}
@@ -254,7 +254,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   );
 }
 
-/** The sign beside one's own message; null where nothing comes of it any more. */
+/** The delivery tick of an own message; null if it can no longer be delivered. */
 function tickOf(row: MessageLineProps): Tick | null {
   const { isHeldBack, isRead, state } = row;
   if (waitsForFile(row)) return 'waits';
@@ -273,27 +273,28 @@ function tickOf(row: MessageLineProps): Tick | null {
   }
 }
 
-/** Others have the message, and nobody has its file. */
+/** Other members have the message, but none has its file. */
 function waitsForFile({ isHeldBack, isUndelivered, state }: MessageLineProps): boolean {
   return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
 }
 
-/** The system's own menu copies links and selected words. */
+/** Links and selected text get the native context menu, for copying. */
 function isForSystem({ target }: MouseEvent): boolean {
   const isLink = target instanceof Element && target.closest('a') !== null;
   return isLink || document.getSelection()?.isCollapsed === false;
 }
 
-/** Whether somebody is busy with a message: by the pointer, the keyboard, or a menu that belongs to it. */
+/** Whether a message is hovered, focused, or has an open popup. */
 function useActive(id: string) {
   const { openFor } = useMessagePopups();
   const [isPointed, setPointed] = useState(false);
   const [isFocused, setFocused] = useState(false);
   return {
     isActive: isPointed || isFocused || openFor === id,
-    // Rows that scroll past a resting pointer are entered, too, and buttons for each would cost frames.
+    // Not `pointerenter`: that also fires for rows scrolling under a still pointer, and mounting their buttons would
+    // drop frames.
     onPointerMove: () => setPointed(true),
-    // A finger does not move before it taps.
+    // A tap fires no `pointermove`.
     onPointerDown: () => setPointed(true),
     onPointerLeave: () => setPointed(false),
     onFocus: () => setFocused(true),
@@ -303,7 +304,7 @@ function useActive(id: string) {
   };
 }
 
-/** While somebody chooses messages, the keyboard is at their checkboxes. */
+/** In selection mode, the checkbox takes the focus instead of the message. */
 function boxIn(message: HTMLElement): HTMLElement | null {
   return message.querySelector<HTMLElement>('.choice-box');
 }
@@ -312,7 +313,7 @@ function isBox(target: EventTarget): boolean {
   return target instanceof Element && target.matches('.choice-box');
 }
 
-/** The arrows lead from message to message. */
+/** Arrow key navigation between messages. */
 function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   const { currentTarget, key, target } = event;
   if ((target !== currentTarget && !isBox(target)) || (key !== 'ArrowUp' && key !== 'ArrowDown'))
@@ -330,7 +331,7 @@ function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   }
 }
 
-/** What stands in the number's place, and what it means in short and in full. */
+/** The text shown in place of the sequence number, with a short and a full explanation. */
 function describeState(
   row: MessageLineProps,
   readers: string,

@@ -1,6 +1,6 @@
 /**
- * What opens for a message: the menu, the choice of emoji, the details, and the question before it is deleted. There is
- * one of them for the whole list, so that rows stay light and may go while it is open.
+ * A message's popups: context menu, emoji picker, details and delete confirmation. One instance serves the whole list,
+ * so that rows stay cheap and can unmount while a popup is open.
  */
 import { Menu } from '@base-ui/react/menu';
 import { Popover } from '@base-ui/react/popover';
@@ -48,7 +48,7 @@ import { MoveMenu } from '../topics/topic-parts.tsx';
 import { type AttachmentProps, isWhole } from '../files/transfer.tsx';
 import '../../ui/menu.css';
 
-/** A place on the screen, as menus want it. */
+/** A virtual anchor at the position of a click. */
 interface ClickedPlace {
   readonly getBoundingClientRect: () => DOMRect;
 }
@@ -62,7 +62,7 @@ type Opened =
   | {
       readonly kind: 'menu' | 'emoji';
       readonly message: TextRow;
-      /** The button beside which it stands, or the place of a right click. */
+      /** The anchor button, or the position of a right click. */
       readonly anchor: HTMLElement | ClickedPlace;
     }
   | { readonly kind: 'details'; readonly message: TextRow }
@@ -72,9 +72,9 @@ type Opened =
 
 interface Popups {
   readonly open: (wanted: Opened) => void;
-  /** Closes what stands beside a button of this message. */
+  /** Closes a popup that is anchored to one of this message's buttons. */
   readonly closeBeside: (message: MessageId) => void;
-  /** For which message something is open. */
+  /** The message whose popup is open. */
   readonly openFor: MessageId | null;
 }
 
@@ -88,7 +88,7 @@ export function useMessagePopups(): Popups {
   return use(PopupsContext);
 }
 
-/** Lets the rows below open something. */
+/** Context provider through which rows open popups. */
 export function MessagePopups(props: { readonly children: ReactNode }) {
   const [wanted, open] = useState<Opened | null>(null);
   const isOffered = useChat((state) => wanted !== null && isStillOffered(state, wanted));
@@ -105,12 +105,12 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
       <div ref={home}>
         {opened !== null && (
           <OpenedPopup
-            // Another one is opened anew, at its own place.
+            // Remount for each popup, so that it opens at its own anchor.
             key={`${opened.kind} ${openFor}`}
             opened={opened}
             home={home}
             onOpen={open}
-            // An item of the menu may have opened something else already.
+            // A menu item may already have opened another popup.
             onClose={() => open((now) => (now === opened ? null : now))}
           />
         )}
@@ -123,7 +123,7 @@ function isBesideButton(opened: Opened): boolean {
   return 'anchor' in opened && opened.anchor instanceof HTMLElement;
 }
 
-/** Nothing can be done with a message that is deleted or hidden, and only some things where nothing can be said any more. */
+/** A deleted or hidden message has no actions, and a read-only group allows only some. */
 function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
   const said = messageWith(state, message.id)?.said;
   if (said !== undefined && isGone(said)) return false;
@@ -159,7 +159,7 @@ function OpenedPopup(props: PopupProps) {
         <Menu.Portal container={home}>
           <Menu.Positioner {...place} sideOffset={4}>
             <Menu.Popup className="menu" aria-label={t.message.actions} finalFocus={false}>
-              {/* Beside the button for the menu stand two for these. */}
+              {/* The action buttons beside the menu button already offer reply and react. */}
               {isAnswerable && !(anchor instanceof HTMLElement) && (
                 <FirstItems
                   onReply={() => aimAt({ kind: 'reply', message: message.id })}
@@ -195,7 +195,7 @@ function OpenedPopup(props: PopupProps) {
   );
 }
 
-/** What most people want of a message. */
+/** The most used items: reply and react. */
 function FirstItems(props: { readonly onReply: () => void; readonly onReact: () => void }) {
   const isClosed = useChat(isInClosedTopic);
   return (
@@ -277,7 +277,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   );
 }
 
-/** What takes a message away from everybody. */
+/** The destructive items: delete and hide. */
 function LastItems({ message, onOpen }: MenuItemsProps) {
   const status = useChat((state) => state.status);
   return (
@@ -306,7 +306,7 @@ function LastItems({ message, onOpen }: MenuItemsProps) {
   );
 }
 
-/** What other programs can do with a file. */
+/** Items that pass the file to other programs. */
 function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
   const { copyPictureOf, openFileOf, saveFileOf } = useActions();
   const isHere = useChat(({ files }) => isWhole(files.get(file.digest)));

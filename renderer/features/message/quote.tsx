@@ -1,4 +1,4 @@
-/** The message that another one answers, in one line; a click leads there. */
+/** One-line quote of the message being replied to. A click jumps to it. */
 import { CornerUpLeft } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import type { MessageId, NodeStatus } from '../../../shared/model.ts';
@@ -13,7 +13,7 @@ import './quote.css';
 
 export function Quote(props: {
   readonly id: MessageId;
-  /** The keyboard reaches it; otherwise only from its message. */
+  /** Whether the quote is in the tab order; if not, it is reached through its message. */
   readonly isReachable: boolean;
 }) {
   const { id, isReachable } = props;
@@ -41,7 +41,7 @@ export function Quote(props: {
   );
 }
 
-/** A message wherever it is; null if it is not here, undefined as long as that is not known. */
+/** Looks up a message, loading it if needed; null if this peer lacks it, undefined while loading. */
 export function useMessage(id: MessageId): MessageRow | null | undefined {
   const { needMessage } = useActions();
   const conversation = useChat((state) => state.conversation);
@@ -63,7 +63,7 @@ function Words({ message }: { readonly message: MessageRow | null | undefined })
   return <bdi className={className}>{describeMissing(status, message)}</bdi>;
 }
 
-/** What stands there for a message without a text. */
+/** Placeholder for a quoted message that has no text to show. */
 function describeMissing(
   status: NodeStatus | null,
   message: MessageRow | null | undefined,

@@ -1,4 +1,4 @@
-/** The emoji below a message. A click on one adds one's own, or takes it back. */
+/** The reactions below a message. A click toggles the user's own reaction. */
 import type { MessageId, NodeStatus, PersonKey } from '../../../shared/model.ts';
 import type { Reacted } from '../../../shared/view/row.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -13,7 +13,7 @@ export function Reactions(props: {
   readonly message: MessageId;
   readonly reactions: readonly Reacted[];
   readonly self: PersonKey;
-  /** The keyboard reaches them. */
+  /** Whether the buttons are in the tab order. */
   readonly areReachable: boolean;
 }) {
   const { areReachable, message, reactions, self } = props;

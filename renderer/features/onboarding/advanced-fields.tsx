@@ -1,13 +1,11 @@
-/**
- * Values that the app chooses for nearly everybody: the id, and where this computer listens.
- */
+/** Advanced fields that most users leave at their defaults: the peer id and the listening address. */
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Field } from '../../ui/field.tsx';
 import type { FieldsProps } from './start-form.ts';
 
-/** They stand below the button, so that nothing moves when they are opened. */
+/** Placed below the submit button, so that expanding them shifts nothing. */
 export function AdvancedFields(props: FieldsProps & { readonly version: string }) {
   const { change, errorAt, form } = props;
   const panel = useId();
@@ -16,7 +14,7 @@ export function AdvancedFields(props: FieldsProps & { readonly version: string }
   const hostError = errorAt('host');
   const portError = errorAt('port');
   const hasError = [idError, hostError, portError].some((error) => error !== undefined);
-  // An error must be where it can be seen.
+  // Expand the section if one of its fields has an error.
   useEffect(() => {
     if (hasError) setOpen(true);
   }, [hasError]);

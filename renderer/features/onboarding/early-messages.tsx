@@ -1,4 +1,4 @@
-/** Messages that a newcomer writes before the group has let them in. The main process keeps them until then. */
+/** Messages that a joining user writes before admission. The main process queues them until then. */
 import { Clock, Trash2 } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { findInvite } from '../../../shared/invites/link.ts';
@@ -50,7 +50,7 @@ export function EarlyMessages() {
   );
 }
 
-/** A composer for texts alone: files and lists need a group that is open. */
+/** A text-only composer: files and lists need an open group. */
 export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: boolean }) {
   const { openLink, saveDraft, sendEarly } = useActions();
   const group = useChat(groupTitle);
@@ -67,13 +67,13 @@ export function EarlyComposer({ wantsInvitation }: { readonly wantsInvitation: b
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
   }, []);
 
-  /** Saves at once: the conversation may open at any moment, and its composer goes on with the draft. */
+  /** Saves without debouncing: the group may open at any moment, and its composer takes over the draft. */
   function change(next: string): void {
     setText(next);
     void saveDraft({ text: next });
   }
 
-  /** Opens a pasted invitation. The newcomer means it for this app, not for the group. */
+  /** Opens a pasted invite link instead of treating it as a message. */
   function type(next: string): void {
     const invite = findInvite(next, ok);
     if (invite.ok) void openLink({ url: invite.value.link });

@@ -1,4 +1,4 @@
-/** The link that somebody sent, and what it leads to. */
+/** The invite link field, with a summary of the group that the link leads to. */
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { Invitation } from '../../../shared/ipc/contract.ts';
@@ -12,7 +12,7 @@ import { Field } from '../../ui/field.tsx';
 import type { FieldsProps } from './start-form.ts';
 import { WhoSeesWhat } from './privacy-note.tsx';
 
-/** What is known of a link. */
+/** Result of parsing an invite link. */
 export type Reading =
   | { readonly kind: 'none' }
   | { readonly kind: 'read'; readonly invite: Invitation }
@@ -20,7 +20,7 @@ export type Reading =
 
 interface InvitationFieldProps extends FieldsProps {
   readonly reading: Reading;
-  /** Nobody has typed this invitation, and it can be read. Then it is enough to see where it leads. */
+  /** The link is valid and was prefilled rather than typed, so only its summary is shown. */
   readonly isGiven: boolean;
 }
 
@@ -45,7 +45,7 @@ export function InvitationField(props: InvitationFieldProps) {
   );
 }
 
-/** Says who learns of this computer if the invitation leads through the public network, and warns if it works in one network only. */
+/** Privacy hint for an invite that uses the DHT, or a warning for one that works on a single network only. */
 export function ReachHint({ reading }: { readonly reading: Reading }) {
   if (reading.kind !== 'read') return null;
   const { seeds } = reading.invite;
@@ -75,7 +75,7 @@ function Found({ hasName, invite }: { readonly invite: Invitation; readonly hasN
   );
 }
 
-/** What the link in the field says; the newest answer wins. */
+/** Parses the link in the field; stale responses are ignored. */
 export function useInvite(link: string): Reading {
   const { readInvite } = useActions();
   const [reading, setReading] = useState<Reading>({ kind: 'none' });

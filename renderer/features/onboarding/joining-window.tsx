@@ -1,6 +1,6 @@
 /**
- * The window of a group that has not let this user in yet. It looks like the conversation that will take its place. It says
- * who has to come online, and takes messages already.
+ * The screen of a group that has not admitted the user yet. It resembles the conversation that will replace it, says
+ * which member must come online, and already accepts messages.
  */
 import {
   Bell,
@@ -73,7 +73,10 @@ function CancelButton({ className }: { readonly className: string }) {
   );
 }
 
-/** Only a member is missing. An address for one network or one computer may itself be the reason why nobody answers. */
+/**
+ * Whether the only obstacle is that no member is online. With a LAN or loopback address, the address itself may be the
+ * cause.
+ */
 function lacksOnlyMember(phase: Joining): boolean {
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
 }
@@ -137,7 +140,7 @@ function Head(props: {
   );
 }
 
-/** The newcomer has done their part, and reads what happens next. */
+/** Explains what happens next, once the user has nothing more to do. */
 function AlmostIn({ phase }: { readonly phase: Joining }) {
   const by = inviterIn(phase);
   return (
@@ -156,7 +159,7 @@ function AlmostIn({ phase }: { readonly phase: Joining }) {
   );
 }
 
-/** Something else than a missing member may be in the way. */
+/** Shown when the cause may be something other than offline members. */
 function NoAnswer({ phase }: { readonly phase: Joining }) {
   return (
     <>
@@ -167,7 +170,7 @@ function NoAnswer({ phase }: { readonly phase: Joining }) {
         {!isStuck(phase) && <Reminder phase={phase} />}
         <WaysButton />
       </div>
-      {/* Waiting mends no wrong address. */}
+      {/* Waiting does not help if the address is wrong. */}
       {(!isStuck(phase) || phase.isHere === true) && (
         <ul className="joining-next">
           <Meanwhile />
@@ -215,7 +218,7 @@ function WaysButton() {
   );
 }
 
-/** Says whether the app goes on waiting when its window is closed, and offers to go on after a restart of the computer. */
+/** Says whether joining continues after the window closes, and offers to start the app at login. */
 function Meanwhile() {
   const { goesOnClosed } = useStayingOnline();
   const { title, words } = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
@@ -227,7 +230,7 @@ function Meanwhile() {
   );
 }
 
-/** Tells the newcomer how to get in. */
+/** Advice on how to get admitted. */
 function adviceFor(phase: Joining): string {
   const { deadEnd, isHere, notice, target } = phase;
   if (isHere === true) return notice ?? '';
@@ -237,7 +240,7 @@ function adviceFor(phase: Joining): string {
   return t.joining.needed[reach](inviterIn(phase));
 }
 
-/** Asks a member to come online. */
+/** Offers a reminder that asks a member to come online. */
 function Reminder({ phase }: { readonly phase: Joining }) {
   const by = inviterIn(phase);
   const isNear = reachOf([phase.target]) === 'network' && phase.invited !== undefined;
@@ -245,7 +248,7 @@ function Reminder({ phase }: { readonly phase: Joining }) {
   return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
 }
 
-/** Words for a member, who is reached in other ways than this one. The newcomer sees them after the click. */
+/** A text to send to a member through another channel. It is displayed after the click. */
 function NoteToSend(props: { readonly by: string; readonly words: string; readonly text: string }) {
   const { by, text, words } = props;
   const { copyText } = useActions();

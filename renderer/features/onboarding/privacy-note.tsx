@@ -1,4 +1,4 @@
-/** Tells a newcomer who can read their messages, and after a click who learns of their computer. */
+/** Tells a new user who can read their messages and, when expanded, who can learn about their computer. */
 import { t } from '../../../shared/i18n/texts.ts';
 import './privacy-note.css';
 

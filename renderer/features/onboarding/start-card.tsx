@@ -1,6 +1,6 @@
 /**
- * The first card. It asks how somebody comes into a group, and then for what that takes. The other ways in are doors below it.
- * The card decides what is asked for and where an error stands. The main process decides whether an attempt succeeds.
+ * The start card: asks whether to join or create a group, then shows the fields for that mode, with links to the other
+ * modes below. The card decides which fields and errors to show; the main process decides whether an attempt succeeds.
  */
 import { LoaderCircle } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -25,18 +25,18 @@ import './start-card.css';
 
 interface StartCardProps {
   readonly start: StartView;
-  /** What somebody has typed and chosen, also before an earlier attempt. */
+  /** The form's values, preserved across attempts. */
   readonly typed: Partial<TypedForm>;
   readonly onType: (typed: Partial<TypedForm>) => void;
 }
 
-/** What they look like. */
+/** Placeholder examples. */
 const ADDRESS = '192.168.1.20:6001';
 const CODE = 'K7QF-M2XA-9RTBC';
 
 const DOORS: readonly Way[] = ['invite', 'start', 'address'];
 
-/** The card that a window without a group shows. */
+/** Shown when no group is selected. */
 export function StartCard(props: StartCardProps) {
   const { onType, start, typed } = props;
   const isInGroup = useChat((state) => state.app.groups.length > 0);
@@ -108,7 +108,7 @@ export function StartCard(props: StartCardProps) {
   );
 }
 
-/** What the card says first. `isGiven`: it has an invitation that nobody had to paste. */
+/** The card's heading. `isGiven`: the invite link was prefilled. */
 function headOf({ isCopied }: StartView, way: Way | null, isGiven: boolean) {
   const { title, words } = t.start[isGiven ? 'invited' : (way ?? 'first')];
   return { title, words: isGiven && isCopied ? t.invitation.copied : words };
@@ -125,13 +125,13 @@ function GoButton({ busy, words }: { readonly busy: boolean; readonly words: Par
   );
 }
 
-/** Somebody who was invited reads once more where the button leads. */
+/** The submit button's label, which for an invite repeats the group's name. */
 function buttonFor(way: Way, reading: Reading): Parts<ReactNode> {
   const name = reading.kind === 'read' ? oneLine(reading.invite.name) : '';
   return name === '' ? [t.start[way].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
-/** What is asked of everybody who comes this way. */
+/** The required fields of the chosen mode. */
 function WayFields(fields: ComponentProps<typeof InvitationField>) {
   const { change, errorAt, form } = fields;
   return (
@@ -157,11 +157,11 @@ function WayFields(fields: ComponentProps<typeof InvitationField>) {
   );
 }
 
-/** The ways that are not on the card. An address is for the few who were told one. */
+/** Links to the other modes. Joining by address is for the few users who were given one. */
 function Doors(props: {
   readonly way: Way | null;
   readonly onChoose: (way: Way) => void;
-  /** Opens the field for another invitation; null if that field is not hidden. */
+  /** Reveals the invite link field; null if it is already visible. */
   readonly onAnother: (() => void) | null;
 }) {
   const { openLab } = useActions();
@@ -225,7 +225,7 @@ function AddressFields({ form, change, errorAt }: FieldsProps) {
   );
 }
 
-/** The first field that is still empty has the focus, and whatever is wrong gets it. `fields`: which ones there are. */
+/** Focuses the first empty field, or the field with an error. `fields` identifies the current set of fields. */
 function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -233,14 +233,14 @@ function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLEl
     const inputs = all.filter((input) => input.closest('[hidden]') === null);
     const first = inputs.find(({ value }) => value === '') ?? inputs[0];
     first?.focus();
-    // What is proposed is replaced by what is typed.
+    // Select the default value, so that typing replaces it.
     first?.select();
   }, [fields]);
   useEffect(() => {
     if (error === null) return;
     const wrong = root.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
     wrong?.focus();
-    // The error stands below the input.
+    // The error is displayed below the input.
     wrong?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [error]);
   return root;
@@ -258,7 +258,7 @@ function useAttempt(fromMain: FormError | null) {
     setBusy(true);
     setError(null);
     const result = await answer;
-    // On success the phase has usually changed, and this card is gone.
+    // On success the phase has usually changed, which unmounts this card.
     if (!mounted.current) return;
     setBusy(false);
     if (!result.ok) setError(result.error);

@@ -1,4 +1,4 @@
-/** The first question to somebody who is in no group yet: whether others have invited them, or they begin. */
+/** The first question for a user without groups: join with an invite, or create a group. */
 import { MailOpen, Users } from 'lucide-react';
 import { useEffect } from 'react';
 import type { ComponentProps } from 'react';
@@ -14,7 +14,7 @@ const CHOICES = [
   { way: 'start', Icon: Users },
 ] as const;
 
-/** Two ways in of one size. Groups in this network stand above them, and the search for some below. */
+/** Two equally sized choices, with discovered nearby groups above and the button to search for them below. */
 export function StartChoice(
   props: FieldsProps & Pick<ComponentProps<typeof NearbyGroups>, 'onRefuse'>,
 ) {
@@ -52,7 +52,7 @@ export function StartChoice(
   );
 }
 
-/** An invitation can be pasted before there is a field for it. */
+/** Accepts a pasted invite link before its field is shown. */
 function usePastedInvite(onInvite: (invite: string) => void): void {
   useEffect(() => {
     function onPaste(event: ClipboardEvent): void {

@@ -1,6 +1,6 @@
 /**
- * What the first card's form holds and what can be said about it before main is asked. Pure. It checks only
- * what any reading of the field would refuse; whether an address answers or a port is free is main's to say.
+ * State and client-side validation of the start form. Pure. It rejects only input that can never be valid; the main
+ * process checks whether an address answers or a port is free.
  */
 import type { ReactNode } from 'react';
 import type {
@@ -16,12 +16,12 @@ import { err, ok } from '../../../shared/result.ts';
 import type { Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
-/** By the link that somebody sent, as the first of a new group, or through an address. */
+/** Join by invite link, create a group, or join by address. */
 export type Way = 'invite' | 'start' | 'address';
 
 /** The fields as typed. */
 export interface TypedForm {
-  /** Null: nobody has chosen one yet. */
+  /** Null until the user has chosen. */
   readonly way: Way | null;
   readonly invite: string;
   readonly seed: string;
@@ -33,14 +33,14 @@ export interface TypedForm {
   readonly port: string;
 }
 
-/** What each set of fields needs: values, a way to change them, and the error at a field. */
+/** Props shared by all field sets: the values, a change handler and per-field errors. */
 export interface FieldsProps {
   readonly form: TypedForm;
   readonly change: (part: Partial<TypedForm>) => void;
   readonly errorAt: (field: FormField) => ReactNode;
 }
 
-/** The form as the card first shows it. Somebody who is in a group already wants another one. */
+/** The form's initial values. For a user who already has a group, the form is for an additional one. */
 export function proposedForm(start: StartView, isInGroup: boolean): TypedForm {
   const { id, name, host, port } = start.proposed;
   return {
@@ -56,12 +56,12 @@ export function proposedForm(start: StartView, isInGroup: boolean): TypedForm {
   };
 }
 
-/** Wherever somebody pastes an invitation, it is one. */
+/** Treats an invite link as such in whichever field it is pasted. */
 export function unlessLink(typed: string, otherwise: Partial<TypedForm>): Partial<TypedForm> {
   return /lockstep:\/\//i.test(typed) ? { way: 'invite', invite: typed } : otherwise;
 }
 
-/** An error must stand at its field. */
+/** After an error, preselects the mode that shows the faulty field. */
 function proposedWay({ error, invite }: StartView, isInGroup: boolean): Way | null {
   if (invite !== '') return 'invite';
   const field = error?.field ?? null;
@@ -69,7 +69,7 @@ function proposedWay({ error, invite }: StartView, isInGroup: boolean): Way | nu
   return isInGroup || field !== null ? 'start' : null;
 }
 
-/** What to send for starting a group, or the first field that cannot be sent. */
+/** The request to create a group, or the first invalid field. */
 export function readStart(form: TypedForm): Result<StartForm, FormError> {
   const groupName = form.groupName.trim();
   if (isTooLong(groupName)) return refuse('groupName', t.form.nameTooLong);
@@ -96,7 +96,7 @@ function readIdentity(form: TypedForm): Result<NewIdentity, FormError> {
   return ok({ id, name, host, port });
 }
 
-/** What to send for joining a group, or the first field that cannot be sent. */
+/** The request to join a group, or the first invalid field. */
 export function readJoin(form: TypedForm): Result<JoinForm, FormError> {
   const identity = readIdentity(form);
   if (!identity.ok) return identity;
@@ -107,7 +107,7 @@ export function readJoin(form: TypedForm): Result<JoinForm, FormError> {
     }
     return ok({ ...identity.value, seed: '', invite, code: '' });
   }
-  // People who hear it read out may type spaces around dots and colons.
+  // An address typed from dictation may have spaces around dots and colons.
   const seed = form.seed.trim().replaceAll(/\s*([.:])\s*/g, '$1');
   if (seed === '') return refuse('seed', t.form.addressMissing);
   if (!/^(\d+:)?(\[[0-9a-f:.%]+\]|[^:\s[\]]+):\d{1,5}$/i.test(seed)) {

@@ -1,4 +1,4 @@
-/** Asks for another name, and says at the field why it could not be taken. */
+/** Rename dialog. A refusal is shown at the field. */
 import { useEffect, useRef, useState } from 'react';
 import type { NodeError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -11,9 +11,9 @@ export function NameDialog(props: {
   readonly title: string;
   readonly label: string;
   readonly hint: string;
-  /** As it is now. */
+  /** The current name. */
   readonly name: string;
-  /** Tells everybody. */
+  /** Publishes the new name to the group. */
   readonly onSave: (name: string) => Promise<Result<unknown, NodeError>>;
   readonly onClose: () => void;
 }) {
@@ -23,7 +23,7 @@ export function NameDialog(props: {
   const field = useRef<HTMLInputElement>(null);
   const mounted = useMounted();
 
-  // The old name is replaced by what is typed.
+  // Select the old name, so that typing replaces it.
   useEffect(() => {
     field.current?.focus();
     field.current?.select();

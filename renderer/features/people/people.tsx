@@ -1,6 +1,5 @@
 /**
- * The leader, and what that means for the reader. Below it everybody, first the people who are here; where they are many,
- * with a search.
+ * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
  */
 import { ShieldCheck, TriangleAlert } from 'lucide-react';
 import { useId, useState } from 'react';
@@ -25,13 +24,13 @@ import { OpenInvitation } from '../invite/invite-reminder.tsx';
 import { SignsKey } from '../conversation/legend.tsx';
 import { useHeldBack } from '../../hooks/use-delayed-value.ts';
 
-/** Somebody who reads each message as it comes has read everything all the time, milliseconds. */
+/** Delay that keeps the read status from flickering for a member who reads each message as it arrives, milliseconds. */
 const READ_MS = 2_000;
 
-/** Others are missing, and not only for the first moment. */
+/** States in which other members are offline for longer than the initial connect. */
 const MISSED: ReadonlySet<Situation['kind']> = new Set(['alone', 'few']);
 
-/** From this many people on there is a search. */
+/** Minimum number of members for showing the search field. */
 const MANY = 10;
 
 export function People({ situation }: { readonly situation: Situation | null }) {
@@ -40,7 +39,7 @@ export function People({ situation }: { readonly situation: Situation | null }) 
   if (status === null || situation === null) {
     return <p className="details-note">{t.people.looking}</p>;
   }
-  // Nobody tells somebody who was removed how the others are.
+  // A removed member receives no presence from the others.
   if (situation.kind === 'removed') return <SituationBox situation={situation} />;
   return (
     <>
@@ -110,7 +109,7 @@ function Everybody(props: { readonly status: NodeStatus; readonly isMissed: bool
   );
 }
 
-/** Enter opens the first one who is found, and Escape shows everybody again. */
+/** Enter opens the first match; Escape clears the filter. */
 function PeopleSearch(props: { readonly typed: string; readonly onType: (typed: string) => void }) {
   const { onType, typed } = props;
   return (
@@ -127,7 +126,7 @@ function PeopleSearch(props: { readonly typed: string; readonly onType: (typed: 
         if (event.nativeEvent.isComposing) return;
         if (event.key === 'Enter') namesBeside(event.currentTarget)[0]?.click();
         if (event.key !== 'Escape' || typed === '') return;
-        // It would also close what lies over the conversation.
+        // Escape would otherwise also close the overlaid sidebar.
         event.stopPropagation();
         event.preventDefault();
         onType('');
@@ -153,7 +152,7 @@ function PeopleList(
   );
 }
 
-/** The arrows lead from the search to the people, and from one to the next. */
+/** Arrow key navigation from the search field through the members. */
 function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const { currentTarget, target } = event;
@@ -174,7 +173,7 @@ function SituationBox({ situation }: { readonly situation: Situation }) {
   return (
     <div className="situation" data-tone={tone} data-situation={kind}>
       <p role="status">
-        {/* The rest of an alarm stands above the conversation, with what helps. */}
+        {/* An alarm's detail and remedy are shown above the conversation instead. */}
         <strong>{headline}</strong> {tone !== 'alarm' && detail}
       </p>
       {progress !== null && (
@@ -195,7 +194,7 @@ function PersonRow({ person }: { readonly person: Person }) {
   return (
     <li className="person" data-peer={id} data-here={isHere}>
       <Avatar name={name} colour={colour} size="medium" />
-      {/* It covers the whole line. */}
+      {/* The button's hit area covers the whole row. */}
       <button
         type="button"
         className="person-name"

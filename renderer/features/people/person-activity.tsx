@@ -1,4 +1,4 @@
-/** When somebody came, and what they said last: so people know whom they have before them, also where two have one name. */
+/** A member's join date and last message, which help to identify members with the same name. */
 import { useEffect, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,11 +11,11 @@ import { previewOf } from '../../text/preview.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { saidBy } from '../search/use-search.ts';
 
-/** Messages in which somebody's last one is looked for: a search by name also finds those with a longer one. */
+/** Number of search hits scanned for the member's last message: a search by name also matches longer names. */
 const LOOKED_AT = 100;
 
 interface Traces {
-  /** When they came, milliseconds since 1970; null as long as that is not known. */
+  /** Join time, milliseconds since 1970; null while unknown. */
   readonly joinedAt: number | null;
   readonly last: Row | null;
 }

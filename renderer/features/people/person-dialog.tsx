@@ -1,4 +1,4 @@
-/** One person in the group: how they came, what they said last, whether they were compared, and what an admin can do. */
+/** A member's profile: how they joined, their last message, their verification state, and admin actions. */
 import { useState } from 'react';
 import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';

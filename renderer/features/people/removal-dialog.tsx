@@ -1,4 +1,4 @@
-/** Asks an admin before somebody is removed, and whether the open invitations end with that. */
+/** Confirmation before an admin removes a member, with the option to revoke the open invites too. */
 import { useEffect, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { namesakesIn } from '../../../shared/names.ts';
@@ -59,7 +59,7 @@ export function RemovalQuestion(props: {
   );
 }
 
-/** Whether people can join with an invitation that this member has not made. */
+/** Whether there are open invites that this member did not create. */
 function useOpenInvites(who: PersonKey): boolean {
   const { getInvites } = useActions();
   const [areOpen, setOpen] = useState(false);

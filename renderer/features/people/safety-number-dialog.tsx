@@ -1,4 +1,4 @@
-/** One code for the whole group: where two screens show the same, everybody has everybody's true key. */
+/** The group's safety number: if two screens show the same one, both have the same public keys for all members. */
 import { useEffect, useState } from 'react';
 import { belongs, type GroupCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -1,7 +1,7 @@
 /**
- * Finds messages that the last search could not know: those that wait for their number, and those that have become final
- * since. They are few enough to be looked through at each key. What was final before is found by the view
- * (main/peer/view/view-database.ts), by the same rules. Pure.
+ * Searches the messages that the last full-text search could not cover: pending ones, and those that became final
+ * since. They are few enough to scan on each keystroke. The view database (main/peer/view/) searches older messages by
+ * the same rules. Pure.
  */
 import type { Hit } from '../../../shared/ipc/contract.ts';
 import type { Seq } from '../../../shared/model.ts';
@@ -22,23 +22,23 @@ import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { authorIn } from '../../store/selectors.ts';
 
-/** A message, and where in its text that stands which was looked for. */
+/** A message and the ranges of its text that match. */
 interface NewHit {
   readonly row: (Row | WaitingRow) & { readonly kind: 'text' };
   readonly marks: readonly Mark[];
 }
 
-/** Found by the view, or here. */
+/** A hit from the view database or from this module. */
 export type AnyHit = Hit | NewHit;
 
-/** Final rows that are looked through at most, and letters in their texts. The next search finds the others. */
+/** Limits on the final rows and characters scanned. The next full search finds the rest. */
 const FINAL_MAX = 200;
 const LETTERS_MAX = 256 * 1024;
 
-/** `#1042` and a day lead to one place among the final rows. */
+/** Queries such as `#1042` or a date jump to a single final row. */
 const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
-/** The newest first. The last search has seen what was final up to the number `searched`. */
+/** Returns hits newest first. The last full search covered final rows up to sequence number `searched`. */
 export function findNew(
   { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
   typed: string,
@@ -60,16 +60,16 @@ export function findNew(
   });
 }
 
-/** Whether the message of a hit was deleted or hidden after the search, also by an act that is not final. */
+/** Whether a hit's message was deleted or hidden after the search, including by a pending record. */
 export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolean {
   if (row.kind !== 'text' || !('seq' in row)) return false;
-  // While a topic is shown, another row has this place.
+  // In a topic view, this position holds a different row.
   const loaded = finalRowAt(conversation, row.place);
   const now = loaded?.id === row.id ? loaded : row;
   return isGone(rowAfter(now, conversation.onTop.changes.get(row.id) ?? []));
 }
 
-/** The final rows with higher numbers than this, the newest first. */
+/** The final rows after `seq`, newest first. */
 function finalAfter(conversation: Conversation, seq: Seq): readonly Row[] {
   const rows: Row[] = [];
   let letters = 0;

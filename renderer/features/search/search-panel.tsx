@@ -1,6 +1,6 @@
 /**
- * Looks for things in the whole conversation while they are typed. The focus stays in the field: Enter and the arrows go
- * through the hits, and the conversation goes along. Escape ends it and leads back to where one was.
+ * Search-as-you-type over the whole conversation. The focus stays in the input: Enter and the arrow keys step through
+ * the hits, and the conversation scrolls to each. Escape closes the search and restores the scroll position.
  */
 import { Popover } from '@base-ui/react/popover';
 import { CalendarDays, X } from 'lucide-react';
@@ -26,7 +26,7 @@ import { shownTopic, topicsIn } from '../../store/topics.ts';
 import './search-panel.css';
 
 export function SearchPanel(props: {
-  /** It stands above the conversation: there is no room beside it. */
+  /** The panel is above the conversation, for lack of room beside it. */
   readonly above: boolean;
 }) {
   const { endSearch, goBack } = useActions();
@@ -40,12 +40,12 @@ export function SearchPanel(props: {
     const wanted = searching?.typed ?? null;
     if (wanted !== null) type(wanted);
     field.current?.focus();
-    // What stands there is replaced by what is typed; what somebody has just asked for is gone on with.
+    // Select an old query so that typing replaces it; a prefilled query is continued instead.
     if (wanted === null) field.current?.select();
   }, [field, searching, type]);
 
   function onKeyDown(event: KeyboardEvent): void {
-    // An input method has these keys first, and so has the calendar.
+    // An IME and the calendar get these keys first.
     const isElsewhere =
       event.target instanceof Element && event.target.closest('.calendar') !== null;
     if (event.nativeEvent.isComposing || isElsewhere) return;
@@ -136,7 +136,7 @@ function EndButton({ onClick }: { readonly onClick: () => void }) {
   );
 }
 
-/** How keys go through the hits, the newest of which is the first. */
+/** The direction in which a key steps through the hits, which are sorted newest first. */
 function stepBy({ key, shiftKey }: KeyboardEvent): 1 | -1 | 0 {
   if (key === 'ArrowUp' || (key === 'Enter' && shiftKey)) return -1;
   return key === 'ArrowDown' || key === 'Enter' ? 1 : 0;
@@ -189,7 +189,7 @@ function HitText({ hit: { marks, row } }: { readonly hit: AnyHit }) {
   );
 }
 
-/** What can be typed, with what that finds. Shown while nothing is looked for; a click types it. */
+/** Search syntax hints, shown while the query is empty. A click inserts one. */
 function Hints(props: {
   readonly field: RefObject<HTMLInputElement | null>;
   readonly type: (typed: string) => void;
@@ -220,14 +220,14 @@ function Hints(props: {
   );
 }
 
-/** Leads to the first message of a day. The search takes a typed day as well. */
+/** Date picker that jumps to a day's first message. A date can also be typed as a query. */
 function DayButton(props: {
   readonly field: RefObject<HTMLInputElement | null>;
   readonly onChoose: (day: string) => void;
 }) {
   const [isOpen, setOpen] = useState(false);
   const today = useToday();
-  // The calendar stays in the part of the page that it belongs to.
+  // Portal container: keeps the calendar inside its own region of the DOM.
   const home = useRef<HTMLSpanElement>(null);
   return (
     <span ref={home}>

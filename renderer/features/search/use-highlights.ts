@@ -1,14 +1,11 @@
-/**
- * Marks in the conversation what somebody looks for. The browser paints the marks over the text, so no row is drawn anew
- * for them.
- */
+/** Highlights search matches in the conversation with the CSS Custom Highlight API, so no row re-renders. */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { findIn, parseSearch } from '../../../shared/view/search-text.ts';
 import type { SearchText } from '../../../shared/view/search-text.ts';
 import { useChat } from '../../store/store-context.tsx';
 
-/** As the style sheet calls them. */
+/** The highlight's name in the style sheet. */
 const NAME = 'found';
 
 export function useMarks(list: RefObject<HTMLElement | null>): void {
@@ -21,7 +18,7 @@ export function useMarks(list: RefObject<HTMLElement | null>): void {
       CSS.highlights.set(NAME, new Highlight(...rangesIn(element, search)));
     };
     mark();
-    // Rows come and go while it is scrolled.
+    // Rows mount and unmount while scrolling.
     const observer = new MutationObserver(mark);
     observer.observe(element, { childList: true, characterData: true, subtree: true });
     return () => {

@@ -1,6 +1,6 @@
 /**
- * A search in the selected conversation, as it is typed. It knows which of the hits is on screen, and shows the next
- * one when asked. Older hits come when somebody gets near to the last.
+ * State of the incremental search in the selected conversation: the hits, the current hit, and stepping between them.
+ * Older hits are loaded as the user nears the last one.
  */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Found, Hit } from '../../../shared/ipc/contract.ts';
@@ -10,32 +10,32 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { findNew, isGoneSince } from './new-hits.ts';
 import type { AnyHit } from './new-hits.ts';
 
-/** Messages that one search finds at most. */
+/** Hits per request. */
 const HITS_AT_ONCE = 50;
 
-/** After this time the search is repeated if there may be more to find by now, milliseconds. */
+/** Delay before repeating a search whose results may be stale, milliseconds. */
 const AGAIN_MS = 1_000;
 
-/** So near to the last hit the next ones are looked for. */
+/** More hits are loaded when the current one is this close to the last. */
 const NEAR = 10;
 
-/** What was found so far. */
+/** The hits so far. */
 interface Result extends Found {
-  /** What was looked for. */
+  /** The query. */
   readonly typed: string;
   readonly hasOlder: boolean;
-  /** The places of the hits are those of this numbering. */
+  /** The row numbering to which the hits' positions refer. */
   readonly numbering: number;
-  /** All that was final up to this number was looked through; 0 while older messages are still being read. */
+  /** Highest final sequence number covered; 0 while older messages are still being indexed. */
   readonly searched: Seq;
 }
 
-/** What is typed to find everything that somebody wrote. */
+/** The query for all messages of an author. */
 export function saidBy(name: string): string {
   return t.search.from(asOneWord(name));
 }
 
-/** The same for everything in a topic. */
+/** The query for all messages of a topic. */
 export function saidIn(topic: string): string {
   return t.topics.search(asOneWord(topic));
 }
@@ -49,10 +49,10 @@ export function useSearch() {
   const { goTo, goToMessage, markFound } = useActions();
   const [typed, setTyped] = useState('');
   const { findOlder, hits, result } = useHits(typed, HITS_AT_ONCE);
-  /** The hit that is on screen. */
+  /** The current hit. */
   const [shown, setShown] = useState<MessageId | null>(null);
   const hasLed = useRef(false);
-  /** Somebody wants to see the first hit, and it has not come yet. */
+  /** The user asked for the first hit before the results arrived. */
   const [isHasty, setHasty] = useState(false);
   const at = hits.findIndex(({ row }) => row.id === shown);
 
@@ -80,7 +80,7 @@ export function useSearch() {
     typed,
     result,
     hits,
-    /** Which of the hits is on screen; -1 if none is. */
+    /** Index of the current hit; -1 if there is none. */
     at,
     type: setTyped,
     show,
@@ -95,17 +95,17 @@ export function useSearch() {
       if (next !== undefined) show(next);
       if (at + by > hits.length - NEAR) findOlder();
     },
-    /** Looks for something and shows the first hit. */
+    /** Searches and jumps to the first hit. */
     leadTo: (wanted: string): void => {
       setTyped(wanted);
       setHasty(true);
     },
-    /** Whether anything was shown, so that there is a way back. */
+    /** Whether the search has jumped anywhere, so that there is a position to return to. */
     hasLed: (): boolean => hasLed.current,
   };
 }
 
-/** What is found for these words, `limit` at a time, with what has come since, and how older hits are looked for. */
+/** The hits for a query, including newly arrived messages, and a way to load older ones, `limit` at a time. */
 export function useHits(typed: string, limit: number) {
   const { findOlder, result } = useResult(typed, limit);
   return { findOlder, hits: useWithNew(result), result };
@@ -113,7 +113,7 @@ export function useHits(typed: string, limit: number) {
 
 export type Search = ReturnType<typeof useSearch>;
 
-/** The hits, and above them what has come since they were looked for. */
+/** Prepends matches among the messages that arrived after the search. */
 function useWithNew(result: Result | null): readonly AnyHit[] {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
@@ -126,7 +126,7 @@ function useWithNew(result: Result | null): readonly AnyHit[] {
   }, [conversation, result, status]);
 }
 
-/** The newest hits for what is typed, and then older ones. What was found before stays until the next have come. */
+/** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */
 function useResult(typed: string, limit: number) {
   const { search } = useActions();
   const numbering = useChat((state) => state.conversation.numbering);
@@ -157,7 +157,7 @@ function useResult(typed: string, limit: number) {
   }, [limit, numbering, round, search, typed]);
 
   const isOutdated = result !== null && result.searched !== seq;
-  // More messages don't put it off: the time begins with each result.
+  // A throttle, not a debounce: the timer starts with each result, and further messages don't reset it.
   useEffect(() => {
     if (!isOutdated) return undefined;
     const timer = setTimeout(() => setRound((n) => n + 1), AGAIN_MS);
@@ -171,7 +171,7 @@ function useResult(typed: string, limit: number) {
     const before = last.row.place;
     void search({ typed: result.typed, before, limit }).then(({ hits }) => {
       setResult((now) => {
-        // Something else may be looked for by now.
+        // The query may have changed meanwhile.
         if (now === null || now.hits.at(-1) !== last) return now;
         const hasOlder = hits.length === limit;
         return { ...now, hits: [...now.hits, ...hits], hasOlder };
@@ -182,7 +182,7 @@ function useResult(typed: string, limit: number) {
   return { result, findOlder };
 }
 
-/** When a search is repeated, the older hits that it found before stay, unless there may be others between. */
+/** Keeps the older hits of the previous result when a search is repeated, unless that could leave a gap. */
 function withOlder(newest: Result, before: Result | null): Result {
   const isSame = newest.typed === before?.typed && newest.numbering === before.numbering;
   if (!isSame || !newest.hasOlder) return newest;

@@ -1,4 +1,4 @@
-/** What holds for the whole app. Every choice counts at once. */
+/** The app-wide settings dialog. Each change applies immediately. */
 import { TEXT_SIZES } from '../../../shared/ipc/contract.ts';
 import type { Settings, Theme } from '../../../shared/ipc/contract.ts';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
@@ -149,7 +149,7 @@ function Appearance({ choose, settings }: PartProps) {
   );
 }
 
-/** A few choices side by side, of which one counts. */
+/** A segmented control. */
 function Segments<Choice extends string>(props: {
   readonly name: string;
   readonly choices: readonly Choice[];

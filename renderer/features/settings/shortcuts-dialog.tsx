@@ -1,11 +1,11 @@
-/** Everything that keys can do. */
+/** Lists all keyboard shortcuts. */
 import { COMMANDS, keysOf } from '../../../shared/ui-commands.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Keys } from '../../ui/keys.tsx';
 import './shortcuts-dialog.css';
 
-/** Keys that belong to a part of the window, and to no command. */
+/** Keys that a component handles itself, outside the command table. */
 const OTHERS: Readonly<Record<keyof typeof t.shortcuts, readonly string[]>> = {
   firstNine: ['Mod+1 … 9'],
   send: ['Enter'],

@@ -1,7 +1,4 @@
-/**
- * How long this app is online. People choose one of four steps, and each step includes those before it. Three settings
- * store the choice.
- */
+/** When the app stays online: one of four levels, each including the previous ones. Three settings store the choice. */
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -21,9 +18,9 @@ export function useStayingOnline() {
   const endsClosed = lacksTray || (step === 'computer' && !goesOnClosed);
   return {
     step,
-    /** Explains the third step, or warns that closing the window ends the app all the same. */
+    /** Explains the third level, or warns that closing the window still quits the app. */
     computerHint: endsClosed ? t.online.endsClosed : t.online.steps.computer.hint,
-    /** The app goes on when its window is closed. */
+    /** The app keeps running when its window is closed. */
     goesOnClosed,
     lacksTray,
     choose: (next: Step) => chooseSettings(withStep(settings, next)),
@@ -43,12 +40,12 @@ function withStep(settings: Settings, step: Step): Settings {
     ...settings,
     keepRunning: step !== 'window',
     startAtLogin: step === 'computer',
-    // Null stays: the app has yet to explain what a computer that is always on is good for.
+    // Preserve null, which means that the always-on explanation has not been shown yet.
     alwaysOn: settings.alwaysOn === null ? null : false,
   };
 }
 
-/** All steps, for the settings. */
+/** All levels, for the settings dialog. */
 export function StayingOnline() {
   const { choose, computerHint, lacksTray, step: chosen } = useStayingOnline();
   const { noTray, steps, title } = t.online;
@@ -74,7 +71,9 @@ export function StayingOnline() {
   );
 }
 
-/** The third step as one click, where somebody waits for others. An app that is always on needs none. */
+/**
+ * A one-click toggle for the third level, shown while the user waits for other members. Not needed in an always-on app.
+ */
 export function WithComputerOption(props: { readonly words: string; readonly hint?: string }) {
   const { choose, computerHint, startByHand, step } = useStayingOnline();
   if (step === 'always') return null;

@@ -1,4 +1,4 @@
-/** A newer version of the app: a quiet line below the groups, and what is new in it. */
+/** Update notice below the group list, and the dialog with the release notes. */
 import type { Update } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

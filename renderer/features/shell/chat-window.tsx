@@ -1,4 +1,4 @@
-/** The window of an open group: the conversation with its head and composer, and the details beside it. */
+/** The screen of an open group: header, conversation and composer, with the details panel beside them. */
 import { useMemo } from 'react';
 import type { Phase } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -23,7 +23,7 @@ import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import './chat-window.css';
 
 export function ChatWindow(props: {
-  /** This user has just been let in, after nobody had answered. */
+  /** The user was just admitted after waiting for a member to answer. */
   readonly hasWaited: boolean;
   readonly phase: Extract<Phase, { readonly kind: 'open' }>;
   readonly sides: Sides;
@@ -58,7 +58,7 @@ export function ChatWindow(props: {
         <Notices situation={situation} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
-          {/* With the protocol, and in another language, the rows have other heights: another list. */}
+          {/* Protocol rows and the language change row heights, so they remount the list. */}
           <MessageList
             key={`${language} ${protocol}`}
             self={personOf(phase.key)}

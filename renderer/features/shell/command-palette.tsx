@@ -1,4 +1,4 @@
-/** One field for every group, person and command. */
+/** The command palette: one search field for groups, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { offersFor } from './palette-items.ts';
 import type { Offer } from './palette-items.ts';
@@ -19,11 +19,11 @@ export function Palette({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** What becomes of an offer that somebody has chosen. */
+/** Runs the chosen item. */
 function useChoose(onClose: () => void): (offer: Offer) => void {
   const { openSearch, run, selectGroup } = useActions();
   return (offer) => {
-    // First, because a command may open the next dialog.
+    // Close first, because a command may open another dialog.
     onClose();
     switch (offer.kind) {
       case 'group':

@@ -1,6 +1,6 @@
 /**
- * The right side. “People” and “Lists” are for everybody; “Under the hood” is for people who want to see the protocol at work.
- * The first and the last are always there, so that changing between them keeps what they hold.
+ * The right sidebar, with the tabs “People”, “Lists” and “Under the hood” (protocol status). The first and the last
+ * stay mounted, so that switching tabs preserves their state.
  */
 import { Tabs } from '@base-ui/react/tabs';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -1,4 +1,4 @@
-/** The one dialog that lies over the window, whatever has opened it: a button, a menu, a shortcut or the palette. */
+/** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -49,7 +49,7 @@ export function OpenDialog() {
     case 'go-on':
       return <GoOnDialog onClose={close} />;
     case 'person':
-      // A question about one person must not be left for the next.
+      // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
     case 'picture':
       return <ConversationViewer message={dialog.message} />;

@@ -1,4 +1,4 @@
-/** The head of the conversation: which group, who is here, and how to invite others. */
+/** The conversation header: group name, online members and the invite button. */
 import { Eye, PanelRight, Search, UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isPossible } from '../../store/ui-commands.ts';
@@ -13,7 +13,7 @@ import { withKeys } from '../../hooks/use-shortcuts.ts';
 import type { Sides } from './use-sidebars.ts';
 import './header-bar.css';
 
-/** More faces say no more than the number beside them. */
+/** Maximum number of avatars; the count beside them covers the rest. */
 const FACES_MAX = 5;
 
 export function HeaderBar(props: { readonly situation: Situation | null; readonly sides: Sides }) {
@@ -27,7 +27,7 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
   const group = useChat(({ app }) => selectedGroup(app));
 
   function toggleDetails(): void {
-    // The search stands in their place.
+    // The search panel occupies the details panel's position.
     if (isSearching) endSearch();
     if (!isSearching || !details.shown) details.toggle();
   }
@@ -39,12 +39,12 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
         <h1 className="header-title">
           <bdi>{title}</bdi>
         </h1>
-        {/* It covers the name, too: in other chats a click there shows the members. */}
+        {/* The button also covers the group name: in other chat apps a click there shows the members. */}
         <button
           type="button"
           className="header-here"
           data-tone={situation?.tone}
-          // Nothing is known of them while the group opens.
+          // The members are unknown while the group opens.
           aria-label={situation === null ? t.people.title : undefined}
           title={details.shown ? undefined : t.header.showDetails}
           onClick={() => {
@@ -87,7 +87,7 @@ export function HeaderBar(props: { readonly situation: Situation | null; readonl
   );
 }
 
-/** Nobody is watched without knowing, and the switch is one click away. */
+/** Shows that another member is inspecting this peer, with one-click access to the switch. */
 function SeenBy() {
   const { run } = useActions();
   const status = useChat((state) => state.status);
@@ -107,7 +107,7 @@ function SeenBy() {
   );
 }
 
-/** Those who are here. */
+/** Avatars of the online members. */
 function Faces() {
   const status = useChat((state) => state.status);
   if (status === null) return null;

@@ -1,4 +1,4 @@
-/** Lines under the header: a loud one when the history differs, and the newest error until dismissed. */
+/** Notices below the header: an alarm if the history has diverged, and the latest error until dismissed. */
 import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeTurn } from '../../../shared/view/row-text.ts';
@@ -10,7 +10,7 @@ export function Notices({ situation }: { readonly situation: Situation | null })
   const notice = useChat((state) => state.notice);
   const goneOnBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.goneOnBy : undefined));
   const by = useChat(({ status }) => (goneOnBy === undefined ? null : knownIn(status, goneOnBy)));
-  /** A part of the group goes on here, too, and would be left behind. */
+  /** Some members share this branch of the history and would be left behind. */
   const isPart = useChat(
     ({ status }) => status !== null && status.established && companyIn(status) === 'here',
   );
@@ -73,7 +73,7 @@ export function Notices({ situation }: { readonly situation: Situation | null })
   );
 }
 
-/** A list may stand far up when its last seat is taken, or when this user moves up. */
+/** Reports a list's last seat being taken, or the user moving up in it, since the list may be scrolled out of view. */
 function TurnNotice() {
   const { dismissTurn, goTo } = useActions();
   const news = useChat((state) => state.turn);

@@ -1,4 +1,4 @@
-/** What the palette offers for what somebody types: groups, people, commands, and the search for it. Pure. */
+/** The command palette's items for a query: groups, members, commands and a full-text search. Pure. */
 import { COMMANDS } from '../../../shared/ui-commands.ts';
 import type { Command } from '../../../shared/ui-commands.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
@@ -16,23 +16,23 @@ export type Offer =
       readonly group: GroupRef;
       readonly unread: number;
     }
-  /** Leads to what this person has said. */
+  /** Searches for this member's messages. */
   | {
       readonly kind: 'person';
-      /** Their name. */
+      /** The member's name. */
       readonly words: string;
       readonly colour: number;
     }
   | { readonly kind: 'command'; readonly words: string; readonly command: Command }
   | { readonly kind: 'search'; readonly words: string; readonly typed: string };
 
-/** Offers of one kind. */
+/** A section of items of one kind. */
 export interface Offers {
   readonly title: string;
   readonly offers: readonly Offer[];
 }
 
-/** People are offered once something is typed: there may be many. */
+/** Members are listed only for a non-empty query, since there may be many. */
 export function offersFor(state: ChatState, typed: string): readonly Offers[] {
   const isMeant = meaning(typed);
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
@@ -45,13 +45,13 @@ export function offersFor(state: ChatState, typed: string): readonly Offers[] {
   return sections.filter(({ offers }) => offers.length > 0);
 }
 
-/** Groups in which something can be said that was said in the one on screen. */
+/** The groups to which a message can be forwarded. */
 export function groupsFor(state: ChatState, typed: string): readonly Offers[] {
   const offers = asOffers(state, otherGroups(state)).filter(meaning(typed));
   return offers.length === 0 ? [] : [{ title: t.groups.title, offers }];
 }
 
-/** Whether an offer has every word that somebody has typed. */
+/** A predicate for items that contain every word of the query. */
 function meaning(typed: string): (offer: Offer) => boolean {
   const words = typed.split(/\s+/u).filter((word) => word !== '');
   return (offer) => words.every((word) => isCalled(offer.words, word));
@@ -70,7 +70,7 @@ function peopleIn({ phase, status }: ChatState): readonly Offer[] {
   return [...here, ...away].map(({ colour, name }) => ({ kind: 'person', words: name, colour }));
 }
 
-/** Commands that can be carried out now, and are called like what is typed. */
+/** The enabled commands that match the query. */
 export function commandsFor(
   state: ChatState,
   typed: string,
@@ -81,7 +81,7 @@ export function commandsFor(
     .toSorted((a, b) => Number(isNamed(b.command, typed)) - Number(isNamed(a.command, typed)));
 }
 
-/** `/poll` means the same in every language. */
+/** Slash commands such as `/poll` match in every language. */
 function isNamed(command: Command, typed: string): boolean {
   return command === typed.trim().toLowerCase();
 }

@@ -1,4 +1,4 @@
-/** Cards of the phases in which there is nothing to do but know: loading, no answer, ended. */
+/** Cards for the phases without a conversation: loading, main process unreachable, ended. */
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { isLost, type NodeError } from '../../../shared/model.ts';
@@ -38,7 +38,7 @@ export function UnreachableCard(props: { readonly message: string }) {
   );
 }
 
-/** In the place of a window that cannot be drawn, whatever is wrong with it. */
+/** Error boundary fallback for the whole window. */
 export function BrokenCard(props: { readonly onRetry: () => void }) {
   return (
     <main className="start">
@@ -58,11 +58,11 @@ export function BrokenCard(props: { readonly onRetry: () => void }) {
 
 interface EndedCardProps {
   readonly error: NodeError | null;
-  /** Somebody wants to join the group anew, with an invitation. */
+  /** Called when the user wants to rejoin with a new invite. */
   readonly onJoin: () => void;
 }
 
-/** The group has ended here: gracefully, or with an error that says what to do. */
+/** The group's peer has stopped, either gracefully or with an error that says what to do. */
 export function EndedCard({ error, onJoin }: EndedCardProps) {
   if (error !== null) return <FailedCard error={error} onJoin={onJoin} />;
   return (
@@ -93,7 +93,7 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeEr
         </div>
         <details className="plain-card-small">
           <summary>{t.words.details}</summary>
-          {/* In the words of the log. */}
+          {/* The raw error message, as in the log. */}
           <p lang="en">{error.message}</p>
         </details>
         <div className="plain-card-actions">
@@ -126,7 +126,7 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: NodeEr
   );
 }
 
-/** What was in the way may be gone. */
+/** Retries, since the cause may be gone. */
 function AgainButton() {
   const { reopenGroup } = useActions();
   return (

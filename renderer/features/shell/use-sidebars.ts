@@ -1,22 +1,21 @@
 /**
- * What stands beside the conversation at this width: the groups at its left, the details at its right. What the width
- * hides opens over the conversation instead, one side at a time. It closes again with Escape, with a click beside it, and
- * when the keyboard leaves it.
+ * Responsive sidebars: the group list at the left, the details panel at the right. A sidebar that does not fit opens as
+ * an overlay, one at a time, and closes on Escape, an outside click or loss of focus.
  */
 import { useEffect, useState } from 'react';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 
-/** Room for the groups and the conversation, px. */
+/** Wide enough for the group list and the conversation. */
 const GROUPS_QUERY = '(min-width: 760px)';
 
-/** Room for all three, px. */
+/** Wide enough for all three columns. */
 const DETAILS_QUERY = '(min-width: 1080px)';
 
-/** A side of the window. */
+/** State of one sidebar. */
 export interface Side {
   readonly shown: boolean;
-  /** It lies over the conversation, or would. */
+  /** The sidebar is an overlay when open. */
   readonly over: boolean;
   readonly toggle: () => void;
 }
@@ -24,7 +23,7 @@ export interface Side {
 export interface Sides {
   readonly groups: Side;
   readonly details: Side;
-  /** The details stand above the conversation: a tile keeps them in sight however narrow it is. */
+  /** The details panel is above the conversation: a lab tile shows it at any width. */
   readonly isStacked: boolean;
   readonly closeOver: () => void;
 }
@@ -41,7 +40,7 @@ export function useSides(): Sides {
   useEffect(() => {
     if (over === null) return undefined;
     function onKeyDown(event: KeyboardEvent): void {
-      // A dialog over it closes first.
+      // An open dialog closes first.
       const isBehind = document.querySelector('dialog[open]') !== null;
       if (event.key === 'Escape' && !isBehind) setOver(null);
     }

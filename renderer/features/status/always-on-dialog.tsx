@@ -1,4 +1,4 @@
-/** What a computer that is always on does for its groups, and which one can be it. */
+/** Explains how an always-on computer helps its groups, and which computers can serve as one. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -22,7 +22,7 @@ export function AlwaysOnDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Makes this computer one that is always on, or ends that. */
+/** Toggles always-on mode for this computer. */
 function AlwaysOnOption() {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);

@@ -1,6 +1,6 @@
 /**
- * Offers to explain what helps a group whose people are seldom online at the same time. It stands above the composer when a
- * message has to wait for somebody, and never again after a click.
+ * Suggests an always-on computer for groups whose members are rarely online together. Shown above the composer when a
+ * message needs an offline member, and never again after a click.
  */
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';

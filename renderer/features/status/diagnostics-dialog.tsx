@@ -1,4 +1,4 @@
-/** Why others are not reached, and what helps: a test of the ways to and from this computer. */
+/** Connection diagnostics: tests inbound and outbound connectivity, and suggests remedies. */
 import { Check, CircleAlert, Copy, Info, LoaderCircle } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
 import { detailsOf, wordsOf } from '../../../shared/diagnostics/finding-text.ts';
@@ -11,7 +11,7 @@ import './diagnostics-dialog.css';
 
 export function WaysDialog({ onClose }: { readonly onClose: () => void }) {
   const { testWays } = useActions();
-  /** Null while the test goes on. */
+  /** Null while the test runs. */
   const [findings, setFindings] = useState<readonly Finding[] | null>(null);
   const mounted = useMounted();
   const test = useCallback(async () => {
@@ -64,12 +64,12 @@ function Mark({ finding: { kind } }: { readonly finding: Finding }) {
   if (kind === 'all-linked' || kind === 'called') {
     return <Check className="ways-fine" size={18} aria-hidden />;
   }
-  // Nothing is wrong, and nothing is proved.
+  // Inconclusive: neither a failure nor a success.
   if (kind === 'alone' || kind === 'nobody-to-call') return <Info size={18} aria-hidden />;
   return <CircleAlert className="ways-trouble" size={18} aria-hidden />;
 }
 
-/** For those who know networks. */
+/** Technical details. */
 function Details({ words }: { readonly words: string }) {
   if (words === '') return null;
   return (
@@ -80,7 +80,7 @@ function Details({ words }: { readonly words: string }) {
   );
 }
 
-/** The button or the command that helps, if there is one. */
+/** The button or shell command that fixes a finding, if any. */
 function WayOut({ finding, onDone }: { readonly finding: Finding; readonly onDone: () => void }) {
   const { listenEverywhere, reachAnywhere } = useActions();
   switch (finding.kind) {
@@ -105,7 +105,7 @@ function WayOut({ finding, onDone }: { readonly finding: Finding; readonly onDon
   }
 }
 
-/** Changes something, after which the test is made again. */
+/** A button that applies a fix and reruns the test. */
 function Remedy(props: {
   readonly words: string;
   readonly apply: () => ReturnType<ReturnType<typeof useActions>['listenEverywhere']>;

@@ -1,4 +1,4 @@
-/** This peer in the group: name, id, role, address, and who leads. It stays in sight whichever tab is open. */
+/** This peer's name, id, role and address, and the leader. Visible on every tab. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';
 import { withId } from '../../store/selectors.ts';

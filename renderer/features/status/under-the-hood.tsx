@@ -1,4 +1,4 @@
-/** The protocol at work: how this peer stands in it, in figures. */
+/** The “Under the hood” tab: this peer's protocol state in figures. */
 import { Check, Copy, Eye } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
@@ -18,7 +18,7 @@ export function UnderTheHood() {
     <>
       <Facts status={status} />
       <HistoryFingerprint status={status} />
-      {/* A peer that has stopped takes part in no quorum: nobody who came back would change that. */}
+      {/* A diverged peer is part of no quorum, whichever voters return. */}
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
       <ProtocolSwitch />
@@ -36,7 +36,7 @@ function Part(props: { readonly name: string; readonly children: ReactNode }) {
   );
 }
 
-/** People who want to see the protocol can have elections and voters as lines in the conversation. */
+/** Toggles rows for elections and voter set changes in the conversation. */
 function ProtocolSwitch() {
   const { chooseSettings } = useActions();
   const settings = useChat((state) => state.app.settings);
@@ -50,7 +50,7 @@ function ProtocolSwitch() {
   );
 }
 
-/** A window of its own shows every message between the peers. */
+/** Opens the inspector window, which shows all messages between peers. */
 function WatchButton() {
   const { watchProtocol } = useActions();
   return (
@@ -61,7 +61,7 @@ function WatchButton() {
   );
 }
 
-/** One dot for each voter: it is there, or it is not, or it could help to complete the quorum. */
+/** One dot per voter: online, offline, or offline and able to complete the quorum. */
 function QuorumDots({ status }: { readonly status: NodeStatus }) {
   const quorum = viewQuorum(status);
   if (quorum.members.length === 0) return null;
@@ -164,7 +164,7 @@ function grouped(hash: string): string {
   return hash.replace(/(.{5})(?=.)/g, '$1 ');
 }
 
-/** How fast each of the others answers. */
+/** Round-trip time to each other peer. */
 function Connections({ status }: { readonly status: NodeStatus }) {
   if (status.peers.length === 0) return null;
   return (

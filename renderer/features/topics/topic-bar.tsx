@@ -1,4 +1,4 @@
-/** The topics of a group, above its conversation. Until somebody opens one, nothing stands there. */
+/** The topic bar above the conversation. Hidden until the group has a topic. */
 import { Menu } from '@base-ui/react/menu';
 import { Bell, BellOff, Settings2, Lock, LockOpen, PenLine, Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
@@ -75,7 +75,7 @@ export function TopicBar() {
 function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly isShown: boolean }) {
   const { showTopic } = useActions();
   const isMuted = useChat((state) => topicsHere(state).muted.includes(topic.id));
-  // Of the topic on screen the window itself knows better.
+  // For the visible topic, the renderer's own unread count is more current.
   const unread = useChat((state) =>
     isShown ? state.attention.unseen : (topicsHere(state).unread[topic.id] ?? 0),
   );
@@ -117,7 +117,7 @@ function Count({ unread }: { readonly unread: number }) {
   );
 }
 
-/** What can be done with the topic on screen. */
+/** Menu for the visible topic. */
 function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topic: TopicView }) {
   const { closeTopic, muteTopic, openDialog } = useActions();
   const isMuted = useChat((state) => topicsHere(state).muted.includes(topic));

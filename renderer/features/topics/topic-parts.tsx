@@ -1,4 +1,4 @@
-/** Topics outside of their bar: the label beside a message, the menu that moves a message, and the dialogs for a name. */
+/** Topic components outside the bar: a message's topic label, the menu that moves a message, and the naming dialogs. */
 import { Menu } from '@base-ui/react/menu';
 import { Check, ChevronRight, FolderInput } from 'lucide-react';
 import type { TopicId } from '../../../shared/model.ts';
@@ -10,7 +10,7 @@ import { mayManage, topicsIn, topicWith } from '../../store/topics.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
 
-/** A click shows only this topic. While it is shown, no message needs its label. */
+/** A click filters the conversation to this topic. Hidden while that filter is active. */
 export function TopicLabel({
   isReachable,
   topic,
@@ -36,7 +36,7 @@ export function TopicLabel({
   );
 }
 
-/** For the author of a message and for admins, where the group has topics. */
+/** Moves a message to another topic. Available to its author and to admins, if the group has topics. */
 export function MoveMenu({
   message: { author, id: message, topic = '' },
 }: {
@@ -78,7 +78,7 @@ export function MoveMenu({
   );
 }
 
-/** Opens a topic, and shows it. */
+/** Creates a topic and switches to it. */
 export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
   const { openTopic, showTopic } = useActions();
 

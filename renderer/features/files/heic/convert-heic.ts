@@ -1,5 +1,5 @@
-/** Turns a HEIC photo, which Chromium can't show, into one that every member can see. */
-// Vite makes this export.
+/** Converts a HEIC photo, which Chromium cannot decode, to a format that every member can view. */
+// Vite generates this default export.
 // oxlint-disable-next-line import/default
 import workerUrl from './heic-worker.ts?worker&url';
 
@@ -14,7 +14,10 @@ declare const trustedTypes: {
   ): { createScriptURL(url: ''): string };
 };
 
-/** A JPEG file, or a PNG file if it has transparency; null if it can't be decoded. Each photo gets a worker, whose end frees the memory. */
+/**
+ * Returns a JPEG, or a PNG if the photo has transparency; null if decoding fails. Each photo gets its own worker, whose
+ * termination frees the memory.
+ */
 export async function convertHeic(heic: Blob): Promise<Blob | null> {
   const policy = trustedTypes.createPolicy('heic-worker', { createScriptURL: () => workerUrl });
   const worker = new Worker(policy.createScriptURL(''), { type: 'module' });

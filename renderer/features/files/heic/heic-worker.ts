@@ -1,4 +1,7 @@
-/** Converts one HEIC photo with libheif. It runs as a worker of the sandboxed page, under a policy of its own that allows WebAssembly. */
+/**
+ * Converts one HEIC photo with libheif. Runs as a web worker of the sandboxed renderer, under its own CSP that allows
+ * WebAssembly.
+ */
 import createLibheif from 'libheif-js/libheif-wasm/libheif-bundle.mjs';
 import { HEAD_BYTES } from '../../../../shared/files/sniff.ts';
 import { unlessMalformed } from '../../../../shared/files/bytes.ts';

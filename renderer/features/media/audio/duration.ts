@@ -1,9 +1,9 @@
-/** Later than any recording ends, in seconds. */
+/** A position beyond the end of any recording, in seconds. */
 const PAST_THE_END = 1e9;
 
 /**
- * Tells how long the sound or video is that a player has loaded. Browsers write recordings without a length in the header: Chromium
- * calls those infinite until it has been at their end.
+ * Reports the duration of the loaded media. Browser recordings have no duration in their header, and Chromium reports
+ * Infinity for them until it has reached the end.
  */
 export function measureDuration(player: HTMLMediaElement, tell: (seconds: number) => void): void {
   if (Number.isFinite(player.duration)) {
@@ -16,6 +16,6 @@ export function measureDuration(player: HTMLMediaElement, tell: (seconds: number
     tell(player.duration);
   };
   player.addEventListener('durationchange', onChange);
-  // One that plays gets there by itself.
+  // A playing element reaches the end without seeking.
   if (player.paused) player.currentTime = PAST_THE_END;
 }

@@ -1,23 +1,23 @@
 /**
- * Plays sounds. It belongs to no row, so that a sound goes on while somebody scrolls or looks into another group. Whatever
- * begins to play, sound or video, ends what played before.
+ * The shared audio player. It belongs to no row, so playback continues while the user scrolls or switches groups.
+ * Starting any audio or video pauses the previous one.
  */
 import { create } from 'zustand';
 
 const SPEEDS = [1, 1.5, 2] as const;
 
-/** The sound that was played last. */
+/** State of the most recently played audio. */
 interface Playing {
-  /** Null before the first one. */
+  /** URL; null before the first playback. */
   readonly address: string | null;
-  /** What it is called where its row is not in sight. */
+  /** Title for the now-playing bar. */
   readonly title: string;
-  /** A row shows how far it is. */
+  /** A visible row shows the playback position. */
   readonly isInSight: boolean;
   readonly isOn: boolean;
-  /** Seconds from its beginning. */
+  /** Playback position, seconds. */
   readonly at: number;
-  /** Of this sound and all later ones. */
+  /** Playback rate, which also applies to later audio. */
   readonly speed: (typeof SPEEDS)[number];
 }
 
@@ -25,36 +25,36 @@ const NOTHING = { address: null, title: '', isOn: false, at: 0 } as const;
 
 export const usePlayer = create<Playing>(() => ({ ...NOTHING, isInSight: false, speed: 1 }));
 
-/** Hear when a sound was played to its end, by its address. */
+/** Called with the URL of an audio file that has played to its end. */
 const listeners = new Set<(ended: string) => void>();
 
-/** Answers how to stop that. */
+/** Returns an unsubscribe function. */
 export function hearEnds(listener: (ended: string) => void): () => void {
   listeners.add(listener);
   return () => void listeners.delete(listener);
 }
 
-/** What plays now, or has been paused last. */
+/** The element that is playing or was paused last. */
 let current: HTMLMediaElement | null = null;
 
-/** Pauses what played before: something else begins, or nothing shall be heard. */
+/** Makes `player` the active element and pauses the previous one; null only pauses. */
 export function takeTurn(player: HTMLMediaElement | null): void {
   if (current !== player) current?.pause();
   current = player;
-  // The system shows what plays, also on a locked screen. It would take the name of the group from the window's title.
+  // The OS shows media metadata even on the lock screen, and would default to the window title with the group's name.
   navigator.mediaSession.metadata = new MediaMetadata({ title: 'Lockstep' });
 }
 
 let sound: HTMLAudioElement | null = null;
 
-/** Plays a sound from where it was paused, or from its beginning. */
+/** Resumes the audio at this URL, or plays it from the start. */
 export function play(address: string, title: string): void {
   if (sound === null || usePlayer.getState().address !== address) {
     if (sound !== null) release(sound);
     sound = open(address);
     usePlayer.setState({ address, title, at: 0 });
   }
-  // If it can't be played, its row says so.
+  // The row reports playback errors.
   sound.play().catch(() => undefined);
 }
 
@@ -72,7 +72,7 @@ export function end(): void {
   usePlayer.setState(NOTHING);
 }
 
-/** Goes to a place in the sound, in seconds. */
+/** Seeks to a position, in seconds. */
 export function seek(at: number): void {
   if (sound !== null) sound.currentTime = at;
   usePlayer.setState({ at });
@@ -102,7 +102,7 @@ function open(address: string): HTMLAudioElement {
   return opened;
 }
 
-/** Frees what the browser keeps for a player: it allows a few dozen of them. */
+/** Releases a media element's resources: the browser allows only a few dozen players. */
 export function release(player: HTMLMediaElement): void {
   player.pause();
   player.removeAttribute('src');

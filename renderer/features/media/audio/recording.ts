@@ -1,4 +1,4 @@
-/** Records a voice message with the microphone of this computer. It becomes a file like any other. */
+/** Records a voice message from the microphone. The result is an ordinary file. */
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FileFacts } from '../../../store/files/file-metadata.ts';
@@ -10,28 +10,28 @@ interface Sound {
   readonly facts: FileFacts;
 }
 
-/** Why there is no sound: somebody does not allow it, there is no microphone, or it does not work now. */
+/** Why recording failed: permission denied, no microphone, or a microphone that does not work. */
 export type MicrophoneProblem = 'refused' | 'missing' | 'silent';
 
-/** The loudness is told so many times a second. */
+/** Rate of level reports. */
 export const LEVELS_A_SECOND = 10;
-/** Of the other kinds Chromium writes no length, and then nobody can seek. */
+/** Chromium writes no duration into other containers, which breaks seeking. */
 const MIME_TYPE = 'audio/mp4;codecs=opus';
-/** Bits a second: a voice sounds well, and an hour takes 14 MB. */
+/** Bits per second: good enough for speech, at 14 MB an hour. */
 const BITRATE = 32_000;
-/** Samples among which the loudest one counts, a sixth of a second. */
+/** Window for the peak level, in samples: a sixth of a second. */
 const HEARD_SAMPLES = 8192;
 
 export class Recording {
-  /** Once somebody stops it, or the microphone is gone; null if it has nothing in it. */
+  /** Resolves when recording is stopped or the microphone is lost; null for an empty recording. */
   readonly ended: Promise<Result<Sound | null, MicrophoneProblem>>;
   readonly #onLevels: (levels: readonly number[]) => void;
-  /** Each tenth of a second at its loudest, from 0 to 1. */
+  /** Peak level of each tenth of a second, 0 to 1. */
   #levels: readonly number[] = [];
   #track: MediaStreamTrack | null = null;
   #isOver = false;
 
-  /** Begins as soon as the microphone is there. */
+  /** Starts recording as soon as the microphone is available. */
   constructor(onLevels: (levels: readonly number[]) => void) {
     this.#onLevels = onLevels;
     this.ended = this.#record();
@@ -46,7 +46,7 @@ export class Recording {
     try {
       const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
       this.#track = microphone.getAudioTracks()[0] ?? null;
-      // Somebody was faster than the microphone.
+      // The user stopped before the microphone opened.
       if (this.#isOver) {
         this.#track?.stop();
         return ok(null);
@@ -63,7 +63,7 @@ export class Recording {
     }
   }
 
-  /** Tells how loud it is until the function that it answers is called. */
+  /** Reports levels until the returned function is called. */
   #listen(microphone: MediaStream): () => void {
     const context = new AudioContext();
     const ear = new AnalyserNode(context, { fftSize: HEARD_SAMPLES });
@@ -73,7 +73,7 @@ export class Recording {
     const timer = setInterval(() => {
       ear.getFloatTimeDomainData(samples);
       const level = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
-      // In a hidden window this comes late.
+      // Timers are throttled in a hidden window, so several levels may be due.
       const due = ((performance.now() - begin) / 1_000) * LEVELS_A_SECOND - this.#levels.length;
       this.#levels = [...this.#levels, ...Array.from({ length: due }, () => Math.min(1, level))];
       this.#onLevels(this.#levels);
@@ -89,7 +89,7 @@ export function recordingFacts(name: string, wave: Uint8Array): FileFacts {
   return { name, media: 'sound', width: 0, height: 0, preview: wave };
 }
 
-/** All that the microphone hears until it is switched off. */
+/** Records the stream until it ends. */
 async function soundOf(microphone: MediaStream): Promise<Blob> {
   const options = { mimeType: MIME_TYPE, audioBitsPerSecond: BITRATE };
   const recorder = new MediaRecorder(microphone, options);

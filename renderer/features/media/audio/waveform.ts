@@ -1,15 +1,15 @@
-/** How loud a voice message is from its beginning to its end, as a small picture of bars. It goes with the message. */
+/** Draws a voice message's waveform as a small image of bars, which is sent with the message. */
 import { PREVIEW_BYTES_MAX } from '../../../../shared/record/attachment.ts';
 
 const BARS = 64;
-/** Pixels from one bar to the next, and those that are drawn. */
+/** Bar pitch and bar width, pixels. */
 const STEP = 4;
 const BAR = 2;
 const HEIGHT = 32;
-/** What is never louder than this looks quiet. */
+/** Floor for normalisation, so that a quiet recording looks quiet. */
 const QUIET = 0.05;
 
-/** The loudest moment of each share of the recording, from 0 to 1. */
+/** The peak level of each of `bars` equal segments, 0 to 1. */
 export function barsOf(levels: readonly number[], bars: number): readonly number[] {
   const loudest = levels.reduce((most, level) => Math.max(most, level), QUIET);
   return Array.from({ length: bars }, (_, bar) => {
@@ -26,7 +26,7 @@ export async function waveOf(levels: readonly number[]): Promise<Uint8Array> {
     const height = Math.max(BAR, 2 * Math.round((level * HEIGHT) / 2));
     context?.fillRect(index * STEP, (HEIGHT - height) / 2, BAR, height);
   }
-  // This quality keeps every pixel as it is.
+  // Quality 1 makes WebP lossless.
   const picture = await canvas.convertToBlob({ type: 'image/webp', quality: 1 });
   const bytes = new Uint8Array(await picture.arrayBuffer());
   return bytes.length > PREVIEW_BYTES_MAX ? new Uint8Array(0) : bytes;
