@@ -1,12 +1,13 @@
 /**
- * A value that is shown with patience: what usually passes in a moment is shown only once it has lasted,
- * everything else at once. Values are compared by identity.
+ * Delays showing short-lived values, to avoid flicker; all other values are shown at once. Values are compared by
+ * identity.
  */
 import { useEffect, useRef, useState } from 'react';
 
 /**
- * The newest value, or the one shown before it while `patience` asks to wait: so many milliseconds after the
- * first one that had to wait, the newest is shown. 0 shows a value at once, which every value gets at last.
+ * Returns the latest value, or the previously shown one while `patience` returns a delay in milliseconds. The delay
+ * runs from the first delayed value; then the latest is shown. A delay of 0 shows a value at once, and every value is
+ * shown eventually.
  */
 export function useHeldBack<T>(value: T, patience: (next: T, shown: T) => number): T {
   const [shown, setShown] = useState(value);

@@ -1,10 +1,10 @@
-/** Focus for what lies over the rest of the window: it goes there, and back when that is gone. */
+/** Focus management for overlays: focus on open, restore on close. */
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
 /**
- * The element with this ref has the focus once `borrows` holds. When it ends and nothing else has taken the
- * focus, whatever had it before gets it back.
+ * Focuses the ref's element when `borrows` becomes true. Afterwards restores the previous focus, unless another element
+ * has taken it.
  */
 export function useBorrowedFocus<Element extends HTMLElement = HTMLElement>(
   borrows: boolean,

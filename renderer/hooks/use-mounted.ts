@@ -1,8 +1,8 @@
-/** Whether a component is still on screen, for what it awaits. */
+/** Lets async code check whether its component is still mounted. */
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
-/** True from the first effect until the component goes. */
+/** True from the first effect until unmount. */
 export function useMounted(): Readonly<RefObject<boolean>> {
   const mounted = useRef(true);
   useEffect(() => {

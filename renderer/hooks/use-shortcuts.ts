@@ -1,4 +1,4 @@
-/** The shortcuts of shared/ui-commands.ts, wherever the focus is, and their names on this system. */
+/** Global keyboard shortcuts for the commands of shared/ui-commands.ts, and their platform-specific labels. */
 import { useEffect } from 'react';
 import { COMMANDS, keysOf } from '../../shared/ui-commands.ts';
 import type { Command } from '../../shared/ui-commands.ts';
@@ -11,23 +11,23 @@ const BY_KEYS = new Map<string, Command>(
   COMMANDS.flatMap((command) => keysOf(command).map((keys) => [keys, command] as const)),
 );
 
-/** `Mod+1` to `Mod+9` show the groups in their order. */
+/** `Mod+1` to `Mod+9` select a group by its position. */
 const GROUP_KEYS = /^Mod\+([1-9])$/;
 
-/** Hears them as long as the window is there. */
+/** Listens for shortcuts while the component is mounted. */
 export function useShortcuts(): void {
   const { openDialog, run, selectGroup } = useActions();
   const groups = useChat((state) => state.app.groups);
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const chord = chordOf(event, IS_MAC);
-      // A sign is a text wherever one can be written.
+      // In a text input, a single character is text and not a shortcut.
       if (event.isComposing || (chord.length === 1 && isWriting(event.target))) return;
       const command = BY_KEYS.get(chord);
       const group = groups[Number(GROUP_KEYS.exec(chord)?.[1] ?? 0) - 1];
       if (command === undefined && group === undefined) return;
       event.preventDefault();
-      // Nobody else shall take it for typing.
+      // Keep other listeners from treating the key as typing.
       event.stopPropagation();
       if (command !== undefined) run(command);
       if (group === undefined) return;
@@ -43,12 +43,12 @@ function isWriting(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('input, textarea, select') !== null;
 }
 
-/** The keys of a chord as this system writes them. */
+/** The labels of a chord's keys on this platform. */
 export function keysHere(chord: string): readonly string[] {
   return keysIn(chord, IS_MAC);
 }
 
-/** A button's tooltip: what it does, and how it is done without it. */
+/** A button's tooltip: its label and its keyboard shortcut. */
 export function withKeys(words: string, command: Command): string {
   const [chord = ''] = keysOf(command);
   return `${words} (${keysHere(chord).join(IS_MAC ? '' : '+')})`;

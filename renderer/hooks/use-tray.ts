@@ -1,8 +1,8 @@
-/** Whether this desktop has a tray. Without one, the app ends when its window is closed. */
+/** Whether the desktop has a system tray. Without one, closing the window quits the app. */
 import { useEffect, useState } from 'react';
 import { useActions } from '../store/store-context.tsx';
 
-/** Null until the desktop has answered. */
+/** Null while loading. */
 export function useTray(): boolean | null {
   const actions = useActions();
   const [hasTray, setHasTray] = useState<boolean | null>(null);

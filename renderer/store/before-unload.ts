@@ -1,9 +1,9 @@
 /**
- * Work that has to be done before the page goes. The main process announces the end with a `pagehide` event whose `detail`
- * collects promises, and waits a moment for them (main/app/lifecycle.ts).
+ * Async work that must finish before the renderer unloads. The main process dispatches a `pagehide` event whose
+ * `detail` collects promises, and waits briefly for them (main/app/lifecycle.ts).
  */
 
-/** Answers the function that unsubscribes. */
+/** Returns an unsubscribe function. */
 export function onLastWords(work: () => Promise<unknown>): () => void {
   const listener = (event: Event): void => {
     const done = work();

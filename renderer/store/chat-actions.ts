@@ -1,6 +1,4 @@
-/**
- * What components can do: ask the app, and change what the window shows. chat-store.ts does it. Nothing here throws.
- */
+/** The store's actions: IPC requests and changes of UI state, implemented in chat-store.ts. None of them throws. */
 import type { Command } from '../../shared/ui-commands.ts';
 import type { Aim, Settings } from '../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
@@ -14,39 +12,39 @@ import type { TextRow } from './conversation/rows.ts';
 import type { SentFileActions } from './files/attachment-actions.ts';
 
 export interface ChatActions extends Asks, ChoiceActions, OwnFileActions, SentFileActions {
-  /** Finds out how much of a message's file is here, for {@link ChatState.files}. */
+  /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly needFile: (message: MessageId) => void;
-  /** Sets what the text in the composer will be, such as an answer or an edit; null for a plain message. */
+  /** Sets the composer's reply or edit target; null for a plain message. */
   readonly aimAt: (aim: Aim | null) => void;
-  /** The composer writes another text for this user's last message, if there is one near the end. */
+  /** Starts editing the user's last message, if there is one near the end. */
   readonly editLast: () => void;
-  /** Saves the unsent text soon, or at once if it is empty. */
+  /** Saves the draft text after a short delay, or at once if it is empty. */
   readonly keepDraft: (text: string) => void;
-  /** Keeps what stands in the form for a list; null forgets it. */
+  /** Stores a list form's draft; null discards it. */
   readonly keepTypedList: (key: string, typed: TypedList | null) => void;
-  /** Asks to which group a message shall be forwarded. A picture takes its whole album along. */
+  /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: TextRow) => Promise<void>;
-  /** Loads a message that another one refers to, if it is not among the loaded rows. */
+  /** Loads a referenced message that is not among the loaded rows. */
   readonly needMessage: (message: MessageId) => void;
-  /** Shows a message, as {@link ChatActions.goTo} does. */
+  /** Jumps to a message; see {@link ChatActions.goTo}. */
   readonly goToMessage: (message: MessageId, goesOn?: boolean) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
-   * Shows what has this number, and marks it for a moment. `goesOn` if an earlier way led to what is on screen: then
-   * `goBack` still leads to where that one began.
+   * Jumps to the row with this sequence number and highlights it briefly. With `goesOn` the jump continues a series,
+   * and `goBack` returns to the position before the first one.
    */
   readonly goTo: (seq: Seq, goesOn?: boolean) => void;
   readonly goBack: () => void;
-  /** Shows the search beside the conversation, with what it looks for if that is known. */
+  /** Opens the search panel, optionally with a query. */
   readonly openSearch: (typed?: string | null) => void;
   readonly endSearch: () => void;
-  /** Marks in the conversation what somebody looks for. */
+  /** Highlights a query's matches in the conversation. */
   readonly markFound: (typed: string) => void;
-  /** Shows a dialog in the place of the one that is open; null closes that. */
+  /** Replaces the open dialog; null closes it. */
   readonly openDialog: (dialog: Dialog | null) => void;
-  /** Does what menus, shortcuts and the palette offer, if there is anything to do. */
+  /** Runs a command from a menu, a shortcut or the palette, if it is enabled. */
   readonly run: (command: Command) => void;
-  /** Loads what is missing between two places; remembers that the reader is there. */
+  /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: Place, to: Place) => void;
   readonly setLooking: (looking: boolean) => void;
   readonly dismissNotice: () => void;

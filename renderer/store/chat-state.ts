@@ -1,6 +1,6 @@
 /**
- * Everything that the page knows: the app with its groups, and the conversation of the selected one. Types only;
- * reducer.ts makes and changes it.
+ * The types of the renderer's state: the app with its groups, and the selected group's conversation. reducer.ts creates
+ * and updates it.
  */
 import type {
   Aim,
@@ -25,127 +25,130 @@ import type { Conversation } from './conversation/conversation.ts';
 import type { TypedList } from '../features/lists/list-draft.ts';
 import type { OwnFile, Recorded } from './files/draft-attachments.ts';
 
-/** Before the first snapshot, or when it could not be had; and while no group is selected. */
+/** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
 export type LocalPhase =
   | { readonly kind: 'loading' }
   | { readonly kind: 'start' }
   | { readonly kind: 'unreachable'; readonly message: string };
 
-/** Where somebody wants to be taken in the conversation. Each wish is an object of its own. */
+/** A request to scroll the conversation. Each request is a new object, compared by identity. */
 export type Destination =
   | {
       readonly kind: 'row';
       readonly place: Place;
-      /** It goes on from where an earlier one led: the way back is still that one's. */
+      /** The jump continues a series, so the position to return to is unchanged. */
       readonly goesOn: boolean;
     }
-  /** To where the list was before. */
+  /** Return to the position before the jumps. */
   | { readonly kind: 'back' };
 
-/** What lies over the window. */
+/** The open modal dialog. */
 export type Dialog =
   | { readonly kind: 'palette' | 'settings' | 'shortcuts' | 'invite' | 'update' | 'ways' }
   | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'go-on' }
-  /** The form for a new list, perhaps with its question. */
+  /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: Look; readonly question?: string }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | { readonly kind: 'add-option' | 'close-list' | 'list-result'; readonly message: MessageId }
   | { readonly kind: 'person'; readonly who: PersonKey }
-  /** The picture that came with this message. */
+  /** The lightbox for this message's picture. */
   | { readonly kind: 'picture'; readonly message: MessageId }
-  /** Somebody is about to add so many files: do they mean it? */
+  /** Confirmation before attaching many files. */
   | {
       readonly kind: 'many-files';
       readonly files: readonly File[];
       readonly to: GroupRef;
     }
-  /** These are to be said in another group, too, in this order. */
+  /** The messages to forward, in order. */
   | { readonly kind: 'forward'; readonly messages: readonly Forwarded[] }
   | {
       readonly kind: 'name-group' | 'name-self' | 'export' | 'leave-group';
       readonly group: GroupRef;
     };
 
-/** What of a message is said in another group. */
+/** The content of a message to forward. */
 export interface Forwarded {
   readonly text: string;
-  /** The message whose file goes along; null without one. */
+  /** The message whose file is forwarded too; null without a file. */
   readonly file: MessageId | null;
   readonly linkPreview: LinkPreview | null;
 }
 
-/** Messages that somebody chooses, to do something with all of them. */
+/** The messages selected for a bulk action. */
 export interface Choice {
   readonly messages: ReadonlySet<MessageId>;
-  /** The one that was chosen last, or no longer: ranges begin there. Null before the first. */
+  /** The last toggled message, which anchors range selection. Initially null. */
   readonly last: MessageId | null;
 }
 
-/** Somebody wants to search. Each wish is an object of its own. */
+/** A request to open the search. Each request is a new object, compared by identity. */
 export interface Searching {
-  /** What to look for at first; null if that is for them to say, or to go on with. */
+  /** The initial query; null leaves the input as it is. */
   readonly typed: string | null;
 }
 
-/** What the reader has seen of the conversation. */
+/** The user's read state in the conversation. */
 export interface Attention {
   /** The window has the focus and shows the end. */
   readonly looking: boolean;
-  /** Everything up to this row has been on screen while somebody looked. */
+  /** The last row that was visible while `looking`. */
   readonly seen: Place;
-  /** The first row that came while nobody looked; the divider stands above it. */
+  /** The first row that arrived while not `looking`; the unread divider is above it. */
   readonly freshFrom: Place | null;
-  /** Messages that were missed have come, and the end has not been on screen since. */
+  /** Missed messages have arrived, and the end has not been visible since. */
   readonly returning: boolean;
-  /** Nobody had read this group here before it was opened: what was said before this user came is history, not news. */
+  /** The group had never been read on this computer, so messages from before the user joined don't count as unread. */
   readonly firstVisit: boolean;
-  /** Messages of others that have not been on screen while somebody looked; from UNREAD_MAX on there may be more. */
+  /** Number of unread messages from other members; a lower bound once it reaches UNREAD_MAX. */
   readonly unseen: number;
 }
 
 /** The app with all its groups, and the conversation of the selected one. */
 export interface ChatState {
   readonly app: AppView;
-  /** Choices of settings that the app has not kept yet. Until then its own settings are older than the window's. */
+  /**
+   * Number of settings changes that the main process has not persisted yet. While there are any, its settings are older
+   * than the renderer's.
+   */
   readonly settingsUnsaved: number;
   readonly phase: Phase | LocalPhase;
   readonly status: NodeStatus | null;
   readonly conversation: Conversation;
   readonly presence: PresenceView;
-  /** Members whose keys somebody has compared with them, on this computer. */
+  /** Members whose public keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
   readonly attention: Attention;
-  /** Messages that were written while nobody else was here, if nobody has come since. */
+  /** Messages written while no other member was online, until one connects. */
   readonly unsent: ReadonlySet<MessageId>;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;
-  /** Draft as it was when its group or topic came on screen; the composer owns it from then on. */
+  /** The draft at the time its group or topic was selected; the composer owns it from then on. */
   readonly draft: string;
-  /** What is written next; null for a message by itself. */
+  /** The composer's reply or edit target; null for a plain message. */
   readonly aim: Aim | null;
-  /** How much is here of the files on screen, by their digests. */
+  /** Download states of the visible files, by digest. */
   readonly files: ReadonlyMap<string, FileState>;
-  /** Files that this user is about to send, in all groups. */
+  /** Draft attachments of all groups. */
   readonly ownFiles: readonly OwnFile[];
-  /** The recording that was discarded last, while that can be undone. */
+  /** The last discarded recording, while it can be restored. */
   readonly discarded: Recorded | null;
-  /** Forms for lists that were closed half filled, by group, topic and form. */
+  /** Drafts of list forms that were closed unfinished, by group, topic and form. */
   readonly typedLists: ReadonlyMap<string, TypedList>;
-  /** Null unless somebody is choosing messages. */
+  /** Null outside selection mode. */
   readonly choice: Choice | null;
-  /** Messages that others refer to, or that are chosen, however far from the loaded rows; null for one that is not here. */
+  /** Cache of referenced or selected messages, independent of the loaded rows; null for one that this peer lacks. */
   readonly far: ReadonlyMap<MessageId, Row | null>;
-  /** The last wish; null before the first. */
+  /** The latest scroll request; initially null. */
   readonly destination: Destination | null;
-  /** The last wish to search in the selected group, until the search is ended. */
+  /** The latest search request in the selected group, until the search is closed. */
   readonly searching: Searching | null;
-  /** What stands in the search now, and is marked in the conversation; empty for nothing. */
+  /** The current query, highlighted in the conversation; empty if there is none. */
   readonly lookedFor: string;
-  /** Null while nothing lies over the window. */
+  /** Null while no dialog is open. */
   readonly dialog: Dialog | null;
-  /** Newest news of a list for this user, until it is dismissed. */
+  /** The latest list notification for this user, until it is dismissed. */
   readonly turn: ListTurn | null;
-  /** Newest error that does not end the node, until it is dismissed. */
+  /** The latest non-fatal error, until it is dismissed. */
   readonly notice: NodeError | null;
 }

@@ -1,7 +1,6 @@
 /**
- * The store: a vanilla zustand store that the events of the bridge feed, and what the window can do. It
- * decides when to ask for a snapshot or a page, never what an event means (reducer.ts). Closing it ends
- * every subscription.
+ * The vanilla zustand store, fed by IPC events, and its actions. It decides when to request a snapshot or a page of
+ * rows; reducer.ts interprets the events. Closing the store ends all subscriptions.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -31,7 +30,7 @@ import { editOf, lastOwn, messageWith } from './conversation/references.ts';
 import { createSentFiles } from './files/attachment-actions.ts';
 import { topicFor } from './topics.ts';
 
-/** Messages that one request may ask for. */
+/** Maximum number of messages per request. */
 const ASKED_AT_ONCE = 100;
 
 export interface ChatStore {
@@ -40,13 +39,13 @@ export interface ChatStore {
   readonly close: () => void;
 }
 
-/** Connects a new store to a bridge and asks for the first snapshot. */
+/** Connects a new store to a bridge and requests the first snapshot. */
 export function createChatStore(bridge: LockstepBridge): ChatStore {
   speak(INITIAL_STATE.app.settings.language, navigator.language);
   const store = createStore<ChatState>(() => INITIAL_STATE);
   const apply = (event: ChatEvent): void => {
     const next = applyEvent(store.getState(), event);
-    // Whatever is drawn because of this change has the right language already.
+    // Switch the language before anything renders with the new state.
     speak(next.app.settings.language, navigator.language, next.app.region);
     store.setState(next, true);
   };
@@ -104,7 +103,7 @@ async function needFile(
   if (state !== null) apply({ kind: 'file-changed', payload: state });
 }
 
-/** What changes the window, too. */
+/** The actions that also change the store's state. */
 function createActions(
   asks: Asks,
   store: StoreApi<ChatState>,
@@ -151,7 +150,7 @@ function createActions(
   };
 }
 
-/** Finding things in the selected group's conversation, and going there. */
+/** Search and navigation actions for the selected conversation. */
 function createWays(
   bridge: LockstepBridge,
   store: StoreApi<ChatState>,
@@ -169,7 +168,7 @@ function createWays(
     if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
       await showEverything(bridge, store, group);
     const place = await bridge.findPlace({ group, seq, ...within(store.getState().conversation) });
-    // Somebody may have wished for something else meanwhile.
+    // Drop the result if a newer jump or another group has superseded it.
     if (mine !== wishes || group !== selected()) return;
     const last = store.getState().conversation.places;
     const destination = { kind: 'row', place: Math.min(place, last), goesOn } as const;
@@ -215,7 +214,7 @@ async function isInTopic(
   return row?.seq === seq;
 }
 
-/** Resolves when no topic is on screen any more. */
+/** Clears the topic filter, and resolves once that has taken effect. */
 async function showEverything(
   bridge: LockstepBridge,
   store: StoreApi<ChatState>,
@@ -233,7 +232,7 @@ async function showEverything(
   });
 }
 
-/** What one message has to do with another. */
+/** Actions on references between messages. */
 function createReferences(
   { bridge, deleteMessage }: { readonly bridge: LockstepBridge } & Pick<Asks, 'deleteMessage'>,
   store: StoreApi<ChatState>,
@@ -247,7 +246,7 @@ function createReferences(
     saveAim(aim);
   }
 
-  /** All that one render needs comes with one request. */
+  /** Batches all messages that one render needs into one request. */
   async function load(): Promise<void> {
     const group = store.getState().app.selected;
     const messages = [...wanted].slice(0, ASKED_AT_ONCE);
@@ -262,7 +261,7 @@ function createReferences(
     aimAt,
     deleteMessage: (args) => {
       const { aim } = store.getState();
-      // The composer may hold another text for it.
+      // Cancel an edit of this message in the composer.
       if (aim?.kind === 'edit' && aim.message === args.message) aimAt(null);
       return deleteMessage(args);
     },
@@ -277,13 +276,13 @@ function createReferences(
   };
 }
 
-/** The window changes with these events. */
+/** The events that change the store's state. */
 type Heard = Exclude<PageEvent, { readonly kind: 'command-chosen' }>;
 
 /**
- * Events into the store. While a snapshot is on its way they are held and applied after it: it may or may
- * not contain what they say, and applying them twice changes nothing. Another group comes on screen with its
- * snapshot, so that nobody sees an empty one in between.
+ * Feeds IPC events into the store. While a snapshot is in flight, events are buffered and applied after it: the
+ * snapshot may already include them, but they are idempotent. A group switch takes effect together with its snapshot,
+ * so that no empty conversation is shown in between.
  */
 function createFeed(
   bridge: LockstepBridge,
@@ -306,16 +305,16 @@ function createFeed(
       else refresh();
       return;
     }
-    // What is still on its way of a group that is no longer on screen.
+    // Ignore late events of a group that is no longer selected.
     if (event.group !== app.selected) return;
     if (event.kind === 'rows-changed' && event.payload.numbering !== conversation.numbering) {
-      // The snapshot has the new places; of old ones nothing is of use.
+      // The rows were renumbered: the old positions are invalid, and the snapshot has the new ones.
       if (event.payload.numbering > conversation.numbering) refresh();
       return;
     }
     const opens = event.kind === 'phase-changed' && event.payload.kind === 'open';
     apply(event);
-    // The snapshot carries what came before this page heard of it.
+    // The snapshot has the changes from before the group was reported open.
     if (opens) refresh();
   }
 
@@ -355,7 +354,7 @@ function createFeed(
   };
 }
 
-/** The app and its selected group. */
+/** Requests the app state and the selected group's snapshot. */
 async function load(
   bridge: LockstepBridge,
 ): Promise<{ readonly app: AppView; readonly snapshot: Snapshot | null }> {
@@ -364,20 +363,20 @@ async function load(
   return { app, snapshot: group === null ? null : await bridge.getSnapshot({ group }) };
 }
 
-/** Pages near the reader, in one numbering of one group. */
+/** The pages near the viewport, for one row numbering of one group. */
 interface Near {
   readonly group: GroupRef;
   readonly numbering: number;
   readonly first: number;
   readonly last: number;
-  /** Those that are on their way. */
+  /** Pages with a request in flight. */
   readonly asked: Set<number>;
 }
 
 /**
- * Keeps the pages near the reader complete: asks for what is missing there whenever the conversation changes. So nothing
- * stays away for good, be it that main did not answer, that it had not read those rows yet, or that a new snapshot came
- * without them.
+ * Keeps the pages near the viewport complete by requesting missing rows whenever the conversation changes. This
+ * recovers from a failed request, from rows that the main process had not read yet, and from a snapshot that lacked
+ * them.
  */
 function createPageLoader(
   bridge: LockstepBridge,
@@ -428,7 +427,8 @@ function createPageLoader(
       });
       if (!isShown(of)) return;
       const { conversation } = store.getState();
-      // If rows that are here already counted as a change, pages that main can't complete would be asked for without end.
+      // Apply only new rows. If known rows counted as a change, a page that the main process cannot complete would be
+      // requested forever.
       const missing = rows.filter(({ place }) => finalRowAt(conversation, place) === undefined);
       apply({ kind: 'rows-loaded', rows: missing });
     } finally {
@@ -442,14 +442,14 @@ function createPageLoader(
   return { showRange, close };
 }
 
-/** Tells how far the selected group was read, whenever somebody who looks sees something new. */
+/** Reports the selected group's read position to the main process whenever the user sees something new. */
 function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
     if (app.selected === null || phase.kind !== 'open') return;
-    // Before there is a status, and before the first entry is read, the window shows the end of nothing.
+    // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || conversation.seq === 0) return;
-    // What was missed is read when its end is on screen.
+    // Missed messages count as read once their end is visible.
     if (!attention.looking || attention.seen < conversation.places) return;
     const isSame =
       before.app.selected === app.selected && before.conversation.topic === conversation.topic;
@@ -464,9 +464,9 @@ function tellWhatIsRead(bridge: LockstepBridge, store: StoreApi<ChatState>): () 
   });
 }
 
-/** For requests whose failure changes nothing on screen. */
+/** For requests whose failure does not affect the UI. */
 function ignoreFailure(answer: Promise<unknown>): void {
   answer.catch(() => {
-    // Main logs its own failures; there is nothing that the page could do or show.
+    // The main process logs its own failures, and the renderer has nothing to do or show.
   });
 }

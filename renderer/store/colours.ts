@@ -1,6 +1,6 @@
 /**
- * Which colour people and groups have: the same on every screen. Pure. The colours themselves are `--face-0` and on, in
- * tokens.css.
+ * Assigns avatar colours to members and groups deterministically, so that all screens agree. Pure. The palette is
+ * `--face-0` and following, in tokens.css.
  */
 import { lookOf } from '../../shared/confusables.ts';
 import { plainLetters } from '../../shared/markup/fold-case.ts';
@@ -8,12 +8,12 @@ import { plainLetters } from '../../shared/markup/fold-case.ts';
 /** Few enough to be told apart at a glance. */
 export const COLOURS = 8;
 
-/** The step from one colour to the next that is tried: neighbours look alike. */
+/** Probe step after a collision; adjacent colours look alike. */
 const STEP = 3;
 
 /**
- * A colour for each of these keys or other ids, the oldest first. Everybody has a favourite. Where two have the same one,
- * the second takes another: so nobody's colour changes when somebody comes.
+ * Assigns a colour to each id, oldest first. Each id hashes to a preferred colour. On a collision the later id takes
+ * another, so adding an id never changes existing colours.
  */
 export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
   const colours = new Map<string, number>();
@@ -28,8 +28,8 @@ export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
 }
 
 /**
- * A colour for each of these people, by their names: somebody has another key in each group, and keeps the colour. Of those
- * whose names look the same each has another one; the first keeps the colour of the name.
+ * Assigns colours by name, so that a person has the same colour in all groups despite different keys. Look-alike names
+ * get different colours, and the first keeps the name's preferred one.
  */
 export function coloursOfNames(names: readonly string[]): readonly number[] {
   const namesakes = new Map<string, number>();
@@ -41,7 +41,7 @@ export function coloursOfNames(names: readonly string[]): readonly number[] {
   });
 }
 
-/** The colour of somebody who is compared with nobody. */
+/** An id's preferred colour, ignoring collisions. */
 export function favouriteOf(id: string): number {
   let hash = 0;
   for (let at = 0; at < id.length; at += 1) hash = (hash * 31 + id.charCodeAt(at)) % 1_000_003;

@@ -1,6 +1,6 @@
 /**
- * Saves the draft on screen and its aim while it is typed, and at once when it is emptied, another group or topic comes on
- * screen, or the window goes.
+ * Autosaves the visible draft and its reply or edit target: throttled while the user types, and at once when the draft
+ * is emptied, the group or topic changes, or the window closes.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Aim } from '../../shared/ipc/contract.ts';
@@ -8,7 +8,7 @@ import type { Asks } from './requests.ts';
 import type { ChatState } from './chat-state.ts';
 import { within } from './conversation/conversation.ts';
 
-/** Longest time for which typed text is not saved yet, milliseconds: a crash costs no more than that. */
+/** Maximum delay before typed text is saved, milliseconds. It bounds what a crash can lose. */
 const DRAFT_SAVE_MS = 400;
 
 interface DraftSaver {
@@ -21,7 +21,7 @@ export function createDraftSaver(
   asks: Pick<Asks, 'saveAim' | 'saveDraft'>,
   store: StoreApi<ChatState>,
 ): DraftSaver {
-  /** What to do, by what it saves. */
+  /** Pending saves, by the field that they write. */
   const unsaved = new Map<'text' | 'aim', () => Promise<null>>();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -32,7 +32,7 @@ export function createDraftSaver(
     unsaved.clear();
   }
 
-  /** What was sent or cleared may not come back after a crash: that is saved at once. */
+  /** A sent or cleared draft is saved at once, so that it cannot reappear after a crash. */
   function keep(what: 'text' | 'aim', isGone: boolean, save: () => Promise<null>): void {
     unsaved.set(what, save);
     if (isGone) flush();

@@ -1,7 +1,6 @@
 /**
- * How the group stands, in everyday words. What only the protocol has words for is told “under the hood”. Pure:
- * status in, words out. It must never promise more than the status says: no cause is named that the status does not
- * carry.
+ * Describes the group's health in everyday words; protocol terms belong in the “Under the hood” tab. Pure. It must
+ * never claim more than the status shows, nor name a cause that the status does not carry.
  */
 import type { NodeStatus } from '../../shared/model.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -9,7 +8,7 @@ import { viewQuorum } from '../../shared/quorum-view.ts';
 import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
 import type { Person } from './selectors.ts';
 
-/** `calm`: all well. `busy`: under way. `waiting`: messages have to wait for others. `alarm`: stopped. */
+/** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
 export type Tone = 'calm' | 'busy' | 'waiting' | 'alarm';
 
 export interface Situation {
@@ -27,26 +26,25 @@ export interface Situation {
   readonly tone: Tone;
   /** A few words for the header. */
   readonly label: string;
-  /** The leader, or what there is instead, in a short sentence. */
+  /** A short sentence that names the leader, or says why there is none. */
   readonly headline: string;
-  /** What that means for the reader. */
+  /** The consequence for the user. */
   readonly detail: string;
   /** What the composer says about new messages; empty when they become final at once. */
   readonly composerHint: string;
   readonly progress: Progress | null;
-  /** Shown when it has lasted so long, milliseconds: what it says is often over in a moment. */
+  /** Delay before this state is shown, milliseconds, since it is often short-lived. */
   readonly patienceMs: number;
 }
 
 type Progress = NonNullable<NodeStatus['progress']>;
 
-/** An election, or a message on its way to its number, is usually over before anybody could read of it. */
+/** An election or a commit usually completes within this time, too fast to be worth showing. */
 const PASSING_MS = 300;
 
-/** Links to the others come up one after the other; until then nobody has had the time to answer. */
+/** Grace period at start, while the connections to the other peers are established. */
 const GREETING_MS = 1_000;
 
-/** How the node stands, in words. */
 export function describeSituation(status: NodeStatus): Situation {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover);
@@ -57,7 +55,7 @@ export function describeSituation(status: NodeStatus): Situation {
   const { away, here } = peopleOf(status);
   const label = whoIsHere(here.length, away.length);
   const others = here.filter((person) => !person.isSelf);
-  // One member can be a quorum: its messages are final then, and still nobody else has them.
+  // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (away.length > 0 || !status.established)) return alone(label, away);
   if (status.established) return established(status, label, others);
   if (status.voters.length === 0) return opening(label);
@@ -88,7 +86,7 @@ function diverged(): Situation {
   };
 }
 
-/** An admin has removed this app's user. */
+/** An admin has removed the user. */
 function removed(by: string): Situation {
   const { detail, headline, label } = t.situation.removed;
   return {
@@ -113,7 +111,7 @@ function alone(label: string, away: readonly Person[]): Situation {
   };
 }
 
-/** Somebody new has found the group, and nothing of its history has come yet. */
+/** The joining peer has reached the group, but has received none of its history yet. */
 function opening(label: string): Situation {
   return {
     kind: 'opening',
@@ -126,7 +124,7 @@ function opening(label: string): Situation {
   };
 }
 
-/** Too few are here for final numbers. The sign beside a message says whose return helps. */
+/** No quorum. Each message's tick says which members are needed. */
 function few(others: readonly Person[], label: string): Situation {
   const words = t.situation.few;
   return {
@@ -225,8 +223,8 @@ function electing(label: string): Situation {
 }
 
 /**
- * How long a situation must have lasted to take the place of the one that is shown, milliseconds. What is
- * shown already, passing as it may be, goes on being up to date.
+ * How long `next` must last before it replaces `shown`, milliseconds. A state that is already shown is updated without
+ * delay, even if it is a transient one.
  */
 export function patienceWith(next: Situation | null, shown: Situation | null): number {
   if (next === null) return 0;

@@ -1,7 +1,6 @@
 /**
- * The one way in which the page's state changes: (state, event) → state, pure, over every event of the
- * contract and the few that the window itself makes (a snapshot came, a page was loaded, the reader looked
- * away). It never asks the bridge for anything and knows no clock.
+ * The reducer: (state, event) → state, for all IPC events and the few local ones (snapshot loaded, page loaded,
+ * attention changed). It is the only place where the state changes. Pure: no IPC and no clock.
  */
 import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { assertNever } from '../../shared/assert.ts';
@@ -47,14 +46,14 @@ import {
 import { loadedRow, placeOf } from './conversation/references.ts';
 import { isAlone, isSelf } from './selectors.ts';
 
-/** Every event of the contract, and those that the window makes itself. */
+/** All IPC events and the renderer's own. */
 export type ChatEvent =
   | GroupEvent
   | { readonly kind: 'app-changed'; readonly payload: AppView }
   | {
       readonly kind: 'snapshot-loaded';
       readonly app: AppView;
-      /** Of the selected group; null while there is none. */
+      /** The selected group's snapshot; null if no group is selected. */
       readonly snapshot: Snapshot | null;
     }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
@@ -149,7 +148,6 @@ export const INITIAL_STATE: ChatState = {
   phase: { kind: 'loading' },
 };
 
-/** The state after an event. */
 export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
   switch (event.kind) {
     case 'app-changed':
@@ -220,7 +218,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
   }
 }
 
-/** Shows a message. One that is not loaded is so far up that the group opens where the news begin. */
+/** Jumps to a message. If it is too far up to be loaded, the group opens at the first unread message instead. */
 function applyWanted(state: ChatState, message: MessageId): ChatState {
   const place = placeOf(state.conversation, message);
   if (place === null) return state;
@@ -231,7 +229,7 @@ function applyFile(state: ChatState, file: FileState): ChatState {
   return { ...state, files: new Map([...state.files, [file.digest, file]]) };
 }
 
-/** They count at once, although the app has not kept them yet. */
+/** Applies settings optimistically, before the main process has persisted them. */
 function applySettings(state: ChatState, settings: Settings): ChatState {
   const settingsUnsaved = state.settingsUnsaved + 1;
   return { ...state, app: { ...state.app, settings }, settingsUnsaved };
@@ -246,7 +244,7 @@ function applyAnnounced(
   return { ...state, app: { ...app, groups } };
 }
 
-/** Chosen messages stay known when the window lets go of the rows around them. */
+/** Caches the selected messages, so that they survive the eviction of their pages. */
 function applyChoice(state: ChatState, choice: Choice | null): ChatState {
   const rows = [...(choice?.messages ?? [])].flatMap(
     (id) => loadedRow(state.conversation, id) ?? [],
@@ -255,7 +253,7 @@ function applyChoice(state: ChatState, choice: Choice | null): ChatState {
   return { ...state, choice, far };
 }
 
-/** Messages that others refer to have been looked for; those that were not found are remembered, too. */
+/** Caches the results of a lookup of referenced messages, including misses. */
 function applyFar(
   state: ChatState,
   { asked, rows }: Extract<ChatEvent, { readonly kind: 'far-loaded' }>,
@@ -267,8 +265,8 @@ function applyFar(
 }
 
 /**
- * Data from the main process always consists of new objects. Parts that say the same as before keep their old
- * objects, so that components need not draw again. Settings that are on their way there stay.
+ * Structural sharing: IPC always delivers new objects, so unchanged parts are replaced with the old ones to avoid
+ * re-rendering. Unsaved settings are preserved.
  */
 function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): AppView {
   const kept = <T>(old: T, given: T): T =>
@@ -285,7 +283,7 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
   };
 }
 
-/** A group that is opened anew empties the window; its own snapshot fills it again. */
+/** Reopening a group clears its state; the next snapshot fills it again. */
 function applyPhase(state: ChatState, phase: Phase): ChatState {
   const keeps = phase.kind === 'open' && groupOf(state.phase) === phase.group;
   if (keeps || phase.kind === 'ended') return { ...state, phase };
@@ -300,7 +298,7 @@ function selfOf(phase: Phase | LocalPhase): PersonKey | null {
   return phase.kind === 'open' ? personOf(phase.key) : null;
 }
 
-/** Nothing of the old window survives: the snapshot is complete. */
+/** Replaces the group's state, since a snapshot is complete. */
 function applySnapshot(
   state: ChatState,
   given: Extract<ChatEvent, { readonly kind: 'snapshot-loaded' }>,
@@ -317,7 +315,7 @@ function applySnapshot(
     looking: state.app.selected === app.selected && state.attention.looking,
   };
   const unsent = unsentIn(snapshot);
-  // The composer and the search stay, and with them what is being written and looked for.
+  // Within the same group, the composer and the search keep their state.
   const isSame = state.app.selected === app.selected;
   const searching = isSame ? state.searching : null;
   const lookedFor = searching === null ? '' : state.lookedFor;
@@ -327,14 +325,14 @@ function applySnapshot(
   return { ...NO_GROUP, ...shown, ...kept, ...outside, draft, notice };
 }
 
-/** While nobody else is here, nobody else has what this user has written. */
+/** While no other member is online, the user's pending messages are unsent. */
 function unsentIn({ status, waiting }: Snapshot): ReadonlySet<MessageId> {
   if (status === null || !isAlone(status)) return NONE_UNSENT;
   const own = waiting.filter(({ author }) => isSelf(status, author));
   return new Set(own.map(({ id }) => id));
 }
 
-/** What a snapshot holds that the reader has not seen. */
+/** The read state for a snapshot. */
 function attentionAt({ conversation, unread }: Snapshot): Attention {
   const { places } = conversation;
   if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
@@ -348,7 +346,7 @@ function attentionAt({ conversation, unread }: Snapshot): Attention {
   };
 }
 
-/** Messages of somebody else that have come: one, or many that have no rows here yet. */
+/** Incoming messages from other members: a single one, or a batch whose rows are not loaded. */
 interface News {
   readonly id: MessageId | null;
   readonly place: Place;
@@ -356,7 +354,7 @@ interface News {
   readonly count: number;
 }
 
-/** What has come behind what was there. */
+/** The messages that a change appended. */
 function newsIn(
   { isShifted, rows, skipped }: RowsChange,
   self: PersonKey | null,
@@ -366,13 +364,13 @@ function newsIn(
     return (kind === 'text' || kind === 'unknown') && author !== self;
   });
   const news = said.map(({ id, place, seq }): News => ({ id, place, seq, count: 1 }));
-  // The first of them comes right after what was there, or a little later.
+  // The skipped batch starts at or shortly after the previous last sequence number.
   if (skipped !== null) news.unshift({ ...skipped, id: null, place: skipped.first, seq: last + 1 });
-  // A move pushes old rows behind the end that the conversation had.
+  // Moving a message shifts old rows past the previous end, so compare sequence numbers instead.
   return news.filter(({ place, seq }) => (isShifted === true ? seq > last : place > places));
 }
 
-/** Whether a message has a row among those that wait. */
+/** Whether a message has a pending row. */
 function isWaiting({ onTop }: ChatState['conversation'], message: MessageId): boolean {
   return onTop.rows.some(({ id }) => id === message);
 }
@@ -384,7 +382,7 @@ function applyAccepted(state: ChatState, message: WaitingMessage): ChatState {
   return clearFresh({
     ...state,
     unsent: isUnsent ? new Set([...state.unsent, id]) : state.unsent,
-    // A reaction to something far up leads nobody away from there.
+    // Sending a reaction to an older message must not scroll to the end.
     lastSent: isWaiting(conversation, id) ? id : state.lastSent,
     conversation,
   });
@@ -402,7 +400,7 @@ function applyOrdered(state: ChatState, message: WaitingMessage): ChatState {
 function applyRows(state: ChatState, change: RowsChange): ChatState {
   const conversation = withChange(state.conversation, change);
   const { attention } = state;
-  // Messages that waited were seen, or counted, when they appeared.
+  // Pending messages were already seen or counted when they appeared.
   const stood = new Set(state.conversation.waiting.map(({ id }) => id));
   const self = selfOf(state.phase);
   const member = state.status?.members.find(({ key }) => key === self);
@@ -411,26 +409,26 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
     ({ seq }) => !attention.firstVisit || seq > joined,
   );
   const unseen = news.filter(({ id }) => id === null || !stood.has(id));
-  // Somebody who has just come has missed nothing.
+  // A user who has just joined has missed nothing.
   const missed = attention.firstVisit
     ? undefined
     : unseen.find(({ seq }) => seq <= change.missedTo);
   const returning = attention.returning || missed !== undefined;
-  // Somebody who looks sees what comes; what a catch-up pours in may be more than a screen shows.
+  // While `looking`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: Attention =
     attention.looking && !returning
       ? { ...attention, seen: conversation.places }
       : {
           ...attention,
           returning,
-          // With nothing unseen, what stood there was seen before it became final.
+          // With no unread messages, the pending ones were seen before they became final.
           freshFrom: freshFromAfter(attention, attention.unseen === 0 ? unseen : news, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
         };
   return { ...state, conversation, attention: next, far: farAfter(state, change.rows) };
 }
 
-/** Whatever changes a row far away is told, too. A chosen message may have waited until now. */
+/** Updates cached rows, whose changes are reported too. Also caches selected messages that have just become final. */
 function farAfter({ choice, far }: ChatState, rows: readonly Row[]): ChatState['far'] {
   const isKept = ({ id }: Row): boolean => far.has(id) || choice?.messages.has(id) === true;
   const changed = rows.filter(isKept);
@@ -439,20 +437,20 @@ function farAfter({ choice, far }: ChatState, rows: readonly Row[]): ChatState['
     : new Map([...far, ...changed.map((row) => [row.id, row] as const)]);
 }
 
-/** All that was missed has one divider, above its first; later news take it once somebody has looked. */
+/** One unread divider precedes all missed messages. It moves to later messages only after the user has seen it. */
 function freshFromAfter(
   attention: Attention,
   news: readonly News[],
   missed: News | undefined,
 ): Place | null {
   if (attention.looking) return attention.freshFrom ?? missed?.place ?? null;
-  // It marks something that nobody has looked at yet.
+  // The divider marks a row that the user has not seen yet.
   const isStanding = attention.freshFrom !== null && attention.seen < attention.freshFrom;
   const keeps = isStanding || missed !== undefined ? attention.freshFrom : null;
   return keeps ?? news[0]?.place ?? attention.freshFrom;
 }
 
-/** Looking clears the count; the divider stays until news that come while nobody looks take it. */
+/** Looking resets the unread count. The divider stays until messages arrive while the user is not looking. */
 function applyAttention(state: ChatState, looking: boolean): ChatState {
   const { attention, conversation } = state;
   if (looking === attention.looking && !(looking && attention.returning)) return state;
@@ -462,14 +460,14 @@ function applyAttention(state: ChatState, looking: boolean): ChatState {
   return { ...state, attention: next };
 }
 
-/** Somebody who writes has read what is above, unless they have missed something and not seen all of it yet. */
+/** Sending removes the unread divider, unless missed messages remain unseen. */
 function clearFresh(state: ChatState): ChatState {
   const { freshFrom, returning } = state.attention;
   if (freshFrom === null || returning || isCatchingUp(state)) return state;
   return { ...state, attention: { ...state.attention, freshFrom: null } };
 }
 
-/** Whether others have final messages that are not here yet. */
+/** Whether other peers have final messages that this peer still lacks. */
 function isCatchingUp({ conversation, status }: ChatState): boolean {
   const others = status?.peers.filter(({ connected, suspected }) => connected && !suspected) ?? [];
   return others.some(({ commit }) => commit > conversation.seq);

@@ -1,6 +1,6 @@
 /**
- * Everything that the page can ask of the app, as functions that always answer: where the app did not, the answer is the
- * one that the request has for that. Main logs its own failures.
+ * The renderer's IPC requests as functions that never reject: a failed request resolves to its fallback value. The main
+ * process logs its own failures.
  */
 import type { GroupRef } from '../../shared/ipc/contract.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
 
-/** What is about a group is about the selected one, unless it names another. */
+/** Group requests default to the selected group. */
 interface Here {
   readonly group?: GroupRef;
 }
@@ -32,7 +32,7 @@ export type Asks = {
   readonly [Name in RequestName]: (...args: ArgsHere<Name>) => Promise<Answer<Name>>;
 };
 
-/** Asks through a bridge; `selected` is the group on screen. */
+/** Binds the requests to a bridge; `selected` returns the selected group. */
 export function createAsks(bridge: LockstepBridge, selected: () => GroupRef | null): Asks {
   const ask = async (name: RequestName, args: object): Promise<unknown> => {
     const { isInGroup, unanswered } = REQUESTS[name];

@@ -1,4 +1,4 @@
-/** This peer's role and its leader in words, for the status panel, the header and the window's title. Pure. */
+/** Text for this peer's role and its leader, used by the status panel, the header and the window title. Pure. */
 import type { NodeStatus } from '../../shared/model.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { formatTime } from '../text/dates.ts';
@@ -18,7 +18,7 @@ export function describeLeader(status: NodeStatus): string {
   return leader === id ? t.hood.youAre(id) : withId(status, leader);
 }
 
-/** “Follower · Ben leads”. The role alone says it all where this peer leads, or nobody does. */
+/** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
 export function describeRoleAndLeader(status: NodeStatus): string {
   const { id, leader } = status;
   const role = describeRole(status);
@@ -26,7 +26,7 @@ export function describeRoleAndLeader(status: NodeStatus): string {
   return `${role} · ${t.status.leads(nameOf(status, leader))}`;
 }
 
-/** Who takes the lead when its wait as a newcomer ends; empty where nobody waits. */
+/** Names the new member that will become leader when its waiting period ends; empty if there is none. */
 export function describeTakeover(status: NodeStatus): string {
   if (status.takeover === undefined) return '';
   const { at, id } = status.takeover;
@@ -34,13 +34,13 @@ export function describeTakeover(status: NodeStatus): string {
   return t.status.takeover(who, at === null ? null : formatTime(at));
 }
 
-/** The likeliest `host:port` at which others reach this peer; null if it has none but a key in the public network. */
+/** The most likely `host:port` at which others reach this peer; null if it has only a DHT key. */
 export function ownAddress({ key, members }: NodeStatus): string | null {
   const addresses = members.find((member) => member.key === key)?.address.split(',') ?? [];
   return addresses.find((address) => address !== '' && !isInPublicNetwork(address)) ?? null;
 }
 
-/** The window's title: the unread messages of all groups, and the app's name. A tile names its peer and role instead. */
+/** The window title: the unread count of all groups and the app's name. A lab tile shows its peer and role instead. */
 export function titleOf(state: ChatState): string {
   const { app, status } = state;
   const unread = app.groups.reduce((sum, group) => sum + countedIn(state, group), 0);

@@ -1,4 +1,4 @@
-/** What components read of the state: people, names, what is unread. Pure. */
+/** Selectors for members, names and unread counts. Pure. */
 import {
   type MemberEntry,
   type NodeStatus,
@@ -17,42 +17,42 @@ import { oneLine } from '../../shared/sanitize-line.ts';
 import { formatSince } from '../text/dates.ts';
 import { t } from '../../shared/i18n/texts.ts';
 
-/** More people than this are not named where one of them is enough. */
+/** Maximum number of alternatives named when any one member is enough. */
 const AWAITED_MAX = 2;
 
-/** What the member with this id is called: “Ben”, or “Ben (2)” for the second one; “Peer 3” for one nobody has met. */
+/** The display name for a peer id: “Ben”, “Ben (2)” for a duplicate name, or “Peer 3” for an unknown member. */
 export function nameOf(status: NodeStatus | null, id: PeerId): string {
   const member = status === null ? undefined : holderOf(status, id);
   return member === undefined ? `Peer ${id}` : authorIn(status, member.key);
 }
 
 /**
- * The name of a message's author: “Ann”, or “Ann (2)” for the second one. “Somebody new” has joined and gone while this user
- * was away, and no member who met them has told their name yet.
+ * An author's display name: “Ann”, or “Ann (2)” for a duplicate name. “Somebody new” is a member who joined and went
+ * offline while the user was away, and whose name no other member has relayed yet.
  */
 export function authorIn(status: NodeStatus | null, key: PersonKey): string {
   const isNew = status !== null && key !== '';
   return knownIn(status, key) ?? (isNew ? t.people.newcomer : t.words.somebody);
 }
 
-/** The same, or null for one that nobody here has met. */
+/** An author's display name, or null if it is unknown. */
 export function knownIn(status: NodeStatus | null, key: PersonKey): string | null {
   return (status === null ? undefined : namesOf(status.members).get(key)) ?? null;
 }
 
-/** The colour of a member's face. */
+/** A member's avatar colour. */
 export function colourIn(status: NodeStatus | null, key: PersonKey): number {
   return (status === null ? undefined : facesOf(status.members).get(key)) ?? favouriteOf(key);
 }
 
-/** Every row asks, and there may be many members. */
+/** Cached, since every row needs a colour and there may be many members. */
 const faces = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, number>>();
 
 function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number> {
   const known = faces.get(members);
   if (known !== undefined) return known;
   const names = new Map(members.map((member) => [member.key, plainName(member)]));
-  // Whoever has had a name for longest comes first.
+  // The member who has held a name longest comes first.
   const keys = [...namesOf(members).keys()];
   const colours = coloursOfNames(keys.map((key) => names.get(key) ?? ''));
   const made = new Map(keys.map((key, index) => [key, colours[index] ?? 0]));
@@ -60,28 +60,28 @@ function facesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, number
   return made;
 }
 
-/** “Ben (id 3)”, or “peer 3” for one without a name; one that only repeats the id is none. */
+/** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
 export function withId(status: NodeStatus, id: PeerId): string {
   const name = oneLine(holderOf(status, id)?.name ?? '');
   return name === '' || name === `peer_${id}` ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
 
-/** A member as “People” shows it. */
+/** A member as shown in the People tab. */
 export interface Person {
   readonly key: PersonKey;
   readonly id: PeerId;
   readonly name: string;
-  /** Of the face. */
+  /** Avatar colour. */
   readonly colour: number;
   readonly isSelf: boolean;
   readonly isLeader: boolean;
   readonly isHere: boolean;
   readonly isAdmin: boolean;
-  /** Nobody in the group has invited them. */
+  /** The member joined without an invite from any member. */
   readonly isUninvited: boolean;
 }
 
-/** “Ben is writing…”; empty while nobody is. */
+/** The typing indicator's text: “Ben is writing…”, or empty. */
 export function describeWriters({ presence, status }: ChatState): string {
   const members = status?.members.filter(({ key }) => presence.writing.includes(key)) ?? [];
   return members.length === 0
@@ -89,7 +89,7 @@ export function describeWriters({ presence, status }: ChatState): string {
     : t.composer.writing(members.map(({ key }) => authorIn(status, key)));
 }
 
-/** Whether somebody has read everything; empty where that is not known. */
+/** A member's read status as text; empty if it is unknown. */
 export function describeReading(
   { conversation, presence, status }: ChatState,
   who: PersonKey,
@@ -100,12 +100,12 @@ export function describeReading(
   if (seq < last) return t.people.hasReadSome;
   const waiting = conversation.onTop.rows.filter(({ author }) => author !== who);
   if (waiting.length === 0) return t.people.hasReadAll;
-  // Read receipts name numbers. Somebody who is here may have read what has only a provisional place.
+  // Read receipts cover only final messages. An online member may also have read provisional ones.
   const isHere = status !== null && peopleOf(status).here.some(({ key }) => key === who);
   return isHere && waiting.every(({ n }) => n !== null) ? '' : t.people.hasReadSome;
 }
 
-/** Since when somebody is away: “since yesterday”; empty for those who are here, or were never met. */
+/** A member's last-seen text: “since yesterday”. Empty if the member is online or was never seen. */
 export function describeAbsence(
   { presence }: ChatState,
   { isHere, key }: Person,
@@ -115,14 +115,14 @@ export function describeAbsence(
   return isHere || at === 0 ? '' : t.people.since(formatSince(at, now));
 }
 
-/** Who invited somebody, where others have the same name: “invited by Ann”; empty for everybody else. */
+/** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name. */
 export function describeNamesake(status: NodeStatus | null, who: PersonKey): string {
   if (status === null || !namesakesIn(status.members).has(who)) return '';
   const by = status.members.find(({ key }) => key === who)?.invitedBy;
   return by === undefined ? '' : t.people.invitedBy(authorIn(status, by));
 }
 
-/** Which way words take to somebody who is here; empty where everybody is reached directly. */
+/** The route to an online member as text; empty if all members are connected directly. */
 export function describeWay(status: NodeStatus | null, { id, isHere, isSelf }: Person): string {
   if (status === null || status.farLinks.length === 0 || isSelf || !isHere) return '';
   const link = status.farLinks.find(({ to }) => to === id);
@@ -136,32 +136,29 @@ export function isSelf(status: NodeStatus | null, who: PersonKey | null | undefi
   return status !== null && who === personOf(status.key);
 }
 
-/** Whether the app's user can remove others, and make them admins. */
+/** Whether the user may remove members and appoint admins. */
 export function isAdmin(status: NodeStatus | null): boolean {
   return status?.members.some(({ admin, key }) => admin === true && isSelf(status, key)) === true;
 }
 
-/** The admin who has removed this app's user from the group; null if nobody has. */
+/** The admin who removed the user from the group; null if the user was not removed. */
 export function removerIn(status: NodeStatus | null): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
   return self?.removed === true ? authorIn(status, self.removedBy ?? '') : null;
 }
 
-/**
- * Whether something that is said here can still reach the group. It can't once an admin has removed this app's user, or
- * the history here is not the group's.
- */
+/** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
 export function canSpeak(status: NodeStatus | null): boolean {
   return status?.diverged !== true && removerIn(status) === null;
 }
 
-/** Whether nobody else of the group is here. */
+/** Whether no other member is online. */
 export function isAlone({ id, leader, peers }: NodeStatus): boolean {
   if (leader !== null && leader !== id) return false;
   return !peers.some((peer) => peer.connected && !peer.suspected);
 }
 
-/** All members who have not gone for good, by name: those who are here, oneself first, and those who are away. */
+/** All current members, sorted by name and split into online (the user first) and offline. */
 export function peopleOf(status: NodeStatus): {
   readonly here: readonly Person[];
   readonly away: readonly Person[];
@@ -174,7 +171,7 @@ export function peopleOf(status: NodeStatus): {
     const isSelf = key === status.key;
     const speaker = peers.get(id);
     const peer = speaker?.key === key ? speaker : undefined;
-    // The others refuse a peer that has stopped: they do answer.
+    // Other peers refuse a diverged peer, but are online nonetheless.
     const answers = peer?.connected === true && (!peer.suspected || status.diverged);
     const isLeader = key === leader;
     return {
@@ -184,7 +181,7 @@ export function peopleOf(status: NodeStatus): {
       colour: colourIn(status, key),
       isSelf,
       isLeader,
-      // A leader may be heard through somebody else only.
+      // The leader may be reachable only through another peer.
       isHere: isSelf || answers || isLeader,
       isAdmin: member.admin === true,
       isUninvited: member.uninvited === true,
@@ -198,14 +195,17 @@ export function peopleOf(status: NodeStatus): {
   };
 }
 
-/** The first of these who comes gets what was written alone: “Ben or Cleo”; empty if that may be anybody of many. */
+/**
+ * The offline members of whom any one would receive the unsent messages: “Ben or Cleo”. Empty if there are too many to
+ * name.
+ */
 export function awaitedAmong(away: readonly Person[]): string {
   return away.length > AWAITED_MAX ? '' : t.or(away.map(({ name }) => name));
 }
 
 /**
- * Whose return completes the quorum: “Ben”, or “Ben or Cleo” where one of them is enough. Empty if one person can't complete
- * it, and if more than two voters are away: they may have dropped some votes since this peer last met them.
+ * The voters whose return completes the quorum: “Ben”, or “Ben or Cleo” if either is enough. Empty if one voter is not
+ * enough, or if more than two are offline: they may have shrunk the voter set since this peer last saw them.
  */
 export function awaitedVoters(status: NodeStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
@@ -213,24 +213,24 @@ export function awaitedVoters(status: NodeStatus): string {
   return awaitedAmong(peopleOf(status).away.filter(({ id }) => anyOneOf.includes(id)));
 }
 
-/** People are on holiday, or ill. After this time without a sign of life they may never come back, milliseconds. */
+/** Absence after which a voter may be gone for good, milliseconds. Long enough to allow for holidays and illness. */
 const LOST_MS = 7 * 86_400_000;
 
 /**
- * Those without whom the group can't decide anything, if nobody has heard of any of them for {@link LOST_MS}. Then it can go
- * on without them. Empty where it decides, or where somebody may come back. `now`: milliseconds since 1970.
+ * The voters missing from the quorum, if none has been seen for {@link LOST_MS}; the group can then fork without them.
+ * Empty if there is a quorum or a voter may still return. `now`: milliseconds since 1970.
  */
 export function lostVoters(
   { app, phase, presence, status }: ChatState,
   now: number,
 ): readonly string[] {
   if (status === null || status.established || status.diverged) return [];
-  // Somebody else has decided it already.
+  // Another member has already forked the group.
   if (phase.kind !== 'open' || phase.goneOnBy !== undefined) return [];
   const { absent, isQuorum } = viewQuorum(status);
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
-  // Of the time before it came, this app knows nothing.
+  // This peer cannot know about absences from before it joined.
   const joinedAt = selectedGroup(app)?.joinedAt ?? now;
   const isGone = ({ heard, key }: MemberEntry): boolean => {
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
@@ -239,20 +239,20 @@ export function lostVoters(
   return lost.every(isGone) ? lost.map(({ key }) => authorIn(status, key)) : [];
 }
 
-/** Whether others of the group are here, or away, or there are none. */
+/** Whether other members are online, all offline, or there are none. */
 export function companyIn(status: NodeStatus): 'here' | 'away' | 'none' {
   const { away, here } = peopleOf(status);
   if (here.length > 1) return 'here';
   return away.length > 0 ? 'away' : 'none';
 }
 
-/** Whether nobody could remove others or appoint admins without this user. */
+/** Whether the user is the group's only admin. */
 export function isOnlyAdmin({ key, members }: NodeStatus): boolean {
   const admins = members.filter((member) => member.admin === true && member.departed !== true);
   return admins.length === 1 && admins[0]?.key === key;
 }
 
-/** The leader, perhaps heard through somebody else only; null while nobody leads. */
+/** The leader, possibly reachable only through another peer; null if there is none. */
 function leaderOf(status: NodeStatus): PeerKey | null {
   const { id, key, leader, peers } = status;
   if (leader === null) return null;
@@ -262,8 +262,8 @@ function leaderOf(status: NodeStatus): PeerKey | null {
 }
 
 /**
- * The member that an id stands for. Two newcomers may have taken the same id. It belongs to the member that a list of
- * voters has under it, and before that most likely to the one that was met last.
+ * The member for a peer id. Two joining peers may have picked the same id: it belongs to the one that a voter set
+ * names, and until then most likely to the one seen last.
  */
 function holderOf({ members }: NodeStatus, id: PeerId): MemberEntry | undefined {
   const holders = members.filter((member) => member.id === id);
@@ -275,17 +275,17 @@ export function selectedGroup({ groups, selected }: ChatState['app']): GroupCard
   return groups.find(({ ref }) => ref === selected);
 }
 
-/** What the selected group is called; empty while none is. */
+/** The selected group's title; empty if no group is selected. */
 export function groupTitle({ app }: ChatState): string {
   return oneLine(selectedGroup(app)?.name ?? '');
 }
 
-/** Groups in which something can be said, but for the one on screen. */
+/** The writable groups, except the selected one. */
 export function otherGroups({ app }: ChatState): readonly GroupCard[] {
   return app.groups.filter(({ ref, state }) => ref !== app.selected && state === 'open');
 }
 
-/** The colours of groups: all members see the same one, unless two groups of theirs would look alike. */
+/** Group colours. All members see the same one, unless it collides with another of their groups. */
 export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef, number> {
   const idOf = ({ group, ref }: GroupCard): string => (group === '' ? ref : group);
   const byAge = groups.toSorted((a, b) => a.joinedAt - b.joinedAt);
@@ -293,21 +293,21 @@ export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef
   return new Map(groups.map((card) => [card.ref, colours.get(idOf(card)) ?? 0]));
 }
 
-/** Messages of a group that nobody has looked at. */
+/** A group's unread count. */
 export function unreadIn(
   { app, attention, conversation }: ChatState,
   { ref, unread }: GroupCard,
 ): number {
-  // While the window shows one topic, it does not see what comes in the others.
+  // In a topic view the renderer does not see other topics' messages, so use the main process's count.
   return ref === app.selected && conversation.topic === undefined ? attention.unseen : unread;
 }
 
-/** Whether a group says less than all, whatever the settings say. */
+/** Whether a group's own notification level is below “all”, regardless of the app's settings. */
 export function isQuiet(group: Pick<GroupCard, 'announced'> | undefined): boolean {
   return group?.announced === 'off' || group?.announced === 'calls';
 }
 
-/** Those that count in the window's title: of a quiet group only what calls the reader, if that. */
+/** A group's contribution to the unread count in the window title: for a muted group, at most its mentions. */
 export function countedIn(state: ChatState, group: GroupCard): number {
   if (group.announced === 'off') return 0;
   const unread = unreadIn(state, group);

@@ -1,4 +1,4 @@
-/** What components read of the topics of the selected group. Pure. */
+/** Selectors for the selected group's topics. Pure. */
 import type { GroupRef, TopicsHere } from '../../shared/ipc/contract.ts';
 import type { MessageId, NodeStatus, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
@@ -20,12 +20,12 @@ export function topicWith(
   return topicsIn(state).find(({ id }) => id === topic);
 }
 
-/** The topic on screen; undefined while everything is. */
+/** The visible topic; undefined in the view of all topics. */
 export function shownTopic(state: ChatState): TopicView | undefined {
   return topicWith(state, state.conversation.topic);
 }
 
-/** Nothing new can be written there. The author of a message can still edit it. */
+/** A closed topic accepts no new messages, but authors can still edit theirs. */
 export function isInClosedTopic(state: ChatState): boolean {
   return shownTopic(state)?.isClosed === true && state.aim?.kind !== 'edit';
 }
@@ -34,7 +34,7 @@ export function topicsHere({ app }: ChatState): TopicsHere {
   return selectedGroup(app)?.topics ?? NOTHING_HERE;
 }
 
-/** Where a new message goes: into the topic on screen, and else an answer into the topic of its message. */
+/** The topic for a new message: the visible topic, or else that of the message being replied to. */
 export function topicFor(state: ChatState, re: MessageId | null): { readonly topic?: TopicId } {
   const answered = re === null ? undefined : topicWith(state, messageWith(state, re)?.topic);
   const topic =
@@ -42,14 +42,14 @@ export function topicFor(state: ChatState, re: MessageId | null): { readonly top
   return topic === undefined ? {} : { topic };
 }
 
-/** Which draft something unsent is part of. */
+/** Identifies a draft by group and topic. */
 export interface DraftPlace {
   readonly group: GroupRef;
   /** Missing for the view of all topics. */
   readonly topic?: TopicId | undefined;
 }
 
-/** The draft of a group that is on screen, or comes on screen with the group. */
+/** The group's draft that is visible, or will be when the group is selected. */
 export function draftPlaceIn({ app, conversation }: ChatState, group: GroupRef): DraftPlace {
   const topic =
     group === app.selected
@@ -58,13 +58,13 @@ export function draftPlaceIn({ app, conversation }: ChatState, group: GroupRef):
   return { group, topic };
 }
 
-/** Drafts of topics that the group has lost stand in the view of all topics. */
+/** Drafts of topics that no longer exist appear in the view of all topics. */
 export function isDraftShown(state: ChatState, { group, topic }: DraftPlace): boolean {
   const shown = state.conversation.topic;
   return group === state.app.selected && (topic === shown || topicWith(state, topic)?.id === shown);
 }
 
-/** Whether text or files wait in a topic of the selected group that is not on screen; null for the view of all topics. */
+/** Whether a topic that is not visible has a draft with text or files. Null stands for the view of all topics. */
 export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean {
   const { app, conversation, ownFiles } = state;
   if (topic === (conversation.topic ?? null)) return false;
@@ -74,7 +74,7 @@ export function hasHiddenDraft(state: ChatState, topic: TopicId | null): boolean
   );
 }
 
-/** Whether this user can change something that somebody has made: that person can, and admins can. */
+/** Whether the user may change something that `maker` created: its creator and admins may. */
 export function mayManage(status: NodeStatus | null, maker: string): boolean {
   return canSpeak(status) && (isSelf(status, maker) || isAdmin(status));
 }

@@ -1,4 +1,4 @@
-/** Carries out what menus, shortcuts and the palette offer (shared/ui-commands.ts). */
+/** Runs the commands of menus, shortcuts and the palette (shared/ui-commands.ts). */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Command } from '../../shared/ui-commands.ts';
 import { TEXT_SIZES } from '../../shared/ipc/contract.ts';
@@ -9,7 +9,7 @@ import { newestMessage } from './conversation/references.ts';
 import { canSpeak, countedIn, isQuiet, otherGroups, removerIn } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
-/** What commands are made of. */
+/** The actions that commands use. */
 type Means = Pick<
   ChatActions,
   | 'announceGroup'
@@ -21,7 +21,7 @@ type Means = Pick<
   | 'selectGroup'
 >;
 
-/** Whether there is anything for a command to do now. */
+/** Whether a command is enabled. */
 export function isPossible(state: ChatState, command: Command): boolean {
   const { app, phase } = state;
   switch (command) {
@@ -61,22 +61,22 @@ export function isPossible(state: ChatState, command: Command): boolean {
   }
 }
 
-/** Carries out a command; nothing happens where it makes no sense. */
+/** Returns a function that runs a command, or does nothing if it is disabled. */
 export function createRunner(store: StoreApi<ChatState>, means: Means): (command: Command) => void {
   const { announceGroup, beginChoice, chooseSettings, openDialog, openSearch, selectGroup } = means;
 
-  /** The group that was asked for last, until another one comes on screen: the next command goes on from there. */
+  /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
   store.subscribe(({ app }, before) => {
     if (app.selected !== before.app.selected) wanted = null;
   });
 
-  /** The state as it will be with that group. */
+  /** The state as it will be once that group is selected. */
   function soon(state: ChatState): ChatState {
     return wanted === null ? state : { ...state, app: { ...state.app, selected: wanted.group } };
   }
 
-  /** What lies over the window would hide it. */
+  /** Selects a group and closes any dialog, which would cover it. */
   function show(group: GroupRef | null): void {
     wanted = { group };
     openDialog(null);
@@ -135,15 +135,15 @@ export function createRunner(store: StoreApi<ChatState>, means: Means): (command
   };
 }
 
-/** The group below the selected one, or above it; the list is a ring. */
+/** The next or previous group, wrapping around. */
 function neighbour({ groups, selected }: AppView, by: 1 | -1): GroupRef | null {
   const at = groups.findIndex(({ ref }) => ref === selected);
-  // From the first card it goes down to the first group, and up to the last.
+  // From the start card, next is the first group and previous is the last.
   const next = at === -1 && by === -1 ? -1 : at + by;
   return groups.at(next % groups.length)?.ref ?? null;
 }
 
-/** The first group below the selected one, round the list, in which something is new; null if there is none. */
+/** The next group with unread messages, wrapping around; null if there is none. */
 function nextUnread(state: ChatState): GroupRef | null {
   const { groups, selected } = state.app;
   const at = groups.findIndex(({ ref }) => ref === selected);

@@ -1,7 +1,6 @@
 /**
- * A bridge without a main process, for component tests and the gallery. It answers from a snapshot and a
- * function that makes history, records every request, and emits what it is told to. It follows no protocol:
- * what a real node would say next is the test's to decide.
+ * A fake IPC bridge for component tests and the gallery. It answers from a snapshot and a row generator, records every
+ * request, and emits events on demand. It implements no protocol: the test decides what a real peer would emit next.
  */
 import type { Finding } from '../../shared/diagnostics/findings.ts';
 import type {
@@ -28,27 +27,27 @@ import type { Result } from '../../shared/result.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import { appView, groupCode, inviteView, keyOf, snapshot, waitingMessage } from './samples.ts';
 
-/** What the fake answers; everything has a friendly default. */
+/** The fake's canned responses, each with a default. */
 export interface FakeAnswers {
   app: AppView;
-  /** Of whichever group is selected. */
+  /** Returned for any selected group. */
   snapshot: Snapshot;
-  /** The row at a place, for `load-rows`. */
+  /** The row at a position, for `load-rows`. */
   row: (place: Place) => Row;
-  /** Rows that a window may ask for by the ids of their messages. */
+  /** Rows that can be looked up by message id. */
   far: readonly Row[];
   details: MessageDetails | null;
-  /** What a search finds. */
+  /** The result of any search. */
   found: Found;
   start: Result<null, FormError>;
   join: Result<null, FormError>;
   invite: Result<Invitation, FormError>;
-  /** With which people can join. */
+  /** The open invites. */
   invites: readonly InviteView[];
   code: GroupCode;
   findings: readonly Finding[];
   hasTray: boolean;
-  /** How much of the files of messages is here. */
+  /** Download states, by message. */
   files: Readonly<Record<MessageId, FileState>>;
   /** Refuses messages when set. */
   refusal: NodeError | null;
@@ -62,15 +61,14 @@ export interface FakeBridge {
   readonly answers: FakeAnswers;
   /** Every request so far, in order. */
   readonly requests: readonly { readonly name: RequestName; readonly args: unknown }[];
-  /** Sends an event of the selected group to every listener. */
+  /** Emits an event of the selected group to every listener. */
   readonly emit: <Kind extends GroupEvent['kind']>(kind: Kind, payload: PayloadOf<Kind>) => void;
-  /** From now on the app is like this, and says so. */
+  /** Replaces the app state and emits the change. */
   readonly change: (app: AppView) => void;
-  /** How many listeners there are for events of any name. */
+  /** The number of registered listeners. */
   readonly listening: () => number;
 }
 
-/** A fake that answers from these. */
 export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
   const answers: FakeAnswers = {
     app: appView(),
@@ -126,7 +124,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => answers.row(from + i));
   }
 
-  /** What is not here is done without a word. */
+  /** Requests without a handler here succeed silently. */
   const own: Partial<Answers<Requests>> = {
     getApp: () => answers.app,
     selectGroup: ({ group }) => {
@@ -169,7 +167,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     ],
     getDetails: () => answers.details,
     search: () => answers.found,
-    // Every number of the samples has a row.
+    // In the fixtures, a row's position equals its sequence number.
     findPlace: ({ seq }) => seq,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),
     copyText: () => true,

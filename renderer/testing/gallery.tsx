@@ -1,8 +1,8 @@
 /**
- * The window on a fake bridge, for looking at it: `npx vite` in the repository, then
- * /testing/gallery.html lists the scenes; &theme=dark shows one in the dark, &language=de in German. It is no input of the build and never shipped.
+ * A development gallery of UI scenes on a fake bridge. Run `npx vite` in the repository; /testing/gallery.html lists
+ * the scenes. Add &theme=dark for the dark theme and &language=de for German. It is not part of the build.
  */
-// First of all: the components' own rules come after, and win.
+// Imported first, so that the components' own styles come later and override these.
 import '../styles/tokens.css';
 import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
@@ -19,9 +19,9 @@ import { type Clicks, SCENE_NAMES, sceneOf } from './scenes.ts';
 
 declare global {
   interface Window {
-    /** For the person at the console, and for scripts that look at the page. */
+    /** Exposed for the developer console and for screenshot scripts. */
     fake?: FakeBridge;
-    /** What they have to click before the scene is complete. */
+    /** The clicks needed to complete the scene. */
     clicks?: Clicks | undefined;
   }
 }
@@ -43,7 +43,7 @@ if (scene === null) {
 } else {
   const theme = (query.get('theme') ?? 'system') as Theme;
   const language = (query.get('language') ?? 'system') as LanguageChoice;
-  // Some words of a scene come from the main process.
+  // Scenes include text that the main process would have localised.
   speak(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(scene);
   const app = answers.app ?? appView();
@@ -54,7 +54,7 @@ if (scene === null) {
   window.fake = fake;
   window.clicks = clicks;
   const chat = createChatStore(fake.bridge);
-  // The fake has answered everything before the next task. A group that comes on screen would close the dialog.
+  // The fake answers everything before the next task. Open the dialog after that, since selecting a group closes it.
   if (dialog !== undefined) setTimeout(() => chat.actions.openDialog(dialog));
   root.render(
     <ChatProvider chat={chat}>

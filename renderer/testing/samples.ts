@@ -1,4 +1,4 @@
-/** Plain sample data in the contract's types: statuses, entries, snapshots. Each call may override parts. */
+/** Fixtures in the IPC types: statuses, rows and snapshots. Each factory accepts overrides. */
 import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { FIRST_SETTINGS } from '../../shared/ipc/contract.ts';
 import type {
@@ -23,7 +23,7 @@ import type {
 } from '../../shared/model.ts';
 import type { Place, ProtocolRun, Row } from '../../shared/view/row.ts';
 
-/** The wall clock of samples: noon UTC of a working day. */
+/** The fixtures' wall clock: noon UTC on a weekday. */
 export const SAMPLE_NOW = Date.UTC(2026, 10, 23, 12, 0, 0);
 
 const NAMES = ['Ann', 'Ben Okafor', 'Chiara', 'Dmitri', 'Edda', 'Farid', 'Grete'];
@@ -43,7 +43,7 @@ export function peer(id: PeerId, part: Partial<PeerView> = {}): PeerView {
   return { id, key: keyOf(id), ...seen, ...part };
 }
 
-/** Three members, peer 3 leads, this is peer 1, all is well. */
+/** A healthy group of three, seen by peer 1; peer 3 leads. */
 export function status(part: Partial<NodeStatus> = {}): NodeStatus {
   return {
     id: 1,
@@ -54,7 +54,7 @@ export function status(part: Partial<NodeStatus> = {}): NodeStatus {
     leader: 3,
     epoch: [4, 3],
     voters: [1, 2, 3],
-    // A list is never empty: without voters there is none.
+    // A voter set is never empty: without voters there is no set.
     lists: [part.voters ?? [1, 2, 3]].filter((voters) => voters.length > 0),
     commit: 41,
     hash: '3fa9c1d27be04415a6f0d2c4',
@@ -76,7 +76,7 @@ Rosa Sami Tove Uma Vera Wim Xenia Yusuf Ana Bo Cleo Dario Elif Finn Gita Hugo Ir
     /\s+/,
   );
 
-/** A club of forty, whose secretary this is. Two are called Ben; every third one is away. */
+/** A club of forty, seen by its secretary. Two members are called Ben; every third is offline. */
 export function club(): NodeStatus {
   const members = CLUB.map((name, i) => {
     const id = i + 1;
@@ -87,7 +87,7 @@ export function club(): NodeStatus {
   return status({ members, peers, leader: 7, epoch: [4, 7], voters: [1, 2, 3, 4, 5, 6, 7] });
 }
 
-/** A message of peer 2; its number is its place. */
+/** A message from peer 2 whose sequence number equals its position. */
 export function textRow(place: Place, part: Partial<Row & { text: string }> = {}): Row {
   return {
     place,
@@ -112,13 +112,13 @@ export function foundedRow(part: Partial<Row> = {}): Row {
   return { ...row, author: keyOf(1), kind: 'founded', ...part } as Row;
 }
 
-/** These come for the first time. */
+/** These peers join the group. */
 export function joinedRow(place: Place, ids: readonly PeerId[]): Row {
   const { text: _, ...row } = textRow(place) as Row & { text: string };
   return { ...row, kind: 'joined', people: ids.map(keyOf) } as Row;
 }
 
-/** Elections with these numbers, the last of them won by peer 3. */
+/** Elections with these sequence numbers, the last won by peer 3. */
 export function protocolRun(
   from: number,
   to: number,
@@ -137,7 +137,7 @@ export function conversationOf(
   return { numbering: 1, ...ends, end: null, rows, ...part };
 }
 
-/** These rows have come live; what waited with their ids waits no longer. */
+/** A live change that appends these rows and settles the pending messages with their ids. */
 export function changeTo(...rows: readonly Row[]): RowsChange {
   const settled = rows.map(({ id }) => id);
   return { ...conversationOf(rows), settled, skipped: null, missedTo: 0 };
@@ -145,7 +145,7 @@ export function changeTo(...rows: readonly Row[]): RowsChange {
 
 let made = 0;
 
-/** An own message that waits; every call makes a new id unless one is given. */
+/** An own pending message; each call generates a new id unless one is given. */
 export function waitingMessage(text: string, part: Partial<WaitingMessage> = {}): WaitingMessage {
   made += 1;
   const said = { kind: 'text', text } as const;
@@ -161,7 +161,7 @@ export function openPhase(): Extract<Phase, { kind: 'open' }> {
   };
 }
 
-/** An own invite, as new as they are made. */
+/** A newly created own invite. */
 export function inviteView(part: Partial<InviteView> = {}): InviteView {
   return {
     key: keyOf(50),
@@ -211,7 +211,7 @@ export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
   };
 }
 
-/** As they are at first. */
+/** The default settings. */
 export function settings(part: Partial<Settings> = {}): Settings {
   return { ...FIRST_SETTINGS, ...part };
 }
@@ -230,7 +230,7 @@ export function appView(part: Partial<AppView> = {}): AppView {
   };
 }
 
-/** An app that shows the first card, and has no group yet. */
+/** An app without groups, showing the start card. */
 export function firstView(part: Partial<StartView> = {}): AppView {
   return appView({ groups: [], selected: null, start: startView(part) });
 }

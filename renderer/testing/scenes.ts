@@ -1,4 +1,4 @@
-/** The situations that the gallery shows and screenshots are taken of. */
+/** The scenes of the gallery, also used for screenshots. */
 import {
   type GroupCard,
   type Joining,
@@ -39,9 +39,12 @@ export interface Clicks {
 }
 
 interface Scene extends Partial<FakeAnswers> {
-  /** Lies over the window. */
+  /** The open dialog. */
   readonly dialog?: NonNullable<ChatState['dialog']>;
-  /** What only clicks open: a right click on the message `menuOf`, then those on the things with these names. */
+  /**
+   * Interactions that complete the scene: a right click on the message `menuOf`, then clicks on the elements with these
+   * names.
+   */
   readonly clicks?: Clicks;
 }
 
@@ -62,7 +65,7 @@ const TALK: readonly (readonly [author: number, text: string])[] = [
   [1, 'The river.'],
 ];
 
-/** Everything that has a way of its own on screen, and what has none. */
+/** Text with every kind of markup, and some syntax that is not rendered. */
 const TYPED = `def f(x):
     return 2*3*4   # __init__.py
 
@@ -118,7 +121,7 @@ const five = {
   members: [1, 2, 3, 4, 5, 6, 7].map((id) => ({ ...member(id), voter: id < 6 })),
 };
 
-/** Somebody who is invited, and whose address leads nowhere. */
+/** An invited user whose seed address is unreachable. */
 function joining(deadEnd: DeadEnd, more: Pick<Joining, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
   const notice = t.errors.deadEnds[deadEnd](target);
@@ -126,7 +129,7 @@ function joining(deadEnd: DeadEnd, more: Pick<Joining, 'invited'> = {}): Scene {
   return { snapshot: snapshot({ status: null, phase }) };
 }
 
-/** Somebody who is invited from elsewhere, while nobody is online. */
+/** A user invited over the internet while no member is online. */
 function waitingFor(by: string, card: Partial<GroupCard> = {}): Scene {
   const invited = { by, to: 'Lake weekend' };
   const phase = {
@@ -151,7 +154,7 @@ const TOPICS = ['Food', 'Getting there and back', 'Photos'].map((name, i) => ({
   isClosed: false,
 }));
 
-/** A conversation of these rows, whose files are all here. Its reader is an admin. */
+/** A conversation of these rows, with all files downloaded. The user is an admin. */
 function showing(rows: readonly Row[], part: Partial<NodeStatus> = {}): Scene {
   const members = five.members.map((one) =>
     one.id === 1 ? { ...one, admin: true as const } : one,
@@ -182,7 +185,7 @@ function showing(rows: readonly Row[], part: Partial<NodeStatus> = {}): Scene {
   };
 }
 
-/** What an item in the menu of a message with a file opens. */
+/** The result of choosing an item in the menu of a message with a file. */
 function fromMenu(menuOf: MessageId, ...names: readonly string[]): Scene {
   return { ...showing(fileRows()), clicks: { menuOf, names } };
 }
@@ -510,7 +513,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
 /** Names of all scenes, for scripts that visit each. */
 export const SCENE_NAMES: readonly string[] = Object.keys(SCENES);
 
-/** What the fake bridge answers in a scene; the calm one for an unknown name. */
+/** The fake bridge's responses for a scene; the calm scene for an unknown name. */
 export function sceneOf(name: string): Scene {
   return (SCENES[name] ?? (() => talk(1234)))();
 }

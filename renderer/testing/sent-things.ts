@@ -1,4 +1,4 @@
-/** Rows for the gallery of scenes: messages with lists and with files. */
+/** Fixture rows for the gallery: messages with lists and with files. */
 import type { Attachment } from '../../shared/record/attachment.ts';
 import type { List } from '../../shared/record/list.ts';
 import type { Row } from '../../shared/view/row.ts';
@@ -6,7 +6,7 @@ import { keyOf, textRow } from './samples.ts';
 
 type Said = Parameters<typeof textRow>[1];
 
-/** They were written in the last minutes, and their ids are `m1`, `m2` and so on. */
+/** The rows have timestamps in the last few minutes, and the ids `m1`, `m2` and so on. */
 function rowsOf(said: readonly Said[]): readonly Row[] {
   const begun = Date.now() - said.length * 60_000;
   return said.map((part, i) => textRow(i + 1, { sentAt: begun + i * 60_000, ...part }));
@@ -26,7 +26,7 @@ function listOf(
   return { look, isSingle: true, isClosed, options: numbered };
 }
 
-/** An open poll, and a list with seats and a line. */
+/** An open poll, and a list with seats and a waiting list. */
 export function pollRows(): readonly Row[] {
   const poll = listOf('poll', [
     ['The usual place', 0, [2]],
@@ -61,7 +61,7 @@ function fileOf(name: string, media: Attachment['media']): Attachment {
   return { digest: name, size: 2_400_000, media, width, height, name, preview: new Uint8Array() };
 }
 
-/** A picture, a document, a sound, and a link with its preview. */
+/** A picture, a document, an audio file, and a link with its preview. */
 export function fileRows(): readonly Row[] {
   const address = 'https://cabins.example/lake';
   const linkPreview = {

@@ -1,21 +1,21 @@
-/** Code in the colours of its language, where that is named and known. */
+/** A code block, with syntax highlighting if its language is given and supported. */
 import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { CodePart, partsOf } from './grammars.ts';
 
-/** Longer code stays plain: it comes from others, and must not hold up the window. UTF-16 units. */
+/** Longer code is not highlighted: it is untrusted input and must not block the UI. UTF-16 units. */
 const COLOURED_MAX = 20_000;
 
 interface Reader {
   readonly partsOf: typeof partsOf;
 }
 
-/** Kept for all that comes later, which then has its colours at once. */
+/** The lazily loaded highlighter, cached so that later blocks are highlighted on their first render. */
 let reader: Reader | null = null;
 
 export function Code(props: {
   readonly text: string;
-  /** What stands behind the opening fence; undefined for nothing. */
+  /** The info string after the opening fence, if any. */
   readonly language: string | undefined;
 }) {
   const { language, text } = props;

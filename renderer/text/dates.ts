@@ -1,6 +1,6 @@
 /**
- * Times and days as people read them. Pure: the clock and the time zone are the caller's. A time that somebody else
- * sent may be any number, and nothing here throws for one: what is no time has no day, and is called unknown.
+ * Formats dates and times for display. Pure: the caller supplies the clock and the time zone. A timestamp from another
+ * peer may be any number, so nothing here throws: an invalid one has no day and is shown as unknown.
  */
 import { locale, t } from '../../shared/i18n/texts.ts';
 
@@ -9,13 +9,13 @@ function isTime(at: number): boolean {
 }
 
 /**
- * They take long to make, and every row asks for some. A format keeps the time zone that it was made in, so these are all
- * made for UTC.
+ * Cached, since formatters are slow to create and every row needs some. A formatter is bound to the time zone at its
+ * creation, so all use UTC.
  */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function inWords(at: number, options: Intl.DateTimeFormatOptions): string {
-  // The time at which a clock in UTC shows what one shows here.
+  // Shift the timestamp so that formatting it in UTC gives the local time.
   const here = at - new Date(at).getTimezoneOffset() * 60_000;
   if (!isTime(here)) return t.dates.unknown;
   const written = locale();
@@ -26,12 +26,12 @@ function inWords(at: number, options: Intl.DateTimeFormatOptions): string {
   return format.format(here);
 }
 
-/** For machines that read the page; undefined for what is no time. */
+/** Machine-readable ISO 8601; undefined for an invalid timestamp. */
 export function isoTime(at: number): string | undefined {
   return isTime(at) ? new Date(at).toISOString() : undefined;
 }
 
-/** Start of the local day of a time, milliseconds: equal for times of the same day, NaN for what is no time. */
+/** Start of a timestamp's local day, milliseconds; NaN for an invalid timestamp. */
 export function dayOf(at: number): number {
   const date = new Date(at);
   return new Date(date.getFullYear(), date.getMonth(), date.getDate()).getTime();
@@ -49,7 +49,7 @@ export function formatDay(at: number, now: number): string {
   });
 }
 
-/** The time of today, the weekday of this week, or the date: as short as a list needs it. */
+/** A compact form for lists: the time if today, the weekday if this week, else the date. */
 export function formatBrief(at: number, now: number): string {
   const daysAgo = Math.round((dayOf(now) - dayOf(at)) / 86_400_000);
   if (daysAgo === 0) return formatTime(at);
@@ -90,7 +90,7 @@ export function formatArrival(at: number, writtenAt: number, now: number): strin
   return dayOf(at) === dayOf(writtenAt) ? time : `${dayInSentence(at, now)}, ${time}`;
 }
 
-/** “07:20” for today, “yesterday”, “12 December”: in the middle of a sentence. */
+/** “07:20” for today, “yesterday”, “12 December”: for use within a sentence. */
 export function formatSince(at: number, now: number): string {
   return dayOf(at) === dayOf(now) ? formatTime(at) : dayInSentence(at, now);
 }
@@ -117,18 +117,18 @@ export function formatTime(at: number): string {
   return inWords(at, { timeStyle: 'short' });
 }
 
-/** Everything, for a tooltip. */
+/** Full date and time, for a tooltip. */
 export function formatFull(at: number): string {
   return inWords(at, { dateStyle: 'full', timeStyle: 'medium' });
 }
 
-/** A time that can stand in the name of a file: `2026-12-24 18.30.05`. */
+/** A timestamp that is valid in a file name: `2026-12-24 18.30.05`. */
 export function formatForName(at: number): string {
   const here = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
   return here.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
 }
 
-/** When the local day after that of a time begins. */
+/** Start of the local day after a timestamp's. */
 export function dayAfter(at: number): number {
   const next = new Date(dayOf(at));
   next.setDate(next.getDate() + 1);

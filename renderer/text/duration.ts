@@ -1,4 +1,4 @@
-/** How long a sound or a video takes: `0:07`, `12:40`, `1:02:03`. */
+/** Formats a media duration: `0:07`, `12:40`, `1:02:03`. */
 export function formatLength(seconds: number): string {
   const whole = Math.floor(seconds);
   const [hours, minutes] = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60];

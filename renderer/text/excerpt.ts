@@ -1,20 +1,20 @@
-/** What a list has room for of a text in which something was found: the words around the first mark. Pure. */
+/** Search result snippets: the text around the first match. Pure. */
 import { fitLength } from '../../shared/markup/truncate.ts';
 import type { Mark } from '../../shared/view/search-text.ts';
 
-/** Part of a text, which was looked for or not. */
+/** A segment of a snippet, matching or not. */
 export interface Piece {
   readonly text: string;
   readonly isMarked: boolean;
 }
 
-/** So much stands before the first mark at most, UTF-16 units. */
+/** Maximum context before the first match, UTF-16 units. */
 const BEFORE = 40;
 
-/** More than any list shows, UTF-16 units. */
+/** Snippet length, more than any list displays, UTF-16 units. */
 const LENGTH = 300;
 
-/** The part of a text around its first mark, which begins with a whole word. */
+/** The text around the first match, starting at a word boundary. */
 export function excerptOf(text: string, marks: readonly Mark[]): readonly Piece[] {
   const from = beginning(text, marks[0]?.[0] ?? 0);
   const to = from + fitLength(text.slice(from), LENGTH).length;

@@ -1,12 +1,15 @@
-/** Reads code in the languages that people talk about most. It is large, and comes with the first code that names one. */
+/**
+ * Syntax highlighting for common languages. The module is large, so it is loaded with the first code block that names a
+ * language.
+ */
 import { common, createLowlight } from 'lowlight';
 
 const lowlight = createLowlight(common);
 
-/** A piece of code: plain, or with what it is in its language. */
+/** A node of highlighted code: plain text or a classified token. */
 export type CodePart = ReturnType<typeof lowlight.highlight>['children'][number];
 
-/** The code in parts; null for a language that is not known here. */
+/** Tokenises code; null for an unsupported language. */
 export function partsOf(code: string, language: string): readonly CodePart[] | null {
   return lowlight.registered(language) ? lowlight.highlight(language, code).children : null;
 }

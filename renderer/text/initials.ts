@@ -1,7 +1,7 @@
-/** The letters that stand for a person or a group. */
+/** Initials for the avatar of a member or a group. */
 import { lettersOf } from '../../shared/markup/truncate.ts';
 
-/** First characters, as people see them, of the first word and the last one; what stands in brackets after them is no name. */
+/** The first grapheme of the first and the last word, ignoring a trailing part in brackets. */
 export function initialsOf(name: string, most: number): string {
   const whole = name.replace(/ \([^()]*\)$/, '');
   const apart = wordsIn(whole, /[\s\u2068\u2069]+/u);

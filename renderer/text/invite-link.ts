@@ -1,20 +1,20 @@
-/** What a link says that people are invited with: where it leads, and the message that it is sent in. */
+/** Helpers for invite links: their seed addresses, and the message in which they are shared. */
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { reachOf } from './reach.ts';
 
-/** Where it leads, each `ID:HOST:PORT`. */
+/** The link's seed addresses, each `ID:HOST:PORT`. */
 export function seedsIn(link: string): readonly string[] {
   return read(link)?.seeds ?? [];
 }
 
-/** Whether it works in its maker's network only. */
+/** Whether the link works only on its creator's network. */
 export function isNear(link: string): boolean {
   return reachOf(seedsIn(link)) === 'network';
 }
 
-/** A bare link tells nobody what to do with it. */
+/** Wraps a link in instructions for the recipient. */
 export function invitationWith(link: string): string {
   return t.invite.toSend(read(link)?.name ?? '', link, isNear(link));
 }

@@ -1,18 +1,18 @@
-/** Keys as they are pressed, in the words of shared/ui-commands.ts, and as people read them. Pure. */
+/** Converts keyboard events to the chord notation of shared/ui-commands.ts, and chords to display labels. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
 
-/** What an event of the keyboard says. */
+/** The relevant fields of a keyboard event. */
 export type Pressed = Pick<
   KeyboardEvent,
   'altKey' | 'code' | 'ctrlKey' | 'key' | 'metaKey' | 'shiftKey'
 >;
 
-/** What was pressed together, like `Mod+Shift+M`, on whatever keyboard. */
+/** The chord of a key press, such as `Mod+Shift+M`, independent of the keyboard layout. */
 export function chordOf(pressed: Pressed, isMac: boolean): string {
   const { altKey, ctrlKey, key, metaKey, shiftKey } = pressed;
   const [isMod, isOther] = isMac ? [metaKey, ctrlKey] : [ctrlKey, metaKey];
   const name = nameOf(pressed);
-  // Which signs need Shift is the keyboard's business.
+  // Ignore Shift for symbols: whether they need it depends on the layout.
   const isShifted = shiftKey && (/^[A-Z]$/.test(name) || key.length > 1);
   return [
     ...(isOther ? ['Other'] : []),
@@ -26,7 +26,7 @@ export function chordOf(pressed: Pressed, isMac: boolean): string {
 function nameOf({ code, ctrlKey, key, metaKey, shiftKey }: Pressed): string {
   if (key === '+' || key === '=') return 'Plus';
   if (key.startsWith('Arrow')) return key.slice('Arrow'.length);
-  // French keyboards have signs where others have figures, and Greek ones other letters.
+  // Fall back to the physical key: French layouts have symbols on the digit keys, and Greek ones non-Latin letters.
   const figure = shiftKey ? undefined : /^Digit(\d)$/.exec(code)?.[1];
   const letter = ctrlKey || metaKey ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
   if (/^[a-z]$/i.test(key)) return key.toUpperCase();
@@ -36,7 +36,7 @@ function nameOf({ code, ctrlKey, key, metaKey, shiftKey }: Pressed): string {
 const ON_A_MAC: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shift: '⇧' };
 const SIGNS: Readonly<Record<string, string>> = { Plus: '+', Up: '↑', Down: '↓' };
 
-/** Each key of a chord as it is written on keyboards. */
+/** The key cap labels of a chord. */
 export function keysIn(chord: string, isMac: boolean): readonly string[] {
   const named: Readonly<Record<string, string>> = { ...SIGNS, ...t.keys, ...(isMac && ON_A_MAC) };
   return chord.split('+').map((key) => named[key] ?? key);

@@ -1,7 +1,7 @@
 /**
- * A message's text on screen: React elements made from parse-text's nodes, never HTML. Links go through the
- * bridge; the page itself never navigates. A very long text is folded; its button shows the rest and folds it
- * again, and stays where it is in the page's order, so that the keyboard keeps its place.
+ * Renders a message's text as React elements built from the parsed markup, never as HTML. Links open through the
+ * bridge; the renderer never navigates. A very long text is collapsed. Its toggle button keeps its DOM position, so
+ * that it keeps the focus.
  */
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
@@ -17,33 +17,38 @@ import { t } from '../../shared/i18n/texts.ts';
 import { Code } from './code.tsx';
 import { lazy } from '../../shared/lazy.ts';
 
-/** A text with more than this is folded: about half a window. Length in UTF-16 units. */
+/** Longer texts are collapsed: about half a window. Length in UTF-16 units. */
 const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;
 
-/** What is left of it then. It is clearly less, so that a fold always hides more than its button takes. */
+/**
+ * Size of a collapsed text. It is well below the threshold, so collapsing always saves more room than the button takes.
+ */
 const LEFT = { length: 1_000, lines: 12 } as const;
 
-/** The word that a text is cut in; a longer one is cut itself. */
+/** Matches the partial word at the cut; a longer word is cut in the middle. */
 const CUT_WORD = /\s\S{0,40}$/;
 
-/** A few emoji and nothing else: they are shown large. Written as text, because the flag is newer than our target. */
+/**
+ * Matches a text of only a few emoji, which is shown large. Built from a string, because the `v` flag is newer than the
+ * compile target.
+ */
 const fewEmoji = lazy(() => new RegExp('^(?:\\p{RGI_Emoji}\\s*){1,5}$', 'v'));
 
-/** That pattern lists thousands of emoji and takes long to make. Most texts show at once that they don't need it. */
+/** The pattern covers thousands of emoji and is slow to compile, so a cheap check rules out most texts first. */
 function isFewEmoji(text: string): boolean {
   return !/[a-z]/i.test(text) && fewEmoji().test(text);
 }
 
-/** Widest indent of an item's further lines, in characters. */
+/** Maximum hanging indent of a list item, in characters. */
 const INDENT_MAX = 12;
 
 /**
- * Code runs from left to right in every language. A quote has its line on the side where its first words begin. The lines
- * of a paragraph have their directions from the style sheet, each its own.
+ * Code is always left to right. A quote's bar follows the direction of its first words. The style sheet gives each line
+ * of a paragraph its own direction.
  */
 const DIRECTIONS: Partial<Record<TextTag, 'auto' | 'ltr'>> = { blockquote: 'auto', code: 'ltr' };
 
-/** What is shown of a folded text. */
+/** The visible part of a collapsed text. */
 export function foldText(text: string): string {
   const isLong =
     text.length > FOLDED_ABOVE.length ||
@@ -53,7 +58,7 @@ export function foldText(text: string): string {
   return lines.length <= LEFT.length ? lines : fitLength(lines, LEFT.length).replace(CUT_WORD, '');
 }
 
-/** The text with its marks; `unfolded` shows all of a long one, and `onToggle` asks for the other way. */
+/** The rendered text. `unfolded` expands a long one, and `onToggle` requests the opposite state. */
 export const MessageText = memo(function MessageText(props: {
   readonly text: string;
   readonly mentions?: readonly Mention[] | undefined;
@@ -65,7 +70,7 @@ export const MessageText = memo(function MessageText(props: {
   const button = useRef<HTMLButtonElement>(null);
   const was = useRef(props.unfolded);
   useLayoutEffect(() => {
-    // The text may have been far longer than the screen: what is left of it must not be out of sight.
+    // Collapsing a text much taller than the viewport could leave it out of view.
     if (was.current && !props.unfolded) button.current?.scrollIntoView({ block: 'nearest' });
     was.current = props.unfolded;
   }, [props.unfolded]);
@@ -138,14 +143,14 @@ function render(node: TextNode, key: number): ReactNode {
   }
 }
 
-/** The second line of an item begins about where its first word does. */
+/** A hanging indent that roughly aligns with the item's first word. */
 function hangingBy(characters: number): CSSProperties {
-  // Signs and blanks are narrower than the figure that `ch` measures.
+  // Punctuation and spaces are narrower than the digit that defines `ch`.
   const indent = Math.min(characters, INDENT_MAX) * 0.75;
   return { paddingInlineStart: `${indent}ch`, textIndent: `-${indent}ch` };
 }
 
-/** Somebody who is called by name. Names change: it is the one that they have now. */
+/** A mention, shown with the member's current name. */
 function MentionedName(props: { readonly who: PersonKey | null; readonly children: ReactNode }) {
   const { who } = props;
   const isCalled = useChat(({ status }) => who === null || isSelf(status, who));
@@ -159,7 +164,10 @@ function MentionedName(props: { readonly who: PersonKey | null; readonly childre
   );
 }
 
-/** `#1042` leads to what has this number, once something has. No button: it is copied with the text. */
+/**
+ * `#1042` links to the message with that sequence number, once it exists. Not a button, so that it is copied with the
+ * text.
+ */
 function NumberLink(props: { readonly seq: Seq; readonly children: ReactNode }) {
   const { goTo } = useActions();
   const isThere = useChat(({ conversation }) => props.seq <= conversation.seq);
@@ -179,7 +187,7 @@ function NumberLink(props: { readonly seq: Seq; readonly children: ReactNode }) 
   );
 }
 
-/** Opens outside of the app. */
+/** A link that opens outside the app. */
 export function OutsideLink(props: {
   readonly href: string;
   readonly children: ReactNode;
@@ -191,7 +199,7 @@ export function OutsideLink(props: {
     event.preventDefault();
     void openLink({ url: props.href });
   }
-  // The middle button would open a window; main refuses that, and here it opens the browser as well.
+  // A middle click would open a new window, which the main process denies; open the browser instead.
   function openWithMiddle(event: MouseEvent): void {
     if (event.button === 1) open(event);
   }

@@ -1,12 +1,12 @@
-/** The days of a month as a calendar shows them. Pure; a day is its local beginning, milliseconds since 1970. */
+/** Date arithmetic for the calendar. Pure. A day is represented by its local start, in milliseconds since 1970. */
 import { locale } from '../../shared/i18n/texts.ts';
 
-/** A month of a calendar always takes the same room. */
+/** A fixed number of weeks keeps the calendar's height constant. */
 const WEEKS = 6;
 
 const DAYS = 7;
 
-/** The weeks around a day's month. Those of the months beside it are there, too. */
+/** The weeks of a day's month, padded with days of the adjacent months. */
 export function weeksAround(day: number): readonly (readonly number[])[] {
   const date = new Date(day);
   const first = new Date(date.getFullYear(), date.getMonth(), 1);
@@ -18,7 +18,7 @@ export function weeksAround(day: number): readonly (readonly number[])[] {
   );
 }
 
-/** The day so many days later; earlier if that is negative. Days at which clocks change have other lengths. */
+/** Adds calendar days, which may be negative. Allows for daylight saving changes. */
 export function daysAfter(day: number, days: number): number {
   const date = new Date(day);
   return new Date(date.getFullYear(), date.getMonth(), date.getDate() + days).getTime();
@@ -37,20 +37,20 @@ export function isSameMonth(a: number, b: number): boolean {
   return first.getMonth() === second.getMonth() && first.getFullYear() === second.getFullYear();
 }
 
-/** As the search takes it: `2026-12-24`. */
+/** A day in the search syntax: `2026-12-24`. */
 export function typedDay(day: number): string {
   const date = new Date(day);
   const parts = [date.getFullYear(), date.getMonth() + 1, date.getDate()];
   return parts.map((part) => String(part).padStart(2, '0')).join('-');
 }
 
-/** Newer than the types: browsers have the one, Node 20 has the other. */
+/** Missing from TypeScript's types. Browsers have one of these members, and Node 20 the other. */
 type WithWeeks = Intl.Locale & {
   readonly getWeekInfo?: () => { readonly firstDay: number };
   readonly weekInfo?: { readonly firstDay: number };
 };
 
-/** With which day weeks begin where the reader is; 0 is Sunday. */
+/** The first day of the week in the user's locale; 0 is Sunday. */
 function firstWeekday(): number {
   const place: WithWeeks = new Intl.Locale(locale());
   const { firstDay = 1 } = place.getWeekInfo?.() ?? place.weekInfo ?? {};

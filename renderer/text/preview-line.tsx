@@ -1,4 +1,4 @@
-/** A message in one line, cut where its place ends. */
+/** A one-line message preview, truncated to the available width. */
 import { previewParts } from './preview.ts';
 
 export function PreviewLine(props: { readonly className: string; readonly text: string }) {

@@ -1,4 +1,4 @@
-/** A message in one line, as lists and answers show it. Pure. */
+/** One-line message previews, for lists and quotes. Pure. */
 import type { Mention } from '../../shared/model.ts';
 import { oneLine } from '../../shared/sanitize-line.ts';
 import { fitLength } from '../../shared/markup/truncate.ts';
@@ -7,16 +7,16 @@ import { plainOwnText } from '../../shared/markup/plain-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode } from '../../shared/markup/text-node.ts';
 
-/** More than any line shows, UTF-16 units. */
+/** Preview length, more than any line displays, UTF-16 units. */
 const LENGTH = 300;
 
-/** What may be somebody's name; a list of groups does not know the members of each. */
+/** A possible mention. The group list does not know each group's members, so it cannot be sure. */
 const CALLED = /@([\p{L}\p{M}\p{N}_-]+)/gu;
 
-/** A part of the line. */
+/** A segment of a preview. */
 export interface PreviewPart {
   readonly text: string;
-  /** Its direction, if the words around it may have another one; `auto` is that of its first letter. */
+  /** Text direction, if it may differ from that of the surrounding text; `auto` follows the first letter. */
   readonly dir: 'auto' | 'ltr' | null;
 }
 
@@ -24,7 +24,9 @@ export function previewOf(text: string): string {
   return oneLine(plainOwnText(fitLength(text, LENGTH)));
 }
 
-/** The same line. Code, addresses and names are parts of their own, so that they stay in order among Hebrew words. */
+/**
+ * The preview in segments. Code, URLs and mentions are separate, so that they keep their order in right-to-left text.
+ */
 export function previewParts(text: string): readonly PreviewPart[] {
   const line = withoutIsolates(previewOf(text));
   const parts: PreviewPart[] = [];

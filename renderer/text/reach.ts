@@ -1,25 +1,28 @@
-/** From where people can join through an address. Pure: it reads the address and tries nothing. */
+/** Classifies addresses by where they are reachable from. Pure: it only parses them, and probes nothing. */
 import type { PeerId, Reachability } from '../../shared/model.ts';
 
-/** On the same computer only, in the same network, or from wherever they are. */
+/** From this computer only, from the local network, or from the internet. */
 export type Reach = 'computer' | 'network' | 'everywhere';
 
-/** A host that ends at this computer. */
+/** Loopback hosts. */
 const OWN = /^(?:127\.|localhost$|\[::1\]$)/;
 
 /**
- * A host that strangers on the internet cannot reach: addresses that every home and office has, and names that only
- * a local network knows. An IPv6 address counts as one, too, because routers let nobody in there who was not called.
+ * Hosts that are unreachable from the internet: private address ranges and local-only names. IPv6 addresses count too,
+ * because routers block unsolicited inbound connections.
  */
 const NEAR =
   /^(?:10\.|192\.168\.|192\.0\.[02]\.|172\.(?:1[6-9]|2\d|3[01])\.|169\.254\.|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|\[|[^.\s]+$)|\.local$/;
 
-/** Whether a place is a key in the public network, which leads to a computer wherever that is. */
+/** Whether an address is a DHT key, which reaches a computer wherever it is. */
 export function isInPublicNetwork(place: string): boolean {
   return place.endsWith('.dht.alt:1');
 }
 
-/** The widest reach of these places, each `HOST:PORT` or `ID:HOST:PORT`; of words that are no place nothing is known. */
+/**
+ * The widest reach among these addresses, each `HOST:PORT` or `ID:HOST:PORT`. Nothing can be inferred from a malformed
+ * one.
+ */
 export function reachOf(places: readonly string[]): Reach {
   const hosts = places.map((place) => place.replace(/^\d+:(?=.*:)/, '').replace(/:\d+$/, ''));
   if (hosts.every((host) => OWN.test(host))) return 'computer';
@@ -27,8 +30,8 @@ export function reachOf(places: readonly string[]): Reach {
 }
 
 /**
- * Whether people elsewhere can join through these places, each `ID:HOST:PORT`. `self` counts only if the public network has
- * found it: firewalls often keep others from an address that the whole internet knows.
+ * Whether these addresses, each `ID:HOST:PORT`, allow joining over the internet. `self` counts only once it is
+ * reachable through the DHT: firewalls often block even a public address.
  */
 export function leadsElsewhere(
   places: readonly string[],

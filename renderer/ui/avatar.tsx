@@ -1,6 +1,6 @@
 /**
- * The face of a person or a group: initials on a colour that stays with them. It is decoration beside the name.
- * People who can't tell two colours apart still have the letters.
+ * Avatar of a member or a group: initials on a stable colour. It is decorative, as the name is beside it. The initials
+ * help users who cannot tell two colours apart.
  */
 import type { CSSProperties } from 'react';
 import { initialsOf } from '../text/initials.ts';
@@ -8,13 +8,13 @@ import './avatar.css';
 
 export function Avatar(props: {
   readonly name: string;
-  /** One of the colours of colours.ts. */
+  /** A colour index from colours.ts. */
   readonly colour: number;
   readonly size: 'small' | 'medium' | 'large';
-  /** Groups have corners. */
+  /** Group avatars are rounded squares instead of circles. */
   readonly isGroup?: boolean;
 }) {
-  // Small faces stand close together, and two letters would be cut.
+  // Small avatars are packed tightly, and two letters would be clipped.
   const letters = props.size === 'small' && props.isGroup !== true ? 1 : 2;
   return (
     <span

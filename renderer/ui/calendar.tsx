@@ -1,4 +1,4 @@
-/** A month of days up to today, of which one can be chosen. The arrows go through the days, Page Up and Page Down through the months. */
+/** A date picker for days up to today. Arrow keys move by day, Page Up and Page Down by month. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -8,9 +8,9 @@ import { daysAfter, isSameMonth, monthsAfter, weeksAround } from '../text/month.
 import './calendar.css';
 
 export function Calendar(props: {
-  /** Start of the present day, milliseconds since 1970. */
+  /** Start of the current day, milliseconds since 1970. */
   readonly today: number;
-  /** Told the start of a day. */
+  /** Called with the start of the chosen day. */
   readonly onChoose: (day: number) => void;
 }) {
   const { onChoose, today } = props;
@@ -21,7 +21,7 @@ export function Calendar(props: {
   const go = (to: number, byKey: boolean) =>
     setReached({ day: Math.min(to, today), isByKey: byKey });
 
-  // The keys take the focus along.
+  // Move the focus to the day selected by keyboard.
   useEffect(() => {
     if (isByKey) button.current?.focus();
   }, [day, isByKey]);
@@ -36,7 +36,7 @@ export function Calendar(props: {
   return (
     <div className="calendar">
       <Head day={day} today={today} onTurn={(to) => go(to, false)} />
-      {/* The arrows reach each of its cells. */}
+      {/* A grid, since arrow keys reach each cell. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role */}
       <table role="grid" aria-label={formatMonth(day)} onKeyDown={onKeyDown}>
         <thead>
@@ -77,7 +77,7 @@ export function Calendar(props: {
   );
 }
 
-/** Which month it is, between the buttons that turn to others. */
+/** The month's name between the previous and next buttons. */
 function Head(props: {
   readonly day: number;
   readonly today: number;
@@ -112,7 +112,7 @@ function Head(props: {
   );
 }
 
-/** The day to which a key leads; undefined for other keys. */
+/** The day to which a key moves; undefined for other keys. */
 function dayBy(
   key: string,
   day: number,

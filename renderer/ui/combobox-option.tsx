@@ -1,11 +1,11 @@
-/** One line of what a field offers for what somebody types. The focus stays in that field. */
+/** One option of a combobox's list. The focus stays in the input. */
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 
 export function OfferedLine(props: {
   readonly id: string;
   readonly className: string;
-  /** The arrows have come to it. */
+  /** The active option, selected with the arrow keys. */
   readonly isChosen: boolean;
   readonly onChoose: () => void;
   readonly children: ReactNode;

@@ -1,6 +1,6 @@
 /**
- * A field that chooses one of what is offered for what somebody types. The focus stays in it; the arrows go through the
- * offers.
+ * A combobox that filters its options as the user types. The focus stays in the input; arrow keys move through the
+ * options.
  */
 import { ChevronRight, Search } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
@@ -22,7 +22,7 @@ export function Chooser(props: {
   readonly offersFor: (typed: string) => readonly Offers[];
   readonly onChoose: (offer: Offer) => void;
   readonly onClose: () => void;
-  /** Why the last choice led to nothing. */
+  /** Why the last choice failed. */
   readonly error?: string | null;
 }) {
   const { error = null, onChoose, onClose, placeholder, title } = props;
@@ -85,7 +85,7 @@ export function Chooser(props: {
 function OfferList(props: {
   readonly id: string;
   readonly sections: readonly Offers[];
-  /** The index of the offer that the arrows have reached, among all offers. */
+  /** Index of the active option, across all sections. */
   readonly at: number;
   readonly onChoose: (offer: Offer) => void;
 }) {
@@ -113,7 +113,7 @@ function OfferList(props: {
 function Section(props: {
   readonly id: string;
   readonly section: Offers;
-  /** The index of its first offer among all, and of the offer that the arrows have reached. */
+  /** Indexes, across all sections, of this section's first option and of the active option. */
   readonly from: number;
   readonly at: number;
   readonly onChoose: (offer: Offer) => void;

@@ -1,4 +1,4 @@
-/** A question or an offer that takes the whole attention: modal, and closed by Escape or a click beside it. */
+/** A modal dialog, closed by Escape or a click on the backdrop. */
 import { X } from 'lucide-react';
 import { useEffect, useId, useRef } from 'react';
 import type { ReactNode } from 'react';
@@ -9,9 +9,9 @@ import './dialog.css';
 
 export function Dialog(props: {
   readonly title: string;
-  /** Without a head: its content says what it is. */
+  /** No header: the content explains itself. */
   readonly isPlain?: boolean;
-  /** It takes as much of the window as there is. */
+  /** Fills the available space. */
   readonly isLarge?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -22,7 +22,7 @@ export function Dialog(props: {
   useEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    // The first thing to do, not the way out.
+    // Focus the primary action, not the close button.
     (element?.querySelector<HTMLElement>('.button-primary') ?? element)?.focus();
     return () => element?.close();
   }, []);
@@ -37,7 +37,7 @@ export function Dialog(props: {
       data-large={isLarge}
       aria-labelledby={title}
       onClose={(event) => {
-        // Another dialog may stand in this one.
+        // Ignore events from a nested dialog.
         if (event.target === dialog.current) onClose();
       }}
       onClick={(event) => {

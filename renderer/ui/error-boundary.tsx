@@ -1,6 +1,4 @@
-/**
- * If something can't be drawn, a sentence stands in its place, and everything around it stays.
- */
+/** React error boundary: shows a fallback for a subtree that fails to render, and leaves the rest intact. */
 import { Component } from 'react';
 import type { ReactNode } from 'react';
 

@@ -15,7 +15,7 @@ interface FieldProps {
   readonly inputRef?: Ref<HTMLInputElement>;
 }
 
-/** One line of text under a label. */
+/** A single-line text input below its label. */
 export function Field(props: FieldProps) {
   const id = useId();
   const { error, hint, inputRef } = props;

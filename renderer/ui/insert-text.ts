@@ -1,7 +1,6 @@
 /**
- * Puts words into a field for somebody who goes on typing. They replace what stands between two places, and the cursor is
- * behind them when this returns. The browser writes them, so that Ctrl+Z takes them back: a new `value` would end the
- * history of the field.
+ * Replaces a range of an input's text and leaves the cursor after it, synchronously. The browser performs the edit so
+ * that Ctrl+Z can undo it: setting `value` would clear the undo history.
  */
 export function putText(
   field: HTMLTextAreaElement | null,
@@ -11,7 +10,7 @@ export function putText(
   const { from, text, to } = words;
   field.focus();
   field.setSelectionRange(from, to);
-  // There is no other way to write into this history, and no browser has plans to remove this one.
+  // This is the only way to write to the undo history, and no browser plans to remove it.
   // oxlint-disable-next-line typescript/no-deprecated
   document.execCommand(text === '' ? 'delete' : 'insertText', false, text);
 }

@@ -1,4 +1,4 @@
-/** A shortcut as keys. */
+/** Displays a shortcut as key caps. */
 import { keysHere } from '../hooks/use-shortcuts.ts';
 import './keys.css';
 

@@ -7,7 +7,7 @@ export function MenuButton(props: {
   readonly label: string;
   readonly icon: ReactNode;
   readonly className?: string;
-  /** The menu opens above the button, from its beginning. Else it opens below, from its end. */
+  /** Open above the button, aligned to its start. The default is below, aligned to its end. */
   readonly isAbove?: boolean;
   readonly children: ReactNode;
 }) {
@@ -15,7 +15,7 @@ export function MenuButton(props: {
     props.isAbove === true
       ? ({ side: 'top', align: 'start', sideOffset: 8 } as const)
       : ({ align: 'end', sideOffset: 4 } as const);
-  // The menu stays in the part of the page that it belongs to.
+  // Portal container: keeps the menu inside its own region of the DOM.
   const home = useRef<HTMLSpanElement>(null);
   return (
     <span ref={home} className={props.className}>

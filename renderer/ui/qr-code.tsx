@@ -1,4 +1,4 @@
-/** An invite link for the camera of a phone. */
+/** Shows an invite link as a QR code. */
 import encodeQR from 'qr';
 import { useMemo } from 'react';
 import { t } from '../../shared/i18n/texts.ts';

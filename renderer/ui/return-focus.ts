@@ -1,10 +1,10 @@
-/** Gives the focus back when a menu or a dialog closes. */
+/** Restores the focus when a menu or a dialog closes. */
 import { useEffect } from 'react';
 
-/** Menus and dialogs: the focus does not stay in them. */
+/** Menus and dialogs, which hold the focus only temporarily. */
 const PASSING = 'dialog, [data-base-ui-portal]';
 
-/** The last element outside them that had the focus, and then everything around that element. */
+/** The last focused element outside menus and dialogs, followed by its ancestors. */
 let path: readonly EventTarget[] = [];
 
 document.addEventListener('focusin', (event) => {
@@ -13,8 +13,8 @@ document.addEventListener('focusin', (event) => {
 });
 
 /**
- * When this component goes away and leaves the focus nowhere, the element that had it before gets it back. If that
- * element is gone, too, the nearest one around it gets the focus: for a button of a message, that is the message.
+ * On unmount, restores the focus to the previously focused element if nothing else has it. If that element is gone, its
+ * nearest remaining ancestor gets the focus: for a message's button, the message.
  */
 export function useReturnFocus(): void {
   useEffect(() => returnFocus, []);

@@ -1,4 +1,4 @@
-/** One of a few choices, behind a button that shows it. It looks like the app on every system, which a `<select>` does not. */
+/** A custom select. Unlike a native `<select>`, it matches the app's style on every platform. */
 import { CSPProvider } from '@base-ui/react/csp-provider';
 import { Select as Parts } from '@base-ui/react/select';
 import { Check, ChevronDown } from 'lucide-react';
@@ -7,9 +7,8 @@ import './menu.css';
 import './select.css';
 
 export function Select<Choice extends string | number>(props: {
-  /** What is chosen here. */
   readonly label: string;
-  /** It stands in a sentence that says what is chosen. Only screen readers need the label then. */
+  /** The select is inline in a sentence that explains it, so the label is for screen readers only. */
   readonly isInSentence?: boolean;
   readonly chosen: Choice;
   readonly choices: readonly Choice[];
@@ -17,10 +16,10 @@ export function Select<Choice extends string | number>(props: {
   readonly onChoose: (choice: Choice) => void;
 }) {
   const { choices, chosen, describe, isInSentence = false, label, onChoose } = props;
-  // The choices stay in the dialog that they belong to: nothing outside of it can be reached.
+  // Portal container: the popup must be inside its modal dialog, since everything outside is inert.
   const home = useRef<HTMLSpanElement>(null);
   return (
-    // The page takes styles from its own files alone.
+    // The CSP forbids inline style elements.
     <CSPProvider disableStyleElements>
       <Parts.Root
         modal={false}

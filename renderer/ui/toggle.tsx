@@ -1,11 +1,11 @@
-/** Something that is on or off, with a word about what that means. */
+/** A checkbox or radio button with a label and a hint. */
 import { useId } from 'react';
 import './toggle.css';
 
 export function Option(props: {
   readonly words: string;
   readonly hint?: string;
-  /** Of all options with this name, one is on. */
+  /** Makes this a radio button in the group of this name. */
   readonly oneOf?: string;
   readonly checked: boolean;
   readonly disabled?: boolean;

@@ -1,4 +1,4 @@
-/** The dialog that lies over the rest of the window. Only in it can anything be pressed or be read out. */
+/** Tracks the topmost modal dialog. Everything outside it is inert, for input and for screen readers. */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { create } from 'zustand';
@@ -6,12 +6,12 @@ import { create } from 'zustand';
 /** Open dialogs, the topmost last. */
 const useOpenDialogs = create<readonly HTMLElement[]>(() => []);
 
-/** Null if the window itself is on top. */
+/** Null if no dialog is open. */
 export function useTopDialog(): HTMLElement | null {
   return useOpenDialogs((open) => open.at(-1) ?? null);
 }
 
-/** Tells the window that this dialog covers it, as long as the component is on screen. */
+/** Registers a dialog as open while the component is mounted. */
 export function useCover(dialog: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = dialog.current;

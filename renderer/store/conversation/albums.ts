@@ -1,35 +1,35 @@
 /**
- * Pictures that somebody sends one after the other look like one block, with several in a line. Each keeps its own row, with
- * its number and all that can be done with it: only the last one of a line takes room below it. Pure.
+ * Lays out an author's consecutive pictures as an album, several per line. Each picture keeps its own row, sequence
+ * number and actions; only the last of a line takes vertical space. Pure.
  */
 import type { Place } from '../../../shared/view/row.ts';
 import { dayOf } from '../../text/dates.ts';
 import type { Conversation } from './conversation.ts';
 import { continuesGroup, isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
 
-/** Where a picture stands in its line. */
+/** A picture's position in its album line. */
 export interface Tile {
-  /** From 0. */
+  /** Zero-based. */
   readonly column: number;
-  /** Pictures in the line; 1 for rows that stand alone. */
+  /** Pictures in the line; 1 for rows outside an album. */
   readonly columns: number;
-  /** Others follow beside it. */
+  /** More pictures follow in the same line. */
   readonly isOpen: boolean;
 }
 
 export const ALONE: Tile = { column: 0, columns: 1, isOpen: false };
 
-/** The beginning of a long series of pictures is looked for in this many rows. */
+/** Maximum number of rows to scan backwards for an album's start. */
 const LOOKED_BACK = 300;
 
 interface Range {
   readonly from: Place;
   readonly to: Place;
-  /** Something stands above this row, and so it begins a block. */
+  /** Whether a divider is above this row, which starts a new album. */
   readonly isApart: (row: ShownRow, place: Place) => boolean;
 }
 
-/** For each place from one to another, how its picture stands beside others. */
+/** The album position of each row in a range. */
 export function tilesIn(conversation: Conversation, { from, isApart, to }: Range): readonly Tile[] {
   const joins = (place: Place): boolean => {
     const row = rowAt(conversation, place);
@@ -50,7 +50,7 @@ export function tilesIn(conversation: Conversation, { from, isApart, to }: Range
   return tiles;
 }
 
-/** No line stays half empty: where three in each don't come out even, the first ones have two. */
+/** Fills every line: if the count is not a multiple of three, the first lines have two pictures. */
 function tileOf(index: number, count: number): Tile {
   if (count === 1) return ALONE;
   const inPairs = 2 * ((3 - (count % 3)) % 3);
@@ -59,7 +59,7 @@ function tileOf(index: number, count: number): Tile {
   return { column, columns, isOpen: column < columns - 1 };
 }
 
-/** The first picture may have a text and answer something, and the others have nothing but themselves. */
+/** Only an album's first picture may have a caption or be a reply. */
 export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
   return (
     isPicture(row) &&

@@ -1,8 +1,7 @@
 /**
- * The part of the conversation that the page holds: pages of final rows by their places, and what waits on top of
- * them. Pure. Rows arrive in any order and more than once (snapshot, events, pages loaded while scrolling); putting
- * one in twice changes nothing. Memory is bounded: pages far from both the reader and the end are let go and loaded
- * again when somebody scrolls there.
+ * The renderer's cache of the conversation: pages of final rows by position, with pending messages on top. Pure. Rows
+ * arrive in any order and more than once (snapshot, events, pages loaded while scrolling), so insertion is idempotent.
+ * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
 import type { ConversationView, RowsChange } from '../../../shared/ipc/contract.ts';
 import type { MessageId, TopicId, WaitingMessage } from '../../../shared/model.ts';
@@ -12,7 +11,7 @@ import { foldWaiting, type Waiting } from '../../../shared/view/changes.ts';
 /** Rows per page, and per `load-rows` request. */
 export const PAGE_SIZE = 100;
 
-/** Pages kept at once: 6,000 rows, a few megabytes. */
+/** Cache size in pages: 6,000 rows, a few megabytes. */
 export const PAGES_MAX = 60;
 
 /** PAGE_SIZE slots; an empty slot is a row that this window has not loaded. */
@@ -20,13 +19,13 @@ export type Page = readonly (Row | undefined)[];
 
 export interface Conversation extends Omit<ConversationView, 'rows'> {
   readonly pages: ReadonlyMap<number, Page>;
-  /** When the newest row of a page was written; also of pages that were let go. */
+  /** Latest timestamp in each page, including evicted pages. */
   readonly newestIn: ReadonlyMap<number, number>;
-  /** Messages without a final place: the ordered ones by their place, then the others as they came. */
+  /** Pending messages: provisionally ordered ones by position, then the others in arrival order. */
   readonly waiting: readonly WaitingMessage[];
-  /** The same as people see them; in a topic only its own. */
+  /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly onTop: Waiting;
-  /** Where the reader is, for deciding which pages to keep. */
+  /** Position of the viewport, which decides eviction. */
   readonly viewport: Place;
 }
 
@@ -42,7 +41,7 @@ export const EMPTY_CONVERSATION: Conversation = {
   viewport: 0,
 };
 
-/** The conversation that a snapshot tells of. */
+/** Builds the conversation from a snapshot. */
 export function conversationIn(
   { rows, ...view }: ConversationView,
   waiting: readonly WaitingMessage[],
@@ -51,17 +50,17 @@ export function conversationIn(
   return withRows(holding(empty, waiting), rows);
 }
 
-/** What a request for rows has to say, so that it gets the places of this conversation. */
+/** The topic argument that makes a row request use this conversation's positions. */
 export function within({ topic }: Pick<Conversation, 'topic'>): { readonly topic?: TopicId } {
   return topic === undefined ? {} : { topic };
 }
 
-/** The page that holds a place. */
+/** The index of the page that holds a position. */
 export function pageOf(place: Place): number {
   return Math.floor((place - 1) / PAGE_SIZE);
 }
 
-/** The final row at a place as it is stored, when it is loaded. */
+/** The stored final row at a position, if it is loaded. */
 export function finalRowAt({ pages }: Conversation, place: Place): Row | undefined {
   return pages.get(pageOf(place))?.[(place - 1) % PAGE_SIZE];
 }
@@ -77,7 +76,7 @@ export function isPageComplete({ pages, places }: Conversation, page: number): b
   return true;
 }
 
-/** Takes what has become of the final part; what was settled there waits no longer. */
+/** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: Conversation,
   { end, isShifted, numbering, places, rows, seq, settled }: RowsChange,
@@ -90,7 +89,7 @@ export function withChange(
   return withRows(isSame ? changed : holding(changed, waiting), rows);
 }
 
-/** Puts rows in their places. */
+/** Inserts rows at their positions. */
 export function withRows(conversation: Conversation, rows: readonly Row[]): Conversation {
   if (rows.length === 0) return conversation;
   const pages = new Map(conversation.pages);
@@ -110,11 +109,11 @@ export function withRows(conversation: Conversation, rows: readonly Row[]): Conv
   return trimmed({ ...conversation, pages, newestIn });
 }
 
-/** Adds or moves a waiting message; one that is final already stays final. */
+/** Adds or moves a pending message; one that is already final stays final. */
 export function withWaiting(conversation: Conversation, message: WaitingMessage): Conversation {
   if (isFinal(conversation, message.id)) return conversation;
   const before = conversation.waiting.find(({ id }) => id === message.id);
-  // An accepted event that arrives after the order event must not take the place away again.
+  // A late accepted event must not erase the position that the order event assigned.
   const placed = message.n === null && before !== undefined ? before : message;
   const list =
     before === undefined
@@ -123,7 +122,7 @@ export function withWaiting(conversation: Conversation, message: WaitingMessage)
   return holding(conversation, list.sort(byPlace));
 }
 
-/** Remembers where the reader is, so that pages around it are kept. */
+/** Records the viewport's position, so that the pages around it are not evicted. */
 export function withViewport(conversation: Conversation, place: Place): Conversation {
   return place === conversation.viewport ? conversation : { ...conversation, viewport: place };
 }
@@ -136,14 +135,14 @@ function holding(conversation: Conversation, waiting: readonly WaitingMessage[])
   return { ...conversation, waiting, onTop: { ...onTop, rows, arrivals: new Map() } };
 }
 
-/** Stable: messages without a place keep the order in which they came. */
+/** Stable: messages without a position keep their arrival order. */
 function byPlace(a: WaitingMessage, b: WaitingMessage): number {
   return (a.n ?? Number.MAX_SAFE_INTEGER) - (b.n ?? Number.MAX_SAFE_INTEGER);
 }
 
 /**
- * Whether a message is among the newest final rows. Events may repeat what the snapshot held; a message that became
- * final longer ago than two pages cannot be in an event that is still on its way.
+ * Whether a message is among the newest final rows. Events may repeat what the snapshot held, but an event in flight
+ * cannot concern a message that became final more than two pages ago.
  */
 function isFinal({ pages, places }: Conversation, id: MessageId): boolean {
   const newest = pageOf(Math.max(places, 1));
@@ -152,7 +151,7 @@ function isFinal({ pages, places }: Conversation, id: MessageId): boolean {
   );
 }
 
-/** Lets go of the pages farthest from both the reader and the end. */
+/** Evicts the pages farthest from both the viewport and the end. */
 function trimmed(conversation: Conversation): Conversation {
   const { pages } = conversation;
   if (pages.size <= PAGES_MAX) return conversation;

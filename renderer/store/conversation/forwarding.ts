@@ -1,4 +1,4 @@
-/** Forwards a message, and with a picture its whole album. */
+/** The action that forwards a message; a picture is forwarded with its whole album. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Place } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';

@@ -1,6 +1,4 @@
-/**
- * The members that have a message or its file on disk, as far as this computer knows. Pure.
- */
+/** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import {
   type FileState,
   isThere,
@@ -14,13 +12,13 @@ import { authorIn, awaitedAmong, canSpeak, peopleOf } from '../selectors.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
-  /** When they were heard last they did not have it. */
+  /** Members that lacked it at last contact. */
   readonly lacking: readonly PeerKey[];
 }
 
 /**
- * Everybody has their own messages, and the reader has this one too. Of each other member this computer knows up to
- * which number they had everything when they were last heard. It says nothing of people who were never heard here.
+ * The author and this peer always have the message. For each other member, this peer knows the sequence number that
+ * they had stored at last contact. Members never contacted are omitted.
  */
 export function holdersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
@@ -40,7 +38,7 @@ export function holdersOf(
   };
 }
 
-/** The members who have read a message, without its author. People tell how far they have read by a number. */
+/** The members whose read receipt covers a message, except its author. */
 export function readersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   { author, seq }: Pick<MessageRow, 'author' | 'seq'>,
@@ -50,7 +48,7 @@ export function readersOf(
     .map(({ key }) => authorIn(status, key));
 }
 
-/** Whether everybody else has read up to this number, as far as they let others know. */
+/** Whether all other members have read up to this sequence number, as far as they share read receipts. */
 export function isReadByAll(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   seq: Seq,
@@ -62,8 +60,8 @@ export function isReadByAll(
 }
 
 /**
- * Whether nobody else has this message yet. It may have its number all the same: in a group of two, one member can be a
- * quorum. Where nothing can be said any more, nobody tells what the others have: then it is not taken for that.
+ * Whether no other member has this message yet. It may be final nonetheless: in a group of two, one member can be a
+ * quorum. False in a read-only group, where this peer no longer learns what the others have.
  */
 export function isOnlyHere(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
@@ -75,13 +73,13 @@ export function isOnlyHere(
   return lacking.length > 0 && stored.length === 1;
 }
 
-/** Whether this user has sent a file that no other member has had yet, although there are some. */
+/** Whether the user has sent a file that no other member has downloaded yet. False if there are no other members. */
 export function isFileOnlyHere(status: NodeStatus | null, { isUndelivered }: FileState): boolean {
   if (!isUndelivered || status === null || !canSpeak(status)) return false;
   return status.members.some((member) => member.key !== status.key && isThere(member));
 }
 
-/** Whose return a missing file waits for: “Ann”, or “Ann or Ben”. Empty if nobody who is away is known to have it. */
+/** The offline members known to have a missing file: “Ann”, or “Ann or Ben”. Empty if there are none. */
 export function awaitedHolders(status: NodeStatus | null, { holders }: FileState): string {
   const away = status === null ? [] : peopleOf(status).away;
   // Senders come first among the holders.

@@ -1,7 +1,4 @@
-/**
- * Messages that others refer to, wherever they are: among those that wait, among the loaded rows, or so far up that the
- * page has asked for them alone. Pure.
- */
+/** Looks up referenced messages among the pending ones, the loaded rows, and those fetched individually. Pure. */
 import type { Aim, Version } from '../../../shared/ipc/contract.ts';
 import type { MessageId, NodeStatus } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/record/attachment.ts';
@@ -21,10 +18,10 @@ import {
 } from './rows.ts';
 import { authorIn, canSpeak, isAdmin, isSelf } from '../selectors.ts';
 
-/** Rows in which a last message is looked for. */
+/** Maximum number of rows to scan backwards for a last message. */
 const LOOKED_BACK = 1_000;
 
-/** Rows of a page by their ids. Pages are replaced, never changed. */
+/** Index of each page's rows by id. Safe to cache, because pages are immutable. */
 const idsOfPages = new WeakMap<Page, ReadonlyMap<MessageId, Row>>();
 
 function idsIn(page: Page): ReadonlyMap<MessageId, Row> {
@@ -44,7 +41,7 @@ export function loadedRow({ pages }: Conversation, id: MessageId): Row | undefin
   return undefined;
 }
 
-/** A message by its id; null if it is not here, undefined as long as the page does not know. */
+/** A message by its id; null if this peer lacks it, undefined if it has not been fetched yet. */
 export function messageWith(
   { conversation, far }: Pick<ChatState, 'conversation' | 'far'>,
   id: MessageId,
@@ -56,7 +53,7 @@ export function messageWith(
   return row === undefined || row === null ? row : messageOf(rowShown(conversation, row));
 }
 
-/** The place of a message that is loaded, or waits; null for others. */
+/** The position of a loaded or pending message; null for others. */
 export function placeOf(conversation: Conversation, id: MessageId): Place | null {
   const { onTop, places } = conversation;
   const waiting = onTop.rows.findIndex((row) => row.id === id);
@@ -64,7 +61,7 @@ export function placeOf(conversation: Conversation, id: MessageId): Place | null
   return loadedRow(conversation, id)?.place ?? null;
 }
 
-/** The next picture or video among the loaded rows above a message, or with 1 below it; null if there is none near. */
+/** The previous picture or video among the loaded rows, or with 1 the next; null if there is none nearby. */
 export function pictureBeside(
   { conversation }: Pick<ChatState, 'conversation'>,
   id: MessageId,
@@ -82,7 +79,7 @@ export function pictureBeside(
   return null;
 }
 
-/** The voice message directly above another one; null if something else stands there. */
+/** The voice message directly above another one; null if that row is something else. */
 export function voiceAbove(
   { conversation }: Pick<ChatState, 'conversation'>,
   id: MessageId,
@@ -97,27 +94,27 @@ function messageOf(row: ShownRow): MessageRow | null {
   return row.kind === 'message' ? row : null;
 }
 
-/** The last message of one's own that can be edited; null if there is none near the end. */
+/** The user's last editable message; null if there is none near the end. */
 export function lastOwn({ conversation, status }: ChatState): TextRow | null {
   return lastMessage(conversation, (message) => isEditable(status, message));
 }
 
-/** The question of a closed list stays as people have answered it. */
+/** A closed list's question cannot be edited, since members have answered it as it is. */
 export function isEditable(status: NodeStatus | null, message: TextRow): boolean {
   return isChangeable(status, message) && message.said.list?.isClosed !== true;
 }
 
-/** Whether a message is this user's to change and to delete. */
+/** Whether the user may edit and delete a message. */
 export function isChangeable(status: NodeStatus | null, { author, said }: TextRow): boolean {
   return canSpeak(status) && isSelf(status, author) && said.isUnsigned !== true;
 }
 
-/** Whether this user can hide a message: admins can hide what others have said, and delete what they have said themselves. */
+/** Whether the user may hide a message. Admins hide other members' messages; their own they delete. */
 export function isHideable(status: NodeStatus | null, message: TextRow): boolean {
   return canSpeak(status) && isAdmin(status) && !isChangeable(status, message);
 }
 
-/** To write another text for a message, beginning with the one that it has. */
+/** The composer target for editing a message, prefilled with its text. */
 export function editOf({ id, said: { text } }: TextRow): Aim {
   return { kind: 'edit', message: id, text, typed: text };
 }
@@ -127,14 +124,14 @@ export function newestMessage({ conversation }: ChatState): TextRow | null {
   return lastMessage(conversation, () => true);
 }
 
-/** To say messages in another group, too. */
+/** The dialog for forwarding these messages. */
 export function forwardOf(messages: readonly TextRow[], status: NodeStatus | null): Dialog {
   return { kind: 'forward', messages: messages.map((message) => forwardedOf(message, status)) };
 }
 
 /**
- * Somebody else's words are a quote in the other group, and its first line names them. So apps that know nothing of
- * forwarding show it, too.
+ * Another member's text is forwarded as a quote whose first line names the author, so apps without support for
+ * forwarding display it too.
  */
 function forwardedOf({ author, id, said }: TextRow, status: NodeStatus | null): Forwarded {
   const { file, linkPreview } = said;
@@ -160,7 +157,7 @@ function lastMessage(
   return null;
 }
 
-/** Every text that a message had, those that wait among them; `final` has the others. */
+/** A message's edit history: the versions in `final`, followed by pending edits. */
 export function versionsOf(
   { waiting }: Conversation,
   { author, id }: MessageRow,

@@ -1,6 +1,6 @@
 /**
- * The rows of the list, final and waiting, as components draw them. Pure, and cheap enough to be asked for the rows on
- * screen at every render: nothing here walks the conversation.
+ * Derives the displayed rows, final and pending, from the conversation. Pure, and cheap enough to call for each visible
+ * row on every render: nothing here scans the whole conversation.
  */
 import type { MessageId, NodeStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/model.ts';
@@ -16,33 +16,36 @@ import type { Conversation } from './conversation.ts';
 import { authorIn, awaitedAmong, awaitedVoters, canSpeak, nameOf, peopleOf } from '../selectors.ts';
 
 /**
- * How settled a message is. Nobody else has an unsent one; a pending one is on its way; those who are here have a
- * provisional one. A stranded one gets no number, because nothing comes or goes here any more. A doubtful one is final
- * here, in a history that is not the group's.
+ * Delivery state of a message.
+ * - `unsent`: no other member has it.
+ * - `pending`: it is in flight.
+ * - `provisional`: the online members have it.
+ * - `stranded`: it will get no sequence number, because this peer no longer syncs.
+ * - `doubtful`: it is final here, but this peer's history has diverged from the group's.
  */
 export type MessageState = 'unsent' | 'pending' | 'provisional' | 'stranded' | 'final' | 'doubtful';
 
-/** Something that somebody has said. */
+/** A user's message. */
 export interface MessageRow {
   readonly kind: 'message';
   readonly id: MessageId;
   readonly state: MessageState;
-  /** Final number; null while it has none. */
+  /** Final sequence number; null until the message is final. */
   readonly seq: Seq | null;
   readonly author: PersonKey;
-  /** How it reads now. The same object as long as nothing changes, so that a row is not drawn again for nothing. */
+  /** The current content. Referentially stable while unchanged, to avoid re-rendering. */
   readonly said: MessageWhat;
-  /** Its list by the final steps alone; missing unless it is a final list. */
+  /** The list computed from final entries only; absent unless the message is a final list. */
   readonly settled?: List | undefined;
   readonly topic?: TopicId | undefined;
   readonly sentAt: number;
-  /** When it came here, if that was long after it was written. */
+  /** Local arrival time, if that was long after the message was written. */
   readonly arrivedAt?: number | undefined;
-  /** What happened in the protocol since the row above. */
+  /** Protocol events since the row above. */
   readonly protocol: ProtocolRun | null;
 }
 
-/** A text, whether its author has signed it or not. */
+/** A text message, signed or not. */
 export type TextRow = MessageRow & {
   readonly said: Extract<MessageWhat, { readonly kind: 'text' }>;
 };
@@ -51,7 +54,7 @@ export function isText(row: ShownRow): row is TextRow {
   return row.kind === 'message' && row.said.kind === 'text';
 }
 
-/** A quiet line: who came, and who or what has a new name. */
+/** A system note, such as a join or a rename. */
 export interface NoteRow {
   readonly kind: 'note';
   readonly id: MessageId;
@@ -63,7 +66,7 @@ export interface NoteRow {
 
 export type Note = Exclude<Row, Pick<MessageWhat, 'kind'>>;
 
-/** A row that this window has not loaded. */
+/** Placeholder for a row that is not loaded. */
 export interface GapRow {
   readonly kind: 'gap';
 }
@@ -72,12 +75,12 @@ export type ShownRow = MessageRow | NoteRow | GapRow;
 
 const GAP: GapRow = { kind: 'gap' };
 
-/** Final rows come first, then the waiting ones; the first has place 1. */
+/** Final rows come first, then pending ones. Positions start at 1. */
 export function rowCount({ onTop, places }: Conversation): number {
   return places + onTop.rows.length;
 }
 
-/** The row at a place. */
+/** The row at a position. */
 export function rowAt(conversation: Conversation, place: Place): ShownRow {
   const { onTop, places } = conversation;
   if (place > places) {
@@ -90,15 +93,15 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
   return stored === undefined ? GAP : rowShown(conversation, stored);
 }
 
-/** A row with its neighbour above, and with the lines that are drawn around it. */
+/** A row with the row above it and the system lines around it. */
 export interface RowInPlace {
   readonly row: ShownRow;
   /** Null for the first row. */
   readonly above: ShownRow | null;
-  /** People who have joined right above or below the row, and whose admission has no number yet. */
+  /** Members whose pending admission is shown directly above or below the row. */
   readonly arrivedAbove: readonly PersonKey[] | undefined;
   readonly arrivedBelow: readonly PersonKey[] | undefined;
-  /** For the last final row: what has happened in the protocol since. */
+  /** For the last final row: the protocol events after it. */
   readonly end: ProtocolRun | null;
 }
 
@@ -114,20 +117,20 @@ export function rowInPlace(conversation: Conversation, place: Place): RowInPlace
   };
 }
 
-/** The place of the newest message that this window has; lines about people may stand below it. */
+/** The position of the newest loaded message; system notes may follow it. */
 export function newestMessagePlace(conversation: Conversation): Place {
   let place = rowCount(conversation);
   while (place > 1 && rowAt(conversation, place).kind === 'note') place -= 1;
   return place;
 }
 
-/** Rows from one place to another, both included. */
+/** An inclusive range of row positions. */
 export interface Span {
   readonly from: Place;
   readonly to: Place;
 }
 
-/** The rows of a span if this window has all of them. */
+/** The rows of a span, if all are loaded. */
 export function rowsBetween(
   conversation: Conversation,
   { from, to }: Span,
@@ -141,10 +144,10 @@ export function rowsBetween(
   return rows;
 }
 
-/** A row without waiting changes is the same object each time, so the list does not draw it again. */
+/** Memoises rows without pending changes, so that the list does not re-render them. */
 const unchanged = new WeakMap<Row, MessageRow | NoteRow>();
 
-/** A final row, with what waits and changes it. */
+/** A final row with its pending changes applied. */
 export function rowShown({ onTop }: Conversation, stored: Row): MessageRow | NoteRow {
   const changes = onTop.changes.get(stored.id);
   if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
@@ -186,10 +189,9 @@ function messageIn(
 }
 
 /**
- * For each place from one to another, the newest time at which anything above it was written, as far as this window has
- * loaded it; 0 where nothing was. Times that are not before `until` are still to come and do not count: a clock was
- * wrong, or somebody lied. Looks at these places, at one page, and at one number for each other page, but for those in
- * which somebody was ahead.
+ * For each position in a range, the latest timestamp of any loaded row above it; 0 if there is none. Timestamps from
+ * `until` on are ignored: they come from a wrong clock or a malicious peer. Scans the range and one page; other pages
+ * cost one cached number each, unless they contain a future timestamp.
  */
 export function newestAbove(
   conversation: Conversation,
@@ -219,10 +221,10 @@ function placesOn(page: number): readonly Place[] {
   return Array.from({ length: PAGE_SIZE }, (_, slot) => page * PAGE_SIZE + slot + 1);
 }
 
-/** Rows of an author this close together are one group. */
+/** An author's consecutive rows within this interval are grouped. */
 const GROUP_MS_MAX = 5 * 60_000;
 
-/** Whether a row continues the group of the row above it, and needs no name of its own. */
+/** Whether a row is grouped with the row above, and so omits the author's name. */
 export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
   return (
     row.kind === 'message' &&
@@ -235,8 +237,8 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
 }
 
 /**
- * What a message's state is worth: a history that differs may do so from any number on, because it is noticed
- * only where the two meet.
+ * A message's effective state. After a divergence every final message is in doubt, because divergence is detected only
+ * where two histories are compared and may start at any earlier entry.
  */
 export function stateIn({ status, unsent }: ChatState, { id, state }: MessageRow): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
@@ -245,8 +247,8 @@ export function stateIn({ status, unsent }: ChatState, { id, state }: MessageRow
 }
 
 /**
- * The people that a message waits for: the next one who comes, whoever completes the quorum, or the leader, who gives it
- * its number. Empty where nobody is named.
+ * Names the members that a pending message needs: any returning member, the voters that complete the quorum, or the
+ * leader. Empty if nobody specific can be named.
  */
 export function awaitedBy({ status }: ChatState, state: MessageState): string {
   if (status === null) return '';
@@ -257,13 +259,13 @@ export function awaitedBy({ status }: ChatState, state: MessageState): string {
   return isOnItsWay ? nameOf(status, leader) : '';
 }
 
-/** What a row says: its text, or “Ann joined”. */
+/** A row as text: the message's text, or “Ann joined”. */
 export function describeRow(status: NodeStatus | null, row: Row): string {
   if (row.kind === 'joined') return describeArrival(status, row.people);
   return wordsOf(row, (who) => authorIn(status, who), oneLine);
 }
 
-/** The same for people whose admission has no number yet. Empty if it lets nobody in who is new. */
+/** The text for a pending admission. Empty if it admits no new member. */
 export function describeWaitingArrival(
   status: NodeStatus | null,
   people: readonly PersonKey[],
@@ -294,7 +296,7 @@ export function describeRun(status: NodeStatus | null, run: ProtocolRun): string
     ...(back.length > 0 ? [t.rows.back(namesIn(status, back))] : []),
     ...(away.length > 0 ? [t.rows.away(namesIn(status, away))] : []),
   ];
-  // Somebody has moved, or was gone for a moment.
+  // The voter set has the same members: one changed its address or was briefly absent.
   return parts.length > 0 ? parts.join(' · ') : t.rows.sameVoters;
 }
 

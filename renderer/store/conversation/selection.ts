@@ -1,4 +1,7 @@
-/** The messages that somebody chooses, to copy, forward or delete all of them. They are known by their ids, wherever they stand. */
+/**
+ * Multi-selection of messages, for copying, forwarding or deleting them together. Messages are tracked by id, not by
+ * position.
+ */
 import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -9,25 +12,25 @@ import { within } from './conversation.ts';
 import { messageWith, placeOf } from './references.ts';
 import { isText, rowsBetween, type TextRow } from './rows.ts';
 
-/** Each of them is forwarded and deleted by itself, so there are at most this many. */
+/** Selection limit, since each message is forwarded or deleted with its own request. */
 export const CHOSEN_MAX = 100;
 
-/** Rows that one request may ask for. */
+/** Maximum number of rows per request. */
 const ROWS_MAX = 500;
 
 export interface ChoiceActions {
-  /** From now on messages can be chosen; this one is, unless it is null. */
+  /** Enters selection mode, with this message selected unless it is null. */
   readonly beginChoice: (message: MessageId | null) => void;
-  /** Chooses a message, or no longer. With `isRange` all messages from the last chosen one to this one are chosen. */
+  /** Toggles a message. With `isRange`, selects all messages from the last toggled one to this one. */
   readonly choose: (message: MessageId, isRange: boolean) => void;
   readonly endChoice: () => void;
 }
 
-/** The chosen messages in their order, without those that somebody has deleted since. */
+/** The selected messages in conversation order, except those deleted since. */
 export function chosenIn(state: ChatState): readonly TextRow[] {
   const { choice, conversation } = state;
   const { onTop, seq: last } = conversation;
-  // Those that wait stand behind the final ones.
+  // Pending messages sort after final ones.
   const rank = ({ id, seq }: TextRow): number =>
     seq ?? last + 1 + onTop.rows.findIndex((row) => row.id === id);
   return [...(choice?.messages ?? [])]
@@ -36,7 +39,7 @@ export function chosenIn(state: ChatState): readonly TextRow[] {
     .toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** `report` shows why something did not work. */
+/** `report` shows an error to the user. */
 export function createChoice(
   { loadRows }: Pick<Asks, 'loadRows'>,
   store: StoreApi<ChatState>,
@@ -53,7 +56,7 @@ export function createChoice(
     else change({ messages: all, last });
   }
 
-  /** Rows between the two that this window has let go are loaded first. */
+  /** Evicted rows in the range are loaded first. */
   async function addRange(first: MessageId, last: MessageId): Promise<void> {
     const { choice, conversation, far } = store.getState();
     const places = [first, last].map((id) => placeOf(conversation, id) ?? far.get(id)?.place ?? 0);

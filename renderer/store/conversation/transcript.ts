@@ -1,4 +1,4 @@
-/** Rows of a conversation as text, for the clipboard: who said what, and when. Pure. */
+/** Formats conversation rows as plain text for the clipboard, with authors and times. Pure. */
 import type { NodeStatus } from '../../../shared/model.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -8,8 +8,8 @@ import type { MessageRow, ShownRow } from './rows.ts';
 import { authorIn } from '../selectors.ts';
 
 /**
- * A line for each message, as “Ann, 18:30, See you there”; one message alone is its text. Where they are of several days,
- * each day begins with its date. Lines about who came and went are left out. `today` is when the present day begins.
+ * One line per message, as in “Ann, 18:30, See you there”; a single message yields only its text. If the messages span
+ * several days, each day starts with its date. System notes are omitted. `today` is the start of the current day.
  */
 export function transcriptOf(
   rows: readonly ShownRow[],

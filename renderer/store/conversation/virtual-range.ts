@@ -1,16 +1,16 @@
 /**
- * Which part of a long conversation the list lays out. A browser cannot lay out a million rows: an element
- * has at most about 33 million pixels. The list spans a band of positions instead, which moves before the
- * reader comes near its edge; rows keep their keys, so that the list keeps its place when it moves. Pure.
+ * The band: the range of row positions that the virtual list lays out. A browser cannot lay out a million rows, since
+ * an element is at most about 33 million pixels high. The band slides before the viewport nears its edge; rows keep
+ * their keys, so the scroll position is preserved. Pure.
  */
 
-/** Positions laid out at once. At 44 px a row under half a million pixels. */
+/** Rows per band. At 44 px per row this is under half a million pixels. */
 export const BAND_SPAN = 10_000;
 
-/** Rows left before an edge when the band moves. */
+/** The band moves when the viewport is this many rows from its edge. */
 export const BAND_MARGIN = 1_000;
 
-/** Positions from `from` to `to`; `to` null means that the end of the conversation belongs to it. */
+/** Positions from `from` to `to`; a null `to` extends to the end of the conversation. */
 export interface Band {
   readonly from: number;
   readonly to: number | null;
@@ -38,7 +38,7 @@ export function boundBand(band: Band, count: number, atEnd: boolean): Band {
   return atEnd ? endBand(count) : { from: band.from, to: band.from + 2 * BAND_SPAN - 1 };
 }
 
-/** The band for what is on screen: the same object while no edge is near. */
+/** The band for the visible range. Returns the same object while no edge is near. */
 export function moveBand(
   band: Band,
   visible: { readonly first: number; readonly last: number },
@@ -52,7 +52,7 @@ export function moveBand(
   if (band.to !== null && to - visible.last < BAND_MARGIN) {
     return bounded({ from: band.from, to: visible.last + BAND_SPAN / 2 }, count);
   }
-  // Grown by what arrived at the end: let go of the far side.
+  // New rows at the end have grown the band: trim its far side.
   if (to - band.from >= 2 * BAND_SPAN && visible.first - band.from > BAND_SPAN + BAND_MARGIN) {
     return bounded({ from: visible.first - BAND_SPAN / 2, to }, count);
   }

@@ -1,4 +1,4 @@
-/** What people do with files that came with messages, in other programs. */
+/** Actions that pass a message's attachment to other programs: save, open, drag and copy. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -8,17 +8,17 @@ import { addressOf } from './file-url.ts';
 import { pixelsAt } from './picture-copy.ts';
 
 export interface SentFileActions {
-  /** Saves the file of a message where somebody wants it. */
+  /** Saves a message's file to a location that the user picks. */
   readonly saveFileOf: (message: MessageId) => Promise<void>;
-  /** Has another program open a copy of it. */
+  /** Opens a temporary copy in another program. */
   readonly openFileOf: (message: MessageId) => Promise<void>;
-  /** Drags a copy of it out of the window. */
+  /** Starts a native drag of a temporary copy. */
   readonly dragFileOf: (message: MessageId) => Promise<void>;
   /** Puts the picture of a message on the clipboard. */
   readonly copyPictureOf: (message: MessageId) => Promise<void>;
 }
 
-/** `report` shows why something did not work. */
+/** `report` shows an error to the user. */
 export function createSentFiles(
   asks: Pick<Asks, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
   store: StoreApi<ChatState>,

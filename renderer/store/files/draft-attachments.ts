@@ -1,6 +1,6 @@
 /**
- * Files that this user is about to send. They stay with their group and topic while another one is on screen. The page
- * hands their bytes to the app, one file after the other.
+ * Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches
+ * away. The renderer uploads them to the main process one at a time.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -22,58 +22,62 @@ import { type DraftPlace, draftPlaceIn, isDraftShown, topicFor } from '../topics
 export interface OwnFile extends DraftPlace {
   readonly id: number;
   readonly file: File;
-  /** Null until somebody has looked into it. */
+  /** Null until the file has been probed. */
   readonly facts: FileFacts | null;
-  /** A picture goes as a file, with every byte as it is. */
+  /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
-  /** Bytes that the app has taken; null before Enter. */
+  /** Bytes uploaded to the main process; null before sending starts. */
   readonly taken: number | null;
-  /** It was changed, moved or deleted since it stands here, and can't be read any more. */
+  /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
-  /** It exists nowhere else. */
+  /** A voice recording, of which no other copy exists. */
   readonly isRecording: boolean;
 }
 
-/** Before more files than this stand above the composer, somebody is asked. Together they have one card. */
+/** Attaching more files than this needs confirmation, and they share one card. */
 export const MANY = 20;
 
-/** A file that this app has made itself. */
+/** A voice message recorded in this app. */
 export interface Recorded extends DraftPlace {
   readonly file: File;
   readonly facts: FileFacts;
 }
 
-/** What goes with the first of several files. */
+/** The caption and context sent with the first of several files. */
 interface Words {
   readonly text: string;
-  /** The message that it answers. */
+  /** The message being replied to. */
   readonly re: MessageId | null;
   /** All of the files go into this topic. */
   readonly topic?: TopicId;
 }
 
 export interface OwnFileActions {
-  /** Puts files above the composer of a group, or of the one on screen. If there are many, it asks first, unless `isMeant`. */
+  /**
+   * Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isMeant`.
+   */
   readonly attachFiles: (files: readonly File[], group?: GroupRef, isMeant?: boolean) => void;
-  /** The pictures that stand there go as files, with every byte as it is, or no longer. */
+  /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
   readonly keepUnchanged: (isUnchanged: boolean) => void;
-  /** Puts a recording above the composer of its group, to be heard and sent. */
+  /** Attaches a recording to its group's draft, for playback and sending. */
   readonly keepRecording: (recorded: Recorded) => void;
-  /** Offers to bring a recording back that was discarded; null ends the offer. */
+  /** Sets the discarded recording that can be restored; null clears it. */
   readonly noteDiscarded: (recorded: Recorded | null) => void;
-  /** Resolves when the disk has all files that wait. */
+  /** Resolves when all draft attachments are persisted. */
   readonly untilFilesStored: () => Promise<void>;
-  /** Sends a recording by itself. */
+  /** Sends a recording as a message of its own. */
   readonly sendRecording: (recorded: Recorded & Pick<Words, 're'>) => Promise<void>;
-  /** Takes one off again, also while it is on its way. */
+  /** Removes an attachment, even during its upload. */
   readonly detachFile: (id: number) => void;
-  /** Sends all that stand there, the first one with the text. Answers what of the text was not sent; empty if it was. */
+  /**
+   * Sends all of the draft's attachments, the first with the text. Returns the text if it was not sent, else an empty
+   * string.
+   */
   readonly sendFiles: (words: Words) => Promise<string>;
-  /** Shows a line above the conversation. */
+  /** Shows a notice above the conversation. */
   readonly report: (message: string) => void;
 }
 
-/** What a store's files need of it. */
 export interface OwnFilesOptions {
   readonly asks: Asks;
   readonly store: StoreApi<ChatState>;
@@ -88,7 +92,7 @@ export class OwnFiles {
   readonly #stored: StoredFiles;
   #last = 0;
   #looking: Promise<unknown> = Promise.resolve();
-  /** The app takes one file at a time. */
+  /** Serialises uploads: the main process accepts one file at a time. */
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor({ apply, asks, store }: OwnFilesOptions) {
@@ -98,7 +102,7 @@ export class OwnFiles {
     this.#stored = new StoredFiles(asks);
   }
 
-  /** Brings back the files of the last run, and stores those of this one. Answers the function that ends it. */
+  /** Restores the previous run's attachments and starts persisting changes. Returns a function that stops this. */
   start(): () => void {
     void this.#stored.restore((stored, file) => this.#restore(stored, file));
     const stopMirror = this.#store.subscribe(({ ownFiles }, before) => {
@@ -139,7 +143,7 @@ export class OwnFiles {
     this.#add(files.map((file) => this.#attach(place, file, this.#lookInto(file))));
   }
 
-  /** One file after the other: the pictures of a whole holiday would need more memory than there is. */
+  /** Probes files one at a time: decoding many photos at once would exhaust memory. */
   #lookInto(file: File): Promise<FileFacts> {
     const facts = this.#looking.then(() => factsOf(file));
     this.#looking = facts.catch(() => undefined);
@@ -218,13 +222,13 @@ export class OwnFiles {
   #sendInTurn(place: DraftPlace, files: readonly OwnFile[], words: Words): Promise<string> {
     const { group, topic } = place;
     for (const { id } of files) this.#put(id, { taken: 0 });
-    // Another topic may be on screen by the time that it is their turn.
+    // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
     const where = isDraftShown(state, place) ? topicFor(state, words.re) : topic && { topic };
     const sent = this.#turn.then(() => this.#sendAll(group, files, { ...words, ...where }));
     this.#turn = sent;
     if (words.text === '') return sent;
-    // Until the first file is sent, nothing else holds its caption.
+    // Until the first file is sent, the caption exists only here.
     const stop = onLastWords(async () => {
       if (files.every(({ id }) => this.#facts.has(id)))
         await this.#asks.returnToDraft({ group, topic, text: words.text });
@@ -240,7 +244,7 @@ export class OwnFiles {
     this.#last += 1;
     const id = this.#last;
     this.#facts.set(id, facts);
-    // Whoever sends it hears of a failure.
+    // A failure is reported when the file is sent.
     facts.then(
       (known) => this.#put(id, { facts: known }),
       () => undefined,
@@ -258,7 +262,7 @@ export class OwnFiles {
     this.#change((file) => (file.id === id ? { ...file, ...part } : file));
   }
 
-  /** The text goes with the first file; by itself if somebody has taken off all of them meanwhile. */
+  /** The text goes with the first file, or alone if all files have been removed meanwhile. */
   async #sendAll(group: GroupRef, files: readonly OwnFile[], words: Words): Promise<string> {
     let left = words;
     for (const file of files) {
@@ -281,14 +285,14 @@ export class OwnFiles {
     return said.ok ? '' : left.text;
   }
 
-  /** Null if somebody has taken it off meanwhile. A text says why it waits. */
+  /** Null if the file was removed meanwhile. A string says why it was held back. */
   async #sendOne(
     { facts: shown, file, group, id, isUnchanged }: OwnFile,
     words: Words,
   ): Promise<Result<MessageId, NodeError> | string | null> {
     const seen = await this.#facts.get(id);
     if (seen === undefined) return null;
-    // Enter came before the warning could be shown.
+    // The user pressed Enter before the metadata warning could be shown.
     if (shown === null && seen.metadata === 'kept') return t.files.heldBack(oneLine(file.name));
     const { metadata: _, ...facts } = isUnchanged && seen.media === 'picture' ? asFile(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);

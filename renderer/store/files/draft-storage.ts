@@ -1,4 +1,4 @@
-/** Mirrors the files that wait in drafts to the disk (main/peer/groups/drafts/draft-files.ts), and reads them back at the next start. */
+/** Persists draft attachments (main/peer/groups/drafts/draft-files.ts), and restores them at the next start. */
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { Asks } from '../requests.ts';
@@ -6,45 +6,45 @@ import type { OwnFile } from './draft-attachments.ts';
 
 interface Stored {
   readonly key: number;
-  /** As it was last described to the app. */
+  /** The state last sent to the main process. */
   readonly file: OwnFile;
-  /** What it takes of {@link DRAFT_BYTES_MAX}. */
+  /** Its share of {@link DRAFT_BYTES_MAX}. */
   readonly bytes: number;
 }
 
 export class StoredFiles {
   readonly #asks: Asks;
-  /** By the ids of the page's files. */
+  /** Keyed by the renderer's attachment ids. */
   readonly #stored = new Map<number, Stored>();
   #lastKey = 0;
   /** Files are copied one at a time. */
   #copies: Promise<unknown> = Promise.resolve();
-  /** Recordings don't wait for them: they exist nowhere else. */
+  /** A separate queue, so that recordings, which have no other copy, don't wait for those copies. */
   #others: Promise<unknown> = Promise.resolve();
 
   constructor(asks: Asks) {
     this.#asks = asks;
   }
 
-  /** Resolves when the disk has all changes so far. */
+  /** Resolves when all changes so far are persisted. */
   async untilStored(): Promise<void> {
     await Promise.all([this.#copies, this.#others]);
   }
 
-  /** `add` puts a file back into its draft; it gets null for one whose bytes are gone. */
+  /** `add` restores a file to its draft; it receives null if the content is lost. */
   async restore(add: (stored: StoredDraftFile, file: File | null) => void): Promise<void> {
     for (const stored of await this.#asks.getDraftFiles()) {
       add(stored, stored.isWhole ? await this.#read(stored) : null);
     }
   }
 
-  /** Notes that the disk has this file already. */
+  /** Records that this file is already persisted. */
   adopt(file: OwnFile, key: number): void {
     this.#lastKey = Math.max(this.#lastKey, key);
     this.#stored.set(file.id, { key, file, bytes: file.file.size });
   }
 
-  /** Makes the disk hold these files and no others. */
+  /** Syncs the disk to hold exactly these files. */
   mirror(files: readonly OwnFile[]): void {
     const ids = new Set(files.map(({ id }) => id));
     for (const [id, { file, key }] of this.#stored) {
@@ -81,7 +81,7 @@ export class StoredFiles {
     );
   }
 
-  /** A copy that is cut short leaves the name, so the next start says which file to add again. */
+  /** An interrupted copy leaves the name, so the next start can say which file to attach again. */
   async #copy({ file: { file, group, id }, key }: Stored): Promise<void> {
     for (let at = 0; at < file.size && this.#stored.has(id); at += PIECE_BYTES) {
       const piece = await file
@@ -98,7 +98,7 @@ export class StoredFiles {
     for (let at = 0; at < size; at += PIECE_BYTES) {
       const piece = await this.#asks.readDraftFile({ group, key, at });
       if (piece === null) return null;
-      // Blobs are held outside the page's heap.
+      // Blobs are stored outside the JavaScript heap.
       pieces.push(new Blob([piece as Uint8Array<ArrayBuffer>]));
     }
     const file = new File(pieces, name, { type });

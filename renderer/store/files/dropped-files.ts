@@ -1,8 +1,8 @@
-/** What somebody has dropped or pasted. */
+/** Extracts files from a drop or a paste. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { formatForName } from '../../text/dates.ts';
 
-/** Pictures that were never a file are all called this. */
+/** The browser's name for any pasted image that was never a file. */
 const DRAWN = 'image.png';
 
 interface Transferred {
@@ -10,7 +10,7 @@ interface Transferred {
   readonly hasFolder: boolean;
 }
 
-/** The files in it. A folder looks like a file that can't be read. */
+/** The files of a transfer. A folder appears as an unreadable file. */
 export function filesIn({ items }: DataTransfer): Transferred {
   const dropped = [...items].filter(({ kind }) => kind === 'file');
   const isFolder = (item: DataTransferItem): boolean =>
@@ -19,7 +19,7 @@ export function filesIn({ items }: DataTransfer): Transferred {
   return { files, hasFolder: dropped.some(isFolder) };
 }
 
-/** The same of what was pasted. Cells of a table and formatted text may come with a picture of them, and then the text counts. */
+/** The files of a paste. Spreadsheet cells and rich text may include a rendered image; then the text wins. */
 export function pastedFilesIn(clipboard: DataTransfer): Transferred {
   const { files, hasFolder } = filesIn(clipboard);
   const isDrawn = files.length > 0 && files.every(({ name }) => name === DRAWN);
@@ -27,10 +27,10 @@ export function pastedFilesIn(clipboard: DataTransfer): Transferred {
   return { files: files.map(named), hasFolder };
 }
 
-/** An address of any scheme, a path, or the picture's bare name. */
+/** A URL of any scheme, a path, or the image's bare name. */
 const ADDRESS = /^(?:[a-z][a-z\d+.-]*:\/\/\S+|(?:data|blob):\S+|(?:.*[/\\])?image\.png)$/i;
 
-/** Whether the clipboard's text, if it has any, only names its picture: by its address, or by the words of its tag. */
+/** Whether the clipboard's text, if any, merely names its image: by URL, or by the text of its tag. */
 function isAboutPicture(clipboard: DataTransfer): boolean {
   const text = clipboard.getData('text/plain').trim();
   const html = clipboard.getData('text/html');
@@ -40,7 +40,7 @@ function isAboutPicture(clipboard: DataTransfer): boolean {
   return ADDRESS.test(text) || html.replaceAll(/<[^<>]*>/g, '').trim() === '';
 }
 
-/** A picture of a web page of which only the address came along. */
+/** Whether the transfer is a web image that came only as a URL. */
 export function isOnlyAddress(transfer: DataTransfer): boolean {
   return !transfer.types.includes('Files') && /<img\s/i.test(transfer.getData('text/html'));
 }

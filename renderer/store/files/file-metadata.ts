@@ -1,4 +1,7 @@
-/** What is sent of a file, and what a record says of it. Pictures are measured as they are shown, and get a thumbnail. */
+/**
+ * Prepares a file for sending: its content and the metadata for its record. Pictures get their displayed dimensions and
+ * a thumbnail.
+ */
 import { type ByteSource, unlessMalformed } from '../../../shared/files/bytes.ts';
 import {
   CLEANED_BYTES_MAX,
@@ -17,11 +20,11 @@ import { NO_PREVIEW, previewOf } from './thumbnail.ts';
 import { redraw } from './re-encode.ts';
 
 export type FileFacts = Pick<Attachment, 'height' | 'media' | 'name' | 'preview' | 'width'> & {
-  /** For the sender alone; no record has it. A recording of this app has none. */
+  /** Shown to the sender only, never stored in a record. Absent for the app's own recordings. */
   readonly metadata?: Metadata;
 };
 
-/** A picture with more pixels is sent as a file: the page would need more memory than it may have. */
+/** A picture with more pixels is sent as a plain file: decoding it would exceed the renderer's memory budget. */
 const DECODED_MAX = 100_000_000;
 const LOSSY_QUALITY = 0.92;
 
@@ -31,7 +34,7 @@ interface Prepared {
   readonly metadata: Metadata;
 }
 
-/** Converting takes seconds, so it is done once for each file. */
+/** Cache, since converting takes seconds. */
 const converted = new WeakMap<File, Prepared>();
 
 export async function factsOf(file: File): Promise<FileFacts> {
@@ -42,7 +45,7 @@ export async function factsOf(file: File): Promise<FileFacts> {
   if (probed.media !== 'picture') return { ...other, ...(await playedFacts(body, probed)) };
   if (!isDecodable(probed)) return other;
   try {
-    // It turns the picture as the camera was held.
+    // Applies the Exif orientation.
     const picture = await createImageBitmap(body);
     const { height, width } = picture;
     const preview = await previewOf(picture);
@@ -50,12 +53,12 @@ export async function factsOf(file: File): Promise<FileFacts> {
     if (Math.max(width, height) > PIXELS_MAX) return other;
     return { ...other, media: 'picture', width, height, preview };
   } catch {
-    // It is damaged. Somebody may want to send it all the same.
+    // The picture is corrupt, but can still be sent as a plain file.
     return other;
   }
 }
 
-/** What a record says of a file that is only to be saved. */
+/** The metadata for a plain file, which is not displayed inline. */
 export function asFile({ name }: Pick<File, 'name'>): FileFacts {
   return { name: fileNameOf(name), media: 'file', width: 0, height: 0, preview: NO_PREVIEW };
 }
@@ -80,7 +83,10 @@ async function prepare(file: File): Promise<Prepared> {
   return prepared;
 }
 
-/** A new picture, where the members could not see this one as it is meant, or where it could not be stripped. Null for all others. */
+/**
+ * Re-encodes a picture that members could not view correctly, or whose metadata could not be stripped. Null for all
+ * others.
+ */
 async function convert(body: Blob, metadata: Metadata): Promise<Blob | null> {
   if (body.size > CLEANED_BYTES_MAX) return null;
   const head = await headOf(sourceOf(body));
@@ -95,11 +101,13 @@ async function convert(body: Blob, metadata: Metadata): Promise<Blob | null> {
   return redraw(body, { type, quality: LOSSY_QUALITY });
 }
 
-/** Chromium ignores the orientation of a WebP picture. An animation stays as it is: a canvas has one frame. */
+/**
+ * Applies a WebP picture's orientation, which Chromium ignores. Animations are left unchanged: a canvas has one frame.
+ */
 async function uprightWebp(webp: Blob): Promise<Blob | null> {
   const bytes = new Uint8Array(await webp.arrayBuffer());
   const { isAnimated, isLossless, orientation } = traitsOfWebp(bytes);
-  // Without its Exif data, so that a Chromium that does heed it can't turn the picture twice.
+  // Strip the Exif data first, so that a Chromium that does honour it cannot rotate the picture twice.
   const stored = orientation === null || isAnimated ? null : stripWebp(bytes, null);
   if (stored === null) return null;
   const encoding = { type: 'image/webp', quality: isLossless ? 1 : LOSSY_QUALITY };
@@ -110,7 +118,7 @@ function isDecodable(size: Size | null | undefined): boolean {
   return size !== null && size !== undefined && size.width * size.height <= DECODED_MAX;
 }
 
-/** Other programs go by the extension. */
+/** Matches the extension to the content type, since other programs rely on it. */
 function nameFor({ name }: File, { type }: Blob): string {
   const extension = type === 'image/jpeg' ? 'jpg' : type.replace('image/', '');
   const fits = name.toLowerCase().replace(/jpeg$/, 'jpg').endsWith(`.${extension}`);

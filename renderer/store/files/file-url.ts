@@ -1,11 +1,11 @@
-/** Where the page finds the bytes of files: main/app/files/file-protocol.ts answers there. */
+/** URLs through which the renderer loads attachments. main/app/files/file-protocol.ts serves them. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 
-/** Pictures stand still and are not too large for a row, unless the page asks for others. */
+/** By default only still pictures small enough for a row are served; these options allow others. */
 type Wish = 'large' | 'moving';
 
-/** Where the app has the file of a message for the page. */
+/** The URL of a message's file. */
 export function addressOf(
   group: GroupRef | null,
   message: MessageId,
@@ -15,7 +15,7 @@ export function addressOf(
   return wishes.length === 0 ? address : `${address}?${wishes.join('&')}`;
 }
 
-/** The message whose file has this address; null for all other addresses. */
+/** The message whose file has this URL; null for any other URL. */
 export function messageAt(group: GroupRef | null, address: string): MessageId | null {
   const start = addressOf(group, '');
   return address.startsWith(start) ? address.slice(start.length) : null;

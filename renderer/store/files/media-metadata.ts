@@ -1,18 +1,21 @@
-/** What a record says of a sound or a video: this page plays it, and takes a frame of it. */
+/** Extracts the metadata of an audio or video file by loading it into a player, and captures a video's thumbnail. */
 import type { Probed } from '../../../shared/files/probe.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { release } from '../../features/media/audio/player.ts';
 import type { FileFacts } from './file-metadata.ts';
 import { NO_PREVIEW, previewOf } from './thumbnail.ts';
 
-/** Where the frame is taken, in seconds: many videos begin in the dark. */
+/** Time of the thumbnail frame, in seconds: many videos start black. */
 const FRAME_AT = 1;
-/** A damaged file may never come to its first frame, milliseconds. */
+/** Timeout for the first frame, which a corrupt file may never yield, milliseconds. */
 const PATIENCE_MS = 20_000;
 
 const FILE = { media: 'file', width: 0, height: 0, preview: NO_PREVIEW } as const;
 
-/** A video stays one if Chromium can't decode it: other members may. A sound that it can't play is a file to save. */
+/**
+ * A video that Chromium cannot decode is still sent as a video, since other members may be able to. Unplayable audio is
+ * sent as a plain file.
+ */
 export async function playedFacts(file: Blob, probed: Probed): Promise<Omit<FileFacts, 'name'>> {
   const undecoded = probed.media === 'video' ? { ...probed, preview: NO_PREVIEW } : null;
   const address = URL.createObjectURL(file);

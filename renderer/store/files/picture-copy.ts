@@ -1,11 +1,11 @@
-/** The pixels of a picture, for the clipboard. The page draws them anew, so nothing else that is in the file goes along. */
+/** Decodes a picture to raw pixels for the clipboard, so that none of the file's metadata is copied. */
 
 import { type Args, COPIED_PIXELS_MAX } from '../../../shared/ipc/requests.ts';
 
-/** A picture that is too large is made smaller. Throws if it can't be drawn. */
+/** Downscales a picture that is too large. Throws if it cannot be decoded. */
 export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
   const picture = new Image();
-  // Otherwise the page could show it, and not read what it has drawn.
+  // Without CORS the canvas would be tainted and unreadable.
   picture.crossOrigin = 'anonymous';
   picture.src = address;
   await picture.decode();
@@ -19,7 +19,7 @@ export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
   context.imageSmoothingQuality = 'high';
   context.drawImage(picture, 0, 0, width, height);
   const { data } = context.getImageData(0, 0, width, height);
-  // Systems want blue first, and colours that are multiplied by how much they cover.
+  // The native clipboard expects BGRA with premultiplied alpha.
   for (let at = 0; at < data.length; at += 4) {
     const [red, blue] = [data[at] as number, data[at + 2] as number];
     const cover = (data[at + 3] as number) / 255;

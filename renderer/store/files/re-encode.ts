@@ -1,7 +1,7 @@
-/** Pictures that are sent as the window draws them. Only their pixels survive that. */
+/** Re-encodes a picture through a canvas, which preserves only its pixels. */
 import { isQuarterTurn } from '../../../shared/files/exif.ts';
 
-/** By Exif orientation: the matrix that brings the stored pixels upright, around their centre. */
+/** For each Exif orientation, the matrix that turns the stored pixels upright around their centre. */
 const TURNS: Readonly<Record<number, readonly [number, number, number, number]>> = {
   2: [-1, 0, 0, 1],
   3: [-1, 0, 0, -1],

@@ -1,13 +1,13 @@
-/** The small copy of a picture that goes with the record of a file. */
+/** Creates the thumbnail that is embedded in a file's record. */
 import { PREVIEW_BYTES_MAX, PREVIEW_PIXELS_MAX } from '../../../shared/record/attachment.ts';
 
-/** Sides of a preview and how good it is, the best first. */
+/** Thumbnail sizes and qualities to try, best first. */
 const TRIES = [PREVIEW_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
   [0.7, 0.4, 0.2].map((quality) => ({ pixels, quality })),
 );
 export const NO_PREVIEW = new Uint8Array(0);
 
-/** The best small copy that fits into a record. */
+/** The best thumbnail that fits into a record. */
 export async function previewOf(picture: ImageBitmap): Promise<Uint8Array> {
   for (const { pixels, quality } of TRIES) {
     const share = Math.min(1, pixels / Math.max(picture.width, picture.height));
