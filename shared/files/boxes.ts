@@ -4,12 +4,12 @@ import { type ByteSource, latin1At, latin1Bytes, readRange, viewOf } from './byt
 export interface Box {
   readonly type: string;
   readonly at: number;
-  /** Where its header ends. */
+  /** The offset of the payload, after the header. */
   readonly body: number;
   readonly end: number;
 }
 
-/** Most boxes side by side. A fragmented recording has two for each fragment. */
+/** Limit on sibling boxes. A fragmented recording has two per fragment. */
 const BOXES_MAX = 200_000;
 /** Largest `moov` or `meta` box that is read into memory. */
 const LOADED_BYTES_MAX = 128 * 1024 * 1024;
@@ -31,7 +31,7 @@ export function brandsOf(head: Uint8Array): readonly string[] {
   return (latin1At(head, 8, length).match(/.{4}/gs) ?? []).toSpliced(1, 1);
 }
 
-/** The box whose header is `header`; null if it is none. It may claim to reach past `limit`. */
+/** Parses a box header; null if it is invalid. The box may claim to extend past `limit`. */
 function boxOf(header: Uint8Array, at: number, limit: number): Box | null {
   const type = latin1At(header, 4, 4);
   if (at + 8 > limit || header.length < 8) return null;
@@ -74,7 +74,7 @@ export function findBox(bytes: Uint8Array, parent: Box, ...path: readonly string
   return box;
 }
 
-/** The outermost boxes, as far as there are any. The last one may be cut off. */
+/** The top-level boxes, up to the first invalid header. The last one may be truncated. */
 export async function topBoxesOf(source: ByteSource): Promise<readonly Box[]> {
   const boxes: Box[] = [];
   let ahead: Uint8Array = new Uint8Array(0);
@@ -95,7 +95,7 @@ export interface LoadedBox {
   readonly root: Box;
 }
 
-/** Null if it is cut off or too large. */
+/** Null if the box is truncated or too large. */
 export async function loadBox(source: ByteSource, box: Box): Promise<LoadedBox | null> {
   const end = box.end - box.at;
   if (box.end > source.size || end > LOADED_BYTES_MAX) return null;

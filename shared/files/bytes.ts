@@ -1,20 +1,20 @@
-/** What the parsers of media formats have in common. In all of them a read past the last byte throws a RangeError. */
+/** Byte access shared by the media parsers. In all of them a read past the end throws a RangeError. */
 
 /** Random access to a file that may be larger than memory. */
 export interface ByteSource {
   readonly size: number;
-  /** May answer fewer bytes than were asked for, and none at the end. */
+  /** May return fewer bytes than requested, and none at the end of the file. */
   readonly read: (from: number, length: number) => Promise<Uint8Array>;
 }
 
-/** A byte range of a file, with its end excluded, or bytes that the file does not have. */
+/** Either a half-open byte range of the source file, or literal bytes. */
 export type Part = readonly [from: number, to: number] | Uint8Array;
 
 export function lengthOf(part: Part): number {
   return part instanceof Uint8Array ? part.length : part[1] - part[0];
 }
 
-/** The file that these parts of `source` make, one after the other. */
+/** A virtual file: the concatenation of these parts of `source`. */
 export function assemble(source: ByteSource, parts: readonly Part[]): ByteSource {
   let size = 0;
   const ends = parts.map((part) => (size += lengthOf(part)));
@@ -78,7 +78,7 @@ export function indexOfLatin1(bytes: Uint8Array, text: string, from = 0): number
   return -1;
 }
 
-/** What `parse` answers; null if the input is truncated or malformed. */
+/** The result of `parse`; null if the input is truncated or malformed. */
 export function unlessMalformed<T>(parse: () => T): T | null {
   try {
     return parse();

@@ -21,7 +21,7 @@ export function orientationIn(exif: Uint8Array): number | null {
   });
 }
 
-/** Whether width and height change places when the picture is shown. */
+/** Whether width and height are swapped when the picture is displayed. */
 export function isQuarterTurn(orientation: number | null): boolean {
   return orientation !== null && orientation >= 5;
 }

@@ -13,7 +13,7 @@ test.each([
   ['\u0000\n', 'file'],
   [`${'ü'.repeat(200)}.jpeg`, `${'ü'.repeat(125)}.jpeg`],
   ['👩🏽‍💻'.repeat(40), '👩🏽‍💻'.repeat(17)],
-])('makes a name of %j', (name, expected) => {
+])('sanitises the file name %j', (name, expected) => {
   const made = fileNameOf(name);
   expect(isFileName(made)).toBe(true);
   expect(made).toBe(expected);
@@ -24,12 +24,12 @@ test('documents can be opened, and programs can only be saved', () => {
   expect(names.filter(canBeOpened)).toEqual(['a.PDF', 'photo.jpeg', 'table.xlsx']);
 });
 
-test('the last piece is shorter, and an empty file has none', () => {
+test('the last chunk is shorter, and an empty file has none', () => {
   expect([0, 1, PIECE_BYTES, PIECE_BYTES + 1].map(pieceCount)).toEqual([0, 1, 1, 2]);
   expect([0, 1].map((piece) => pieceBytes(PIECE_BYTES + 1, piece))).toEqual([PIECE_BYTES, 1]);
 });
 
-test('when everybody drops a file at the same time, two keep it, among them who has sent it', () => {
+test('when all peers evict a file concurrently, two keep it, including its sender', () => {
   const everybody = [1, 2, 3, 4, 5].map(keyOf);
   const cases = [7, 8].flatMap((file) => [[], [1], [5]].map((by) => [keyOf(file), by] as const));
   for (const [digest, by] of cases) {
@@ -43,12 +43,12 @@ test('when everybody drops a file at the same time, two keep it, among them who 
   }
 });
 
-/** Takes the place of SHA-256, which has no place in code without Node. */
+/** A stand-in for SHA-256, which shared/ cannot import from Node. */
 function mixed(bytes: Uint8Array): Uint8Array {
   return bytes.slice(0, 32).map((byte, i) => (byte * 31) ^ ((bytes[i + 32] ?? 0) * 17));
 }
 
-test('files of other sizes have other digests', () => {
+test('the file digest covers the size', () => {
   const same = (bytes: Uint8Array): Uint8Array => bytes.slice();
   const digests = new Uint8Array(32);
   expect(fileDigest(same, 1, digests)).not.toEqual(fileDigest(same, 2, digests));

@@ -1,4 +1,4 @@
-/** Pictures that move, cut behind their first frame. Each is as small as its kind allows. */
+/** Animated pictures reduced to their first frame. Each fixture is minimal for its format. */
 import { expect, test } from 'vitest';
 import { sizeOfGif } from './gif.ts';
 import type { Part } from './bytes.ts';
@@ -8,14 +8,14 @@ const text = (signs: string): number[] => Array.from(signs, (sign) => sign.charC
 const cut = (bytes: readonly number[], parts: readonly Part[]): readonly number[] =>
   parts.flatMap((part) => (part instanceof Uint8Array ? [...part] : bytes.slice(part[0], part[1])));
 
-/** Two colours for all frames; then how long each is shown, and one pixel. */
+/** A global palette of two colours. Each frame then has a delay and one pixel. */
 const HEAD = [...text('GIF89a'), 1, 0, 1, 0, 0x80, 0, 0, 255, 0, 0, 0, 0, 255];
 const frame = (colour: number) => [
   ...[0x21, 0xf9, 4, 0, 10, 0, 0, 0],
   ...[0x2c, 0, 0, 0, 0, 1, 0, 1, 0, 0, 2, 2, colour, 1, 0],
 ];
 
-test('a GIF ends behind its first frame', () => {
+test('a GIF is cut after its first frame', () => {
   const gif = [...HEAD, ...frame(0x44), ...frame(0x4c), 0x3b];
   const parts = firstFrameOf('image/gif', Uint8Array.from(gif), gif.length);
   expect(cut(gif, parts as readonly Part[])).toEqual([...HEAD, ...frame(0x44), 0x3b]);
@@ -23,7 +23,7 @@ test('a GIF ends behind its first frame', () => {
   expect(firstFrameOf('image/gif', begun, gif.length)).toBe('more');
 });
 
-test('a PNG loses the part that says how many frames it has', () => {
+test('an APNG loses its animation control chunk', () => {
   const part = (name: string, length: number) => [
     ...[0, 0, 0, length, ...text(name)],
     ...Array.from({ length: length + 4 }, () => 7),
@@ -36,13 +36,13 @@ test('a PNG loses the part that says how many frames it has', () => {
   expect(firstFrameOf('image/png', still, still.length)).toBeNull();
 });
 
-test('a GIF is as large as its first frame, whatever it says of itself', () => {
+test('a GIF is as large as its first frame, even if its header declares less', () => {
   const frame = [0x2c, 2, 0, 0, 0, 0x2c, 1, 0xc8, 0, 0, 2, 1, 0, 0];
   const view = new DataView(Uint8Array.from([...HEAD, ...frame, 0x3b]).buffer);
   expect(sizeOfGif(view)).toEqual({ width: 302, height: 200 });
 });
 
-test('a WebP is its first frame in a picture of its own', () => {
+test("a WebP's first frame is wrapped as a still picture", () => {
   const chunk = (name: string, content: readonly number[]) => [
     ...[...text(name), content.length, 0, 0, 0],
     ...content,

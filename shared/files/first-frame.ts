@@ -1,6 +1,6 @@
 /**
- * How to make a picture that moves stand still: by leaving out all frames but the first. So it costs no more than others.
- * Nothing is decoded for that. Pure.
+ * Reduces an animated picture to its first frame, without decoding, so that it costs no more to display than a still
+ * one.
  */
 
 import { brandsOf } from './boxes.ts';
@@ -8,8 +8,8 @@ import { latin1At, latin1Bytes, type Part, viewOf } from './bytes.ts';
 import { frameOfGif, GIF_END } from './gif.ts';
 
 /**
- * What is left of it, one part behind the other. Null for a picture that does not move, or is damaged; `more` if the first
- * frame goes on behind these first bytes.
+ * The parts that make up the still picture. Null if the picture is not animated, or is damaged; `more` if the first
+ * frame extends past `head`.
  */
 export function firstFrameOf(
   type: string,
@@ -42,7 +42,7 @@ function partsOfAvif(head: Uint8Array, size: number): readonly Part[] | null {
 
 const [PNG_MOVES, PNG_PIXELS] = [0x61_63_54_4c, 0x49_44_41_54];
 
-/** Without the part that says how many frames there are, the others mean nothing. */
+/** Without the `acTL` chunk, decoders ignore the other animation chunks. */
 function partsOfPng(view: DataView, size: number): readonly Part[] | null {
   let at = 8;
   for (;;) {
@@ -61,7 +61,7 @@ function partsOfPng(view: DataView, size: number): readonly Part[] | null {
 const [VP8X, ANMF, VP8] = [0x56_50_38_58, 0x41_4e_4d_46, 0x56_50_38_20];
 const WEBP_MOVES = 0x02;
 const WEBP_COVERS = 0x10;
-/** Of a frame: its place, its size, and how long it is shown. */
+/** A frame's header: position, size and duration. */
 const FRAME_HEAD = 16;
 
 function partsOfWebp(view: DataView): readonly Part[] | null {
@@ -76,7 +76,7 @@ function partsOfWebp(view: DataView): readonly Part[] | null {
   w.setUint32(8, 0x57_45_42_50);
   w.setUint32(12, VP8X);
   w.setUint32(16, 10, true);
-  // Only a frame of this one kind has nothing that covers.
+  // Only a plain VP8 frame has no alpha channel.
   w.setUint8(20, view.getUint32(from) === VP8 ? 0 : WEBP_COVERS);
   for (let i = 0; i < 6; i += 1) w.setUint8(24 + i, view.getUint8(at + 14 + i));
   return [head, [from, to]];

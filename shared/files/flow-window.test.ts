@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { Window } from './flow-window.ts';
 
-/** The window after these answers, again and again. */
+/** The window size after many repetitions of these round-trip times. */
 function after(answersMs: readonly number[]): number {
   const window = new Window();
   for (let i = 0; i < 200; i++) window.note(answersMs[i % answersMs.length] ?? 0);
   return window.bytes;
 }
 
-test('a file takes little of a full line, and much of an idle one, also on a busy computer', () => {
+test('the window is small on a congested connection and large on an idle one, even on a busy computer', () => {
   expect(after([1])).toBe(4 * 1024 * 1024);
   expect(after([1, 60, 2, 3])).toBe(4 * 1024 * 1024);
   expect(after([1, ...Array<number>(199).fill(40)])).toBe(4 * 1024);
 });
 
-test('one answer that comes very late is enough', () => {
+test('one very late PING reply shrinks the window', () => {
   const window = new Window();
   window.note(1);
   const before = window.bytes;

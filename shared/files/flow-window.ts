@@ -1,28 +1,28 @@
 /**
- * How much a peer asks for at once on one link. A file fills whatever a link can carry, and everything else then waits behind
- * it. So the window grows only while answers come as quickly as on an idle link, and shrinks when they take longer. On a busy
- * computer some answers are late and others are not; on a full line all of them are.
+ * Delay-based congestion window for file downloads on one connection. A transfer would otherwise saturate the
+ * connection and delay all other traffic. The window grows while round-trip times stay near the minimum, and shrinks
+ * when they rise. On a busy computer only some replies are late; on a congested connection all are.
  */
 
-/** A text waits for as much at most: for 17 ms on a line of 2 Mbit/s. */
+/** The most data that a text queues behind at the minimum window: 17 ms at 2 Mbit/s. */
 const WINDOW_BYTES_MIN = 4 * 1024;
 const WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 const WINDOW_BYTES_FIRST = 32 * 1024;
-/** What an answer may take longer than the quickest one, milliseconds. */
+/** Tolerated delay above the minimum round-trip time. */
 const PATIENCE_MS = 12;
-/** An answer that takes so much longer is enough to shrink the window, milliseconds. Else it takes several. */
+/** One reply delayed by this much shrinks the window. Smaller delays must recur to do so. */
 const LATE_MS = 100;
 const LATE_ANSWERS = 3;
 
 export class Window {
-  /** Bytes that may be asked for and not here. */
+  /** The limit on bytes in flight. */
   bytes = WINDOW_BYTES_FIRST;
   #bestMs = Infinity;
   #hasBeenLate = false;
-  /** Late answers more than quick ones, lately. */
+  /** The recent excess of late replies over timely ones. */
   #late = 0;
 
-  /** A PING has been answered after this time. */
+  /** Takes the round-trip time of a PING. */
   note(pingMs: number): void {
     this.#bestMs = Math.min(this.#bestMs, pingMs);
     const lateMs = pingMs - this.#bestMs;

@@ -1,18 +1,18 @@
 /**
- * What peers say to each other about the bytes of files, in frames of the feature `files`:
+ * The file transfer protocol: frames of the feature `files`.
  *
- *     FIND 1 · digest 32                                    who has something of this file?
- *     HAVE 2 · digest 32 · pieces, one bit each             I do, and these pieces; also unasked, when a file becomes whole or stops being so
- *     WANT 3 · digest 32 · piece 4 · from 4 · length 4      give me these bytes of a piece, or of the list of digests
- *     PART 4 · digest 32 · piece 4 · from 4 · bytes         here they are; none if they are gone
+ *     FIND 1 · digest 32                                    asks which chunks a peer has
+ *     HAVE 2 · digest 32 · chunk bitmap                     the reply; also sent when a file becomes complete or incomplete
+ *     WANT 3 · digest 32 · chunk 4 · from 4 · length 4      requests a range of a chunk or of the manifest
+ *     PART 4 · digest 32 · chunk 4 · from 4 · bytes         the reply; empty if the data is gone
  */
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { FILE_BYTES_MAX, PIECE_BYTES, pieceCount } from './pieces.ts';
 
-/** In the place of a piece: the list of the digests of all pieces. */
+/** The chunk index that denotes the manifest: the list of all chunk digests. */
 export const LIST = 0xffff_ffff;
-/** Bytes that are asked for at once at most. */
+/** The most bytes that one WANT requests. */
 export const PART_BYTES_MAX = 64 * 1024;
 
 const PIECES_BYTES_MAX = pieceCount(FILE_BYTES_MAX) / 8;
@@ -37,7 +37,7 @@ export type FileFrame =
 
 const KINDS = ['', 'find', 'have', 'want', 'part'] as const;
 
-/** Used again for each frame: a file has thousands of them. */
+/** Reused, because a file takes thousands of frames. */
 const w = new ByteWriter();
 
 /** The bytes are valid until the next call. */
@@ -55,7 +55,7 @@ export function encodeFileFrame(frame: FileFrame): Uint8Array {
   return w.peek();
 }
 
-/** Null for bytes that are no such frame. The bytes of a PART are a view of these, because a file has thousands of them. */
+/** Null if malformed. A PART's bytes are a view into `bytes`, to avoid thousands of copies per file. */
 export function decodeFileFrame(bytes: Uint8Array): FileFrame | null {
   const r = new ByteReader(bytes);
   const [kind, digest] = [KINDS[r.u8()] ?? '', r.key()];
@@ -92,7 +92,7 @@ function readRest(
   }
 }
 
-/** One bit for each piece that is here. */
+/** The bitmap of the chunks that are present. */
 export function bitsOf(count: number, isHere: (piece: number) => boolean): Uint8Array {
   const bits = new Uint8Array(Math.ceil(count / 8));
   for (let piece = 0; piece < count; piece++) {
@@ -105,7 +105,7 @@ export function isIn(bits: Uint8Array, piece: number): boolean {
   return (((bits[piece >> 3] ?? 0) >> (piece & 7)) & 1) === 1;
 }
 
-/** Whether one of these pieces is there. */
+/** Whether the bitmap has a chunk that satisfies the predicate. */
 export function hasAny(
   bits: Uint8Array,
   count: number,
@@ -115,7 +115,7 @@ export function hasAny(
   return false;
 }
 
-/** How many of the first `count` pieces are there. */
+/** How many of the first `count` chunks the bitmap has. */
 export function countIn(bits: Uint8Array, count: number): number {
   let found = 0;
   for (let piece = 0; piece < count; piece++) if (isIn(bits, piece)) found += 1;

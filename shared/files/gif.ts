@@ -1,9 +1,9 @@
-/** The blocks of a GIF picture. Reads behind the last byte throw a RangeError. */
+/** The blocks of a GIF picture. A read past the end throws a RangeError. */
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { indexOfLatin1, latin1At, unlessMalformed, viewOf } from './bytes.ts';
 import type { Size } from './webp.ts';
 
-/** Bytes up to the colours, and those with which a frame and the whole picture begin and end. */
+/** The length of the header before the palette, and the marker bytes of blocks. */
 const HEAD = 13;
 const [EXTENSION, FRAME] = [0x21, 0x2c];
 export const GIF_END = 0x3b;
@@ -48,7 +48,7 @@ export function stripGif(bytes: Uint8Array): Uint8Array | null {
   return hasFrame ? out.peek() : null;
 }
 
-/** Null if something else stands where the first frame should begin. */
+/** The byte range of the first frame; null if another block is in its place. */
 export function frameOfGif(view: DataView): { readonly at: number; readonly end: number } | null {
   const at = beginningOfFrame(view);
   if (view.getUint8(at) !== FRAME) return null;
@@ -56,11 +56,11 @@ export function frameOfGif(view: DataView): { readonly at: number; readonly end:
 }
 
 function endOfFrame(view: DataView, at: number): number {
-  // Its place, its own colours, and how it is packed.
+  // Skips the image descriptor, the local palette and the LZW code size.
   return behindBlocks(view, at + 11 + coloursIn(view.getUint8(at + 9)));
 }
 
-/** A first frame that is larger than the picture says of itself is drawn all the same, and whole. */
+/** Decoders draw the whole first frame even if it is larger than the declared screen size. */
 export function sizeOfGif(view: DataView): Size {
   const said = { width: view.getUint16(6, true), height: view.getUint16(8, true) };
   try {
@@ -81,12 +81,12 @@ function beginningOfFrame(view: DataView): number {
   return at;
 }
 
-/** Bytes of a list of colours, by the byte that tells of it. */
+/** The length of the palette that a flags byte declares. */
 function coloursIn(flags: number): number {
   return (flags & 0x80) === 0 ? 0 : 3 * 2 ** ((flags & 7) + 1);
 }
 
-/** Each block says how long it is, and an empty one is the last. */
+/** Skips length-prefixed sub-blocks, up to the empty one that terminates them. */
 function behindBlocks(view: DataView, from: number): number {
   let at = from;
   for (;;) {

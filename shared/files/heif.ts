@@ -56,8 +56,8 @@ const METADATA_ITEM = /^(?:Exif|mime|uri )$/;
 const EXTENTS_MAX = 100_000;
 
 /**
- * Gives each metadata item a type that no reader knows, and zeroes those that lie in the box. Answers the ranges of the file
- * that hold the others. Throws a RangeError if some can't be found.
+ * Gives each metadata item an unknown type, and zeroes those stored inside the box. Returns the file ranges of the
+ * others. Throws a RangeError if an item cannot be located.
  */
 export function stripHeifMeta({ bytes, root }: LoadedBox): readonly (readonly [number, number])[] {
   const children = childrenOf(bytes, root, FULL_BOX);
@@ -96,7 +96,7 @@ export function stripHeifMeta({ bytes, root }: LoadedBox): readonly (readonly [n
 
 interface Extent {
   readonly id: number;
-  /** 0: `from` counts in the file. 1: in the `idat` box. */
+  /** The construction method. 0: `from` is a file offset. 1: it is an offset in the `idat` box. */
   readonly method: number;
   readonly from: number;
   readonly length: number;

@@ -98,7 +98,7 @@ export function stripJpeg(bytes: Uint8Array): Uint8Array | null {
       if (orientation !== null) out.bytes(exifSegment(orientation));
     }
   }
-  // After stray bytes the image that has ended may be the thumbnail, with the real one still to come.
+  // After stray bytes, the image that just ended may be the thumbnail, with the main image still to come.
   const mayBeThumbnail = isDamaged && isComplete && bytes.length - end > out.length;
   if (!hasScan || mayLeak || mayBeThumbnail) return null;
   if (!isComplete) out.bytes(Uint8Array.of(0xff, EOI));
@@ -112,7 +112,7 @@ function exifSegment(orientation: number): Uint8Array {
 
 const NOTHING = new Uint8Array(0);
 
-/** Of the application segments, only those that say how to read the colours stay. */
+/** Keeps only the application segments that affect colour. */
 function keptOf({ bytes, marker }: Segment): Uint8Array {
   if (isImageData(marker) || marker === EOI) return bytes;
   if (marker === APP0 && bytes.length >= JFIF_BYTES && latin1At(bytes, 4, 5) === 'JFIF\0') {

@@ -19,7 +19,7 @@ export function videoSizeOf(moov: LoadedBox): Size | null {
   const tkhd = findBox(moov.bytes, track, 'tkhd');
   if (tkhd === null) return { width: 0, height: 0 };
   const view = viewOf(moov.bytes);
-  // The box ends with a matrix of 36 bytes, and the two sides.
+  // The box ends with a 36-byte matrix, then width and height.
   const [width, height] = [view.getUint16(tkhd.end - 8), view.getUint16(tkhd.end - 4)];
   return view.getInt32(tkhd.end - 44) === 0 ? { width: height, height: width } : { width, height };
 }
@@ -42,7 +42,10 @@ const SPHERICAL = '\xff\xcc\x82\x63';
 const KEPT_USER_DATA = /^(?:chpl|name|kind)$/;
 const LOCATION_KEYS = ['©xyz', 'location.ISO6709', 'mdtalocation', 'GPSLatitude'];
 
-/** Strips the box in place. A sound keeps its title, artist and cover. Throws a RangeError if the box is malformed. */
+/**
+ * Strips the box in place. An audio file keeps its title, artist and cover. Throws a RangeError if the box is
+ * malformed.
+ */
 export function stripMovie(moov: LoadedBox): StrippedMovie {
   const { bytes, root } = moov;
   const tracks = tracksOf(moov);
@@ -61,7 +64,7 @@ export function stripMovie(moov: LoadedBox): StrippedMovie {
       blankBox(bytes, track);
       continue;
     }
-    // Drones write their position as subtitles. In a sound, a text track is a list of chapters.
+    // Drones write their position as subtitles. In an audio file, a text track is a list of chapters.
     isComplete &&= HARMLESS_TRACK.test(track.handler) || (isSound && track.handler === 'text');
     for (const box of childrenOf(bytes, track)) stripChild(bytes, box, isSound);
     for (const path of [['tkhd'], ['mdia', 'mdhd']])
@@ -99,7 +102,7 @@ function zeroDates(bytes: Uint8Array, header: Box | null): void {
 
 const CHUNKS_MAX = 500_000;
 
-/** Adds where the chunks of a track lie, by its sample tables. */
+/** Appends the byte ranges of a track's chunks, from its sample tables. */
 function addChunks(bytes: Uint8Array, track: Box, ranges: (readonly [number, number])[]): void {
   const [stsz, stsc, stco, co64] = ['stsz', 'stsc', 'stco', 'co64'].map((type) => {
     const box = findBox(bytes, track, 'mdia', 'minf', 'stbl', type);

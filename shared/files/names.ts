@@ -1,17 +1,17 @@
-/** Names of files as their senders have them. */
+/** Validation and sanitising of file names, which come from untrusted senders. */
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { fitBytes } from '../markup/truncate.ts';
 
-/** As much as common file systems take. */
+/** The limit of common file systems. */
 const NAME_BYTES_MAX = 255;
 
 /**
- * Control characters, and signs that turn the direction of writing: with one of these `gpj.exe` is read as `exe.jpg`. It is
- * a list of its own, because Unicode's classes differ between versions of Node, and all screens have to agree.
+ * Control and bidirectional override characters, which can make `gpj.exe` display as `exe.jpg`. They are listed
+ * explicitly, because Unicode's classes differ between versions of Node, and all peers must agree.
  */
 export const TURNING = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/u;
 
-/** What separates folders is in no name either. */
+/** Path separators are forbidden too. */
 const FORBIDDEN = new RegExp(String.raw`[/\\]|${TURNING.source}`, 'u');
 
 /** Whether a file can be sent under this name. */
@@ -19,7 +19,7 @@ export function isFileName(name: string): boolean {
   return name.trim() !== '' && !FORBIDDEN.test(name) && encodeUtf8(name).length <= NAME_BYTES_MAX;
 }
 
-/** Documents, pictures, sound, videos and archives. No other program runs anything because it opens one of these. */
+/** Extensions of documents, pictures, audio, video and archives. Other programs do not run code on opening these. */
 const OPENED =
   /\.(?:7z|avif|bmp|csv|docx?|epub|flac|gif|gpx|gz|hei[cf]|ics|jpe?g|kml|log|m4[av]|md|mkv|mov|mp[34]|od[gpst]|og[ag]|opus|pdf|png|pptx?|rtf|tar|tiff?|txt|vcf|wav|webm|webp|xlsx?|zip)$/i;
 
@@ -28,16 +28,16 @@ export function canBeOpened(name: string): boolean {
   return OPENED.test(savedNameOf(name));
 }
 
-/** Names that Windows keeps for devices, whatever their ending. */
+/** Windows reserves these device names, with any extension. */
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
-/** A file's name as every system can save it. The ending stays in sight. */
+/** A name that is valid on every operating system, with its extension still visible. */
 export function savedNameOf(name: string): string {
   const clean = name.replaceAll(/[<>:"|?*]/g, '_').replace(/[. ]+$/, '');
   return DEVICE.test(clean) || clean === '' ? `_${clean}` : clean;
 }
 
-/** The same name without what no name may have, cut where it is too long. Its ending stays. */
+/** Sanitises a name: drops forbidden characters and truncates it, keeping the extension. */
 export function fileNameOf(name: string): string {
   const clean = name.replaceAll(new RegExp(FORBIDDEN, 'gu'), '').trim();
   if (clean === '') return 'file';

@@ -1,6 +1,6 @@
 /**
- * A file goes from peer to peer in pieces, and each is checked alone, whoever sends it. The record of a file has one digest:
- * that of the list of the digests of its pieces.
+ * Files are transferred in chunks, each verified on its own, so any peer can serve any chunk. A record holds one file
+ * digest, which covers the size and the manifest: the list of chunk digests.
  */
 import type { Sha256 } from '../record/record.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
@@ -8,23 +8,23 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 export const PIECE_BYTES = 1024 * 1024;
 export const DIGEST_BYTES = 32;
-/** With this many bytes the list of digests takes 128 KiB. */
+/** At this size the manifest takes 128 KiB. */
 export const FILE_BYTES_MAX = 4 * 1024 ** 3;
 
-/** Tells this digest from those of other things. */
+/** Domain separation for the file digest. */
 const PURPOSE = encodeUtf8('lockstep file');
 
-/** How many pieces a file of this size has. An empty one has none. */
+/** An empty file has no chunks. */
 export function pieceCount(size: number): number {
   return Math.ceil(size / PIECE_BYTES);
 }
 
-/** Bytes of one piece; the last one is shorter. */
+/** The length of a chunk; only the last one can be short. */
 export function pieceBytes(size: number, piece: number): number {
   return Math.min(PIECE_BYTES, size - piece * PIECE_BYTES);
 }
 
-/** The digest by which a file is known; `digests` are those of its pieces, one behind the other. */
+/** The digest that identifies a file. `digests` is the concatenation of its chunk digests. */
 export function fileDigest(sha256: Sha256, size: number, digests: Uint8Array): Uint8Array {
   const w = new ByteWriter();
   w.bytes(PURPOSE);

@@ -17,7 +17,7 @@ function* chunksOf(bytes: Uint8Array): Generator<readonly [type: string, chunk: 
   }
 }
 
-/** Decoders heed it only before the pixels. */
+/** Decoders honour the Exif chunk only if it precedes the pixel data. */
 export function orientationOfPng(head: Uint8Array): number | null {
   for (const [type, chunk] of chunksOf(head)) {
     if (type === 'IDAT') break;
@@ -37,7 +37,7 @@ export function stripPng(bytes: Uint8Array): Uint8Array | null {
   for (const [type, chunk] of chunksOf(bytes)) {
     if (!/^[a-z]{4}$/i.test(type)) return null;
     if (KEPT.test(type) && type !== 'IEND' && chunk.length < 12 + viewOf(chunk).getUint32(0)) {
-      // If the end of the file is within it, its length is wrong, and it has swallowed other chunks.
+      // A chunk that contains IEND has a wrong length, and has swallowed other chunks.
       if (indexOfLatin1(chunk, '\0\0\0\0IEND') >= 0) return null;
       out.bytes(chunk);
       return out.peek();

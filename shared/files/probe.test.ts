@@ -40,7 +40,7 @@ test.each([
   ['Matroska with HEVC', matroska('A_OPUS', 'V_MPEGH/ISO/HEVC'), 'video 0 × 0'],
   ['WebM with sound alone', matroska('A_OPUS'), 'sound 0 × 0'],
   ['Ogg with Theora', 'OggS\0\x80theora', 'video 0 × 0'],
-])('the headers say what a file is: %s', async (_, file, expected) => {
+])('probes the media kind and size from the headers: %s', async (_, file, expected) => {
   const { height, media, width } = await probe(sourceOf(file));
   expect(`${media} ${width} × ${height}`).toBe(expected);
 });

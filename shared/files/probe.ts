@@ -1,4 +1,7 @@
-/** What a record says of a file, as far as its headers tell. Nothing is decoded, so it holds for codecs that this computer lacks. */
+/**
+ * Probes a file's media kind and size from its headers. Nothing is decoded, so it works for codecs that this computer
+ * lacks.
+ */
 import { type Attachment, PIXELS_MAX } from '../record/attachment.ts';
 import { brandsOf, isBoxed, loadBox, topBoxesOf } from './boxes.ts';
 import { type ByteSource, indexOfLatin1, latin1At, unlessMalformed } from './bytes.ts';

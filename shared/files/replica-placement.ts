@@ -1,17 +1,17 @@
 /**
- * Which members keep a file when the disks are full. Whoever has sent it never drops it, and comes first. Of all who have it,
- * the first two in an order that differs from file to file never drop it either. So nobody has to agree with anybody, and two
- * never drop the last copies at the same time.
+ * Replica placement by rendezvous hashing: which members keep a file when their quotas are full. Each file has its own
+ * order of members, with its senders first, who never evict it. The first two holders in that order keep their copies.
+ * This needs no coordination, and two peers never evict the last copies concurrently.
  */
 import type { PeerKey } from '../model.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { readKey } from '../protocol/wire/key.ts';
 import type { Sha256 } from '../record/record.ts';
 
-/** So many others must have a file before a peer drops its copy. */
+/** How many other peers must hold a file before a peer evicts its copy. */
 export const KEEPERS = 2;
 
-/** Those of the others who come before this peer in the order of a file. */
+/** The other peers that precede this peer in the file's order. */
 export function keepersBefore(
   sha256: Sha256,
   digest: string,
@@ -29,7 +29,7 @@ export function keepersBefore(
     const w = new ByteWriter();
     w.key(digest);
     w.key(key);
-    // This sign comes behind all digits of a key.
+    // `~` sorts after every hex digit, which puts senders first.
     return (authors.has(key) ? '' : '~') + readKey(sha256(w.take()), 0);
   };
   const own = placeOf(self);

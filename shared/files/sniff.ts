@@ -1,4 +1,7 @@
-/** What a file is by its first bytes, whatever its name says: only what Chromium shows or plays. */
+/**
+ * MIME sniffing: detects a file's type from its first bytes, ignoring its name. Covers only what Chromium can show or
+ * play.
+ */
 import { brandsOf } from './boxes.ts';
 import { type ByteSource, latin1At, readRange, unlessMalformed, viewOf } from './bytes.ts';
 import { isGif, sizeOfGif } from './gif.ts';
@@ -7,20 +10,20 @@ import { headerOfJpeg, isJpeg } from './jpeg.ts';
 import { isPng } from './png.ts';
 import { type Size, sizeOfWebp } from './webp.ts';
 
-/** As many first bytes as {@link kindOf} needs of nearly every file. */
+/** Enough leading bytes for {@link sniffMedia} in nearly every file. */
 export const HEAD_BYTES = 256 * 1024;
 
-/** With more pixels a picture could take the memory of the window: it is drawn only if somebody asks for it. */
+/** A larger picture could exhaust the renderer's memory, so it is drawn only on request. */
 export const DRAWN_PIXELS_MAX = 50_000_000;
 
 export interface Kind {
-  /** As in the header `content-type`. */
+  /** The MIME type. */
   readonly type: string;
   /** Pixels of a picture as they are stored, before any rotation; null for sound and video. */
   readonly size: Size | null;
 }
 
-/** Signs at a place near the beginning, and what has them there. */
+/** Magic bytes of audio and video formats: offset, signature and MIME type. */
 const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = [
   [4, 'ftypM4A', 'audio/mp4'],
   [4, 'ftyp', 'video/mp4'],
@@ -28,7 +31,7 @@ const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = 
   [0, 'OggS', 'audio/ogg'],
   [0, 'fLaC', 'audio/flac'],
   [0, 'ID3', 'audio/mpeg'],
-  // Sound without a head: the first bits of every part say how it was packed.
+  // Headerless audio streams, recognised by their frame sync bits.
   [0, '\xff\xfb', 'audio/mpeg'],
   [0, '\xff\xfa', 'audio/mpeg'],
   [0, '\xff\xf3', 'audio/mpeg'],
@@ -38,11 +41,11 @@ const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = 
   [8, 'WAVE', 'audio/wav'],
 ];
 
-/** Null for everything that is only to be saved, such as programs, pages and drawings with scripts. */
+/** Null for files that may only be saved, such as programs, HTML and SVG. */
 export function kindOf(head: Uint8Array): Kind | null {
   const picture = unlessMalformed(() => pictureIn(head));
   if (picture !== null) return picture;
-  // Pictures in the container of videos, which Chromium plays nowhere.
+  // HEIF and Canon raw pictures use the MP4 container, but Chromium cannot play them.
   if (heifFormatOf(head) !== null || brandsOf(head)[0] === 'crx ') return null;
   const played = PLAYED.find(([at, signs]) => latin1At(head, at, signs.length) === signs);
   return played === undefined ? null : { type: played[2], size: null };
@@ -51,7 +54,7 @@ export function kindOf(head: Uint8Array): Kind | null {
 /** A JPEG file may have 16 MB of colour profile before its size, and depth maps. */
 const JPEG_HEAD_BYTES_MAX = 64 * 1024 * 1024;
 
-/** The first bytes of a file, as many as {@link kindOf} needs of this one. */
+/** Reads as many leading bytes as {@link sniffMedia} needs for this file. */
 export async function headOf(source: ByteSource): Promise<Uint8Array> {
   for (let length = HEAD_BYTES; ; length *= 4) {
     const head = await readRange(source, 0, length);

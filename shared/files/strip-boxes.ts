@@ -17,7 +17,7 @@ interface Patch {
 const STRUCTURE = /^(?:ftyp|styp|mdat|moof|mfra|sidx|ssix|pdin|wide)$/;
 /** Known to hold no media data. Padding may hold an earlier `moov` box; Samsung appends a video and the place to a photo. */
 const BLANKED = /^(?:free|skip|junk|pnot|PICT|uuid|udta|meta|XMP_|mpvd|sefd)$/;
-/** The page needs memory for the zeros that it sends. */
+/** The renderer must allocate the zeros that it sends. */
 const ZEROED_BYTES_MAX = 256 * 1024 * 1024;
 const ZEROS_BYTES = 64 * 1024;
 

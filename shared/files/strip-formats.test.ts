@@ -1,4 +1,4 @@
-/** No location leaves unnoticed: a file loses it, or the sender is told. */
+/** For every format, a location is either stripped or reported to the sender. */
 import { expect, test } from 'vitest';
 import { type ByteSource, latin1Bytes } from './bytes.ts';
 import { CLEANED_BYTES_MAX, stripMetadata } from './strip-metadata.ts';
@@ -87,7 +87,7 @@ test('a GIF file with stray zeros keeps every frame, and one cut in its frame ke
   expect([metadata, sent.endsWith(PIXELS.slice(0, 3))]).toEqual(['stripped', true]);
 });
 
-test('a thumbnail that a wrong length has laid open does not replace the photo', async () => {
+test('a thumbnail exposed by a wrong segment length does not replace the photo', async () => {
   const thumbnail = JPEG_SEGMENTS.slice(5).join('');
   const file = `\xff\xd8${segment(0xe1, 'Exif\0\0')}rest${thumbnail}${jpeg.slice(2)}`;
   expect(await strip(file)).toEqual({ metadata: 'kept', sent: file });
@@ -156,7 +156,7 @@ test.each([
   expect(file.bytesRead).toBeLessThan(1e6);
 });
 
-test('a TIFF file whose values all cover each other is given up', async () => {
+test('gives up on a TIFF file whose values all overlap', async () => {
   const xmp = u16(700) + u16(1) + u32(100_000, 8);
   const file = `MM\0*${u32(8)}${u16(10_000)}${xmp.repeat(10_000)}${u32(0)}`;
   expect((await strip(file)).metadata).toBe('kept');
@@ -179,7 +179,7 @@ test.each([
   expect((await strip(file)).metadata).toBe('kept');
 });
 
-test('a text that speaks of a location, and a sound without one, get no warning', async () => {
+test('a text that mentions a location, and an audio file without one, cause no warning', async () => {
   for (const file of ['Our location is the lake.', 'OggS\0\x02....TITLE=Lake']) {
     expect((await strip(file)).metadata).toBe('none');
   }

@@ -1,11 +1,11 @@
-/** What stays of pictures when they are sent: pixels, colours and rotation, and nothing of where they were taken. */
+/** Stripping keeps a picture's pixels, colours and rotation, and removes its location. */
 import { expect, test } from 'vitest';
 import { cleaned } from './strip-metadata.ts';
 
 const bytes = (signs: string): number[] => Array.from(signs, (sign) => sign.charCodeAt(0));
 const SECRET = 'GPS 46.5 N';
 
-/** What a camera writes, in either order of bytes: how it was held, and where. */
+/** Exif data with an orientation and a location, in either byte order. */
 function exif(rotation: number, isLittle: boolean): number[] {
   const u16 = (value: number) => (isLittle ? [value, value >> 8] : [value >> 8, value & 255]);
   const u32 = (value: number) => (isLittle ? [...u16(value), 0, 0] : [0, 0, ...u16(value)]);
@@ -25,7 +25,7 @@ const pixels = [
   ...jpegPart(0xdb, [1, 2, 3]),
   ...jpegPart(0xda, [1, 1]),
   ...[7, 0xff, 0, 8, 0xff, 0xd0, 9],
-  // Its next pass.
+  // A second scan.
   ...jpegPart(0xda, [2, 2]),
   ...[5, 0xff, 0xd9],
 ];
@@ -39,7 +39,7 @@ function jpeg(rotation: number, isLittle = false): Uint8Array {
     ...jpegPart(0xed, bytes(`Photoshop 3.0\0${SECRET}`)),
     ...jpegPart(0xfe, bytes(SECRET)),
     ...[...colours, ...pixels],
-    // A film, as some phones have it behind the picture.
+    // A video, which some phones append to a photo.
     ...bytes(`ftyp ${SECRET}`),
   ]);
 }
@@ -47,7 +47,7 @@ function jpeg(rotation: number, isLittle = false): Uint8Array {
 const text = (picture: Uint8Array | null): string => String.fromCharCode(...(picture ?? []));
 
 test.each([2, 3, 4, 5, 6, 7, 8])(
-  'a JPEG picture keeps rotation %i, whichever order',
+  'a JPEG picture keeps rotation %i in either byte order',
   (rotation) => {
     for (const isLittle of [true, false]) {
       const after = text(cleaned(jpeg(rotation, isLittle)));
@@ -59,7 +59,7 @@ test.each([2, 3, 4, 5, 6, 7, 8])(
   },
 );
 
-test('a JPEG picture keeps its pixels and colours, and ends where they do', () => {
+test('a JPEG picture keeps its pixels and colours, and loses trailing data', () => {
   const after = text(cleaned(jpeg(1)));
   expect(after).not.toContain('Exif');
   expect(after).not.toContain(SECRET);
@@ -77,7 +77,7 @@ test('a PNG picture keeps its pixels, colours and rotation', () => {
   const told = [...pngPart('eXIf', exif(6, true)), ...pngPart('tEXt', bytes(SECRET))];
   const after = cleaned(Uint8Array.from([...head, ...kept, ...told, ...end, ...bytes(SECRET)]));
   const turned = [77, 77, 0, 42, 0, 0, 0, 8, 0, 1, 1, 18, 0, 3, 0, 0, 0, 1, 0, 6, 0, 0, 0, 0, 0, 0];
-  // The sum is the one that zlib makes.
+  // The expected CRC is zlib's.
   const expected = [...head, ...kept, ...pngPart('eXIf', turned, [214, 103, 75, 105]), ...end];
   expect(after).toEqual(Uint8Array.from(expected));
 });
@@ -87,7 +87,7 @@ function webpPart(type: string, content: readonly number[]): number[] {
   return [...bytes(type), content.length, 0, 0, 0, ...content, ...padding];
 }
 
-test('a WebP picture keeps its pixels and rotation, and says no longer what is gone', () => {
+test('a WebP picture keeps its pixels and rotation, and clears the flags of removed chunks', () => {
   const extended = (flags: number) => webpPart('VP8X', [flags, 0, 0, 0, 1, 0, 0, 1, 0, 0]);
   const webp = (...parts: readonly number[]) =>
     Uint8Array.from([...bytes('RIFF'), parts.length + 4, 0, 0, 0, ...bytes('WEBP'), ...parts]);
@@ -102,7 +102,7 @@ test('a WebP picture keeps its pixels and rotation, and says no longer what is g
   expect(text(turned)).not.toContain(SECRET);
 });
 
-test('a picture that ends before its pixels, or another file, is not taken for clean', () => {
+test('a picture truncated before its pixels, or another file type, is not reported as stripped', () => {
   const whole = jpeg(1);
   const end = text(whole).indexOf('\xff\xda');
   for (let length = 0; length < end; length++) {

@@ -1,6 +1,6 @@
 /**
- * Strips the metadata that tells where, when and with which camera a picture or a video was taken. The format is found by
- * content. Pixels, colours and orientation stay, and nothing is compressed again.
+ * Strips location, time and camera metadata from pictures and videos. The format is detected by content. Pixels,
+ * colours and orientation are preserved, and nothing is re-encoded.
  */
 import { brandsOf, isBoxed } from './boxes.ts';
 import {
@@ -25,18 +25,18 @@ import { isWebp, stripWebp } from './webp.ts';
 export const CLEANED_BYTES_MAX = 256 * 1024 * 1024;
 
 /**
- * `none`: no format in which cameras record a location. `kept`: it is such a format, and a location may still be in it, so the
- * sender has to be told.
+ * `none`: not a format in which cameras record a location. `kept`: the file may still hold a location, so the sender
+ * must be warned.
  */
 export type Metadata = 'none' | 'stripped' | 'kept';
 
 export interface Stripped {
   readonly metadata: Metadata;
-  /** What is to be sent. */
+  /** The parts of the file to send. */
   readonly parts: readonly Part[];
 }
 
-/** Bytes at each end of a file of another format that are searched for metadata. */
+/** For other formats, this many bytes at each end of the file are searched for metadata. */
 const SEARCHED_BYTES = 256 * 1024;
 
 export async function stripMetadata(source: ByteSource): Promise<Stripped> {
@@ -52,7 +52,7 @@ export async function stripMetadata(source: ByteSource): Promise<Stripped> {
     const isHeif = heifFormatOf(head) !== null;
     const boxes = await stripBoxes(source, isHeif);
     if (boxes === null) return unchanged('kept');
-    // The frames of Motion JPEG and the cover of a sound are pictures with metadata of their own.
+    // Motion JPEG frames and audio cover art are pictures with metadata of their own.
     const hasPictures =
       !isHeif && (await endsOf(assemble(source, boxes.parts))).some(embedsCameraMetadata);
     return { metadata: boxes.isComplete && !hasPictures ? 'stripped' : 'kept', parts: boxes.parts };
@@ -64,13 +64,13 @@ export async function stripMetadata(source: ByteSource): Promise<Stripped> {
   return unchanged((await endsOf(source)).some(tells) ? 'kept' : 'none');
 }
 
-/** Where containers keep their metadata. */
+/** The head and tail of a file, where containers store their metadata. */
 function endsOf(source: ByteSource): Promise<readonly Uint8Array[]> {
   const starts = source.size > SEARCHED_BYTES ? [0, source.size - SEARCHED_BYTES] : [0];
   return Promise.all(starts.map((from) => readRange(source, from, SEARCHED_BYTES)));
 }
 
-/** Containers of sound and video whose tags have free names: Matroska, Ogg, FLAC, ID3, FLV and ASF. */
+/** Audio and video containers with free-form tags: Matroska, Ogg, FLAC, ID3, FLV and ASF. */
 const TAGGED = ['\x1a\x45\xdf\xa3', 'OggS', 'fLaC', 'ID3', 'FLV\x01', '0&\xb2u'];
 
 /** ID3 and ASF write names in UTF-16, too. */

@@ -20,7 +20,7 @@ const [PHOTOMETRIC, CFA] = [262, 32803];
 /** Bytes of one value, by its type. */
 const TYPE_BYTES = [0, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8, 4];
 const ENTRY_BYTES = 12;
-/** What a directory takes from the budget beside its entries. It bounds how many there are. */
+/** The fixed cost of a directory in the work budget, which bounds the number of directories. */
 const DIRECTORY_COST = 64;
 
 interface Entry {

@@ -9,7 +9,7 @@ const WEBP = 0x57_45_42_50;
 const LOSSY = 0x56_50_38_20;
 const LOSSLESS = 0x56_50_38_4c;
 const EXTENDED = 0x56_50_38_58;
-/** Bytes up to the size, in whichever chunk. */
+/** Enough bytes to read the size from any of the three. */
 const HEAD_BYTES = 30;
 
 export interface Size {
@@ -17,7 +17,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Null for bytes that are no WebP picture. */
+/** Null if the bytes are not a WebP picture. */
 export function sizeOfWebp(bytes: Uint8Array): Size | null {
   if (bytes.length < HEAD_BYTES) return null;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -77,7 +77,7 @@ export function traitsOfWebp(bytes: Uint8Array): WebpTraits {
 }
 
 const KEPT = /^(?:VP8 |VP8L|VP8X|ALPH|ANIM|ANMF|ICCP)$/;
-/** Where the first chunk says which others there are. */
+/** The offset of the VP8X flags, which declare the other chunks. */
 const FLAGS_AT = 20;
 const [EXIF_FLAG, XMP_FLAG] = [0x08, 0x04];
 

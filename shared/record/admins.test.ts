@@ -1,11 +1,11 @@
-/** Who may remove members and appoint admins, also where a group has gone on without some of its members. */
+/** Admin rights, including in a group that has forked. */
 import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
 import { Admins, Branches } from './admins.ts';
 
 const [founder, ben, cleo, dan] = [1, 2, 3, 4].map(keyOf) as [string, string, string, string];
 
-/** The group has gone on with Ben at 10, and with Cleo at 20. */
+/** A group forked by Ben at seq 10, and by Cleo at seq 20. */
 function goneOnTwice(): { admins: Admins; branches: Branches } {
   const branches = new Branches([
     { from: 10, by: ben },
@@ -16,21 +16,21 @@ function goneOnTwice(): { admins: Admins; branches: Branches } {
   return { admins: Admins.of(founder, branches), branches };
 }
 
-test('whoever goes on with a group stands in for its admins until one of them comes along', () => {
+test('the member who forks a group is its interim admin until an admin joins the fork', () => {
   const { admins, branches } = goneOnTwice();
   expect([9, 10, 19].map((seq) => admins.isAdmin(ben, seq))).toEqual([false, true, true]);
   expect([19, 20].map((seq) => admins.isAdmin(cleo, seq))).toEqual([false, true]);
   branches.noteVoters(25, [cleo, ben]);
   expect([...admins.all(24)].toSorted()).toEqual([founder, ben, cleo].toSorted());
-  // Ben stands in since the first time.
+  // Ben has been an interim admin since the first fork.
   expect([...admins.all(25)].toSorted()).toEqual([founder, ben].toSorted());
   branches.noteVoters(30, [founder, ben, cleo]);
   expect([...admins.all(30)]).toEqual([founder]);
-  // What they decided before goes on counting, whenever it is read.
+  // Their earlier decisions stay valid, whenever they are read.
   expect([admins.isAdmin(cleo, 24), admins.isAdmin(ben, 29)]).toEqual([true, true]);
 });
 
-test('a stand-in makes nobody more than a stand-in, and can do nothing against an admin', () => {
+test('an interim admin appoints only interim admins, and cannot act against an admin', () => {
   const { admins, branches } = goneOnTwice();
   admins.appoint(ben, dan, 12);
   expect(admins.isAdmin(dan, 12)).toBe(true);
@@ -40,7 +40,7 @@ test('a stand-in makes nobody more than a stand-in, and can do nothing against a
   expect(admins.mayDismiss(founder, ben, 16)).toBe(true);
 });
 
-test('an admin who goes on stays one, whoever comes along', () => {
+test('an admin who forks the group stays an admin, regardless of who joins the fork', () => {
   const branches = new Branches([{ from: 10, by: ben }]);
   const admins = Admins.of(founder, branches);
   admins.appoint(founder, ben, 5);
@@ -48,7 +48,7 @@ test('an admin who goes on stays one, whoever comes along', () => {
   branches.noteVoters(12, [ben, founder]);
   expect([...admins.all(12)].toSorted()).toEqual([founder, ben].toSorted());
   expect(admins.mayDismiss(ben, founder, 12)).toBe(true);
-  // Dismissed before the group goes on with them: then they stand in.
+  // A member who was dismissed before forking the group is only an interim admin.
   const again = Admins.of(founder, branches);
   again.dismiss(ben, 5);
   expect([again.isAdmin(ben, 9), again.isAdmin(ben, 11)]).toEqual([false, true]);

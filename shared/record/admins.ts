@@ -1,35 +1,35 @@
 /**
- * Who may remove members and appoint admins. The founder may, and whomever admins have appointed. These have rank 0.
+ * Decides who may remove members and appoint admins: the founder, and members appointed by admins. These have rank 0.
  *
- * Where the group has gone on without some of its members, there may be no admin left. So the member who decided that
- * stands in, with whomever that member appoints: they have rank 1, after the second time rank 2, and so on. Stand-ins are
- * admins only until somebody of a lower rank has come along, and they can do nothing against those. So going on makes
- * nobody an admin for good where the group still has one.
+ * A fork may leave the group without an admin. So the member who forked it becomes an interim admin, as do that
+ * member's appointees: rank 1 after the first fork, rank 2 after the second, and so on. Interim admins lose their
+ * rights once an admin of a lower rank joins the fork, and cannot act against such an admin. A fork therefore grants no
+ * permanent rights while the group still has an admin.
  */
 import type { GoneOn, PersonKey, Seq } from '../model.ts';
 
-/** The rank of somebody who was never an admin. */
+/** The rank of a member who has never been an admin. */
 const NONE = Infinity;
 
 interface Ranked {
   readonly rank: number;
-  /** The message that gave or took it. */
+  /** The seq of the message that granted or revoked the rank. */
   readonly since: Seq;
 }
 
-/** Where a group has gone on, and who has come along there. It is the same for everybody who reads the same log. */
+/** A group's forks, and the members who joined each. Derived from the log alone, so all peers agree. */
 export class Branches {
   readonly all: readonly GoneOn[];
-  /** For each place: the members on a list of voters from there on, with the number of their first list. */
+  /** Per fork: each member who has been a voter since, with the seq of the first such voter set. */
   readonly #arrivals: readonly Map<PersonKey, Seq>[];
 
-  /** In the order of the log. */
+  /** `all` is in log order. */
   constructor(all: readonly GoneOn[]) {
     this.all = all;
     this.#arrivals = all.map(() => new Map<PersonKey, Seq>());
   }
 
-  /** Takes a final list of voters; one that was taken before changes nothing. */
+  /** Applies a final voter set. Idempotent; returns whether anything changed. */
   noteVoters(seq: Seq, voters: readonly PersonKey[]): boolean {
     const arrivals = this.#arrivals[this.countTo(seq) - 1];
     if (arrivals === undefined) return false;
@@ -42,23 +42,23 @@ export class Branches {
     return isNews;
   }
 
-  /** How often the group had gone on by this number. */
+  /** The number of forks up to this seq. */
   countTo(seq: Seq): number {
     return this.all.filter(({ from }) => from <= seq).length;
   }
 
-  /** Somebody has been here since the group went on for the last time before this number. */
+  /** Whether the member has joined the latest fork as of this seq. */
   hasArrived(who: PersonKey, seq: Seq): boolean {
     const at = this.#arrivals[this.countTo(seq) - 1]?.get(who);
     return at !== undefined && at <= seq;
   }
 
-  /** The last time that somebody decided to go on, counted from 1; 0 if they never did. */
+  /** The 1-based index of this member's latest fork up to `seq`; 0 if there is none. */
   lastBy(who: PersonKey, seq: Seq): number {
     return this.all.findLastIndex(({ by, from }) => by === who && from <= seq) + 1;
   }
 
-  /** The number of the entry with which the group went on, by how often it had. */
+  /** The seq at which the fork with this 1-based index begins. */
   placeOf(time: number): Seq {
     return this.all[time - 1]?.from ?? 0;
   }
@@ -68,7 +68,7 @@ export class Branches {
   }
 }
 
-/** The admins of one group at one point of its history. */
+/** The admins of one group at one point in its log. */
 export class Admins {
   readonly #branches: Branches;
   readonly #ranked: Map<PersonKey, Ranked>;
@@ -86,13 +86,13 @@ export class Admins {
     return new Admins(this.#branches, this.#ranked);
   }
 
-  /** Whether somebody's decisions with this number count. */
+  /** Whether the member has admin rights at this seq. */
   isAdmin(who: PersonKey, seq: Seq): boolean {
     const rank = this.#rankOf(who, seq);
     return rank !== NONE && rank <= this.#rankInForce(seq);
   }
 
-  /** Whether one admin may remove or dismiss somebody. */
+  /** Whether admin `by` may remove or dismiss `who`. */
   mayDismiss(by: PersonKey, who: PersonKey, seq: Seq): boolean {
     return this.isAdmin(by, seq) && this.#rankOf(by, seq) <= this.#rankOf(who, seq);
   }
@@ -106,7 +106,7 @@ export class Admins {
     this.#ranked.set(who, { rank: NONE, since: seq });
   }
 
-  /** All who are admins with this number. */
+  /** All admins at this seq. */
   all(seq: Seq): ReadonlySet<PersonKey> {
     return new Set(this.#candidates().filter((who) => this.isAdmin(who, seq)));
   }
@@ -122,7 +122,7 @@ export class Admins {
     return isOlder ? Math.min(rank, time) : rank;
   }
 
-  /** The lowest rank of those who are here. Whoever has a higher one stands in for nobody. */
+  /** The lowest rank among the admins in the current fork. Interim admins of a higher rank have no rights. */
   #rankInForce(seq: Seq): number {
     const times = this.#branches.countTo(seq);
     let lowest = times;

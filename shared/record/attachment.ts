@@ -1,7 +1,7 @@
 /**
- * A file that is attached to a text, as the record has it. Its bytes go from peer to peer beside the log.
+ * Encoding of a file attachment in a record. The file's bytes are transferred between peers outside the log.
  *
- *     size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · preview 2+n
+ * `size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · preview 2+n`
  */
 import { isFileName } from '../files/names.ts';
 import { FILE_BYTES_MAX } from '../files/pieces.ts';
@@ -10,33 +10,33 @@ import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
-/** By their numbers in the record. It is what the sender says; what is shown follows from the bytes. */
+/** Indexed by the media byte. This is only the sender's claim; the file's content decides how it is displayed. */
 export const MEDIA = ['file', 'picture', 'sound', 'video'] as const;
 
 export type Media = (typeof MEDIA)[number];
 
 export interface Attachment {
-  /** By which the file is known, hex: see `files/pieces.ts`. */
+  /** The file digest, hex: see `files/chunks.ts`. */
   readonly digest: string;
   readonly size: number;
   readonly media: Media;
-  /** Of pictures and videos as they are shown; 0 where that is not known. So a row has its height at once. */
+  /** Display size of a picture or video; 0 if unknown. Lets a row reserve its height before the file arrives. */
   readonly width: number;
   readonly height: number;
   readonly name: string;
-  /** A small WebP picture; empty if there is none. */
+  /** A WebP thumbnail; empty if there is none. */
   readonly preview: Uint8Array;
 }
 
-/** Pixels on either side that a record can tell. */
+/** The largest width or height that a record can encode. */
 export const PIXELS_MAX = 65_535;
 
-/** Bytes of a preview at most: 10,000 pictures add 40 MB to the log. */
+/** Thumbnail size limit: 10,000 pictures add at most 40 MB to the log. */
 export const PREVIEW_BYTES_MAX = 4096;
-/** Pixels of a preview on either side at most. */
+/** The largest width or height of a thumbnail. */
 export const PREVIEW_PIXELS_MAX = 256;
 
-/** Whether it was recorded to be sent. The preview of such a sound shows how loud it is from beginning to end. */
+/** Whether this is a voice message. Its thumbnail is a waveform. */
 export function isVoice({ media, preview }: Pick<Attachment, 'media' | 'preview'>): boolean {
   return media === 'sound' && preview.length > 0;
 }
@@ -54,7 +54,7 @@ export function writeAttachment(w: ByteWriter, file: Attachment): void {
   w.bytes(file.preview);
 }
 
-/** Fails the reader if there is none, or one that no app writes. */
+/** Fails the reader on a truncated or invalid attachment. */
 export function readAttachment(r: ByteReader): Attachment {
   const [size, digest, media] = [r.u53(), r.key(), MEDIA[r.u8()]];
   const [width, height] = [r.u16(), r.u16()];
@@ -67,7 +67,7 @@ export function readAttachment(r: ByteReader): Attachment {
   return { digest, size, media: media ?? 'file', width, height, name, preview: preview.slice() };
 }
 
-/** Whether a record can have these bytes as its preview. */
+/** Whether these bytes are valid as a thumbnail in a record. */
 export function isPreview(bytes: Uint8Array): boolean {
   if (bytes.length === 0) return true;
   const size = sizeOfWebp(bytes);

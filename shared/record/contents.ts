@@ -1,19 +1,19 @@
 /**
- * The contents of records that refer to something: to an earlier message, or to people.
+ * Encodings of record contents that refer to an earlier message or to members. Numbers are lengths in bytes.
  *
- *     a text that refers    answers? 1 · (message 16) · mentions · text
- *     a file                answers? 1 · (message 16) · attachment · mentions · text
+ *     a referring text      replies? 1 · (message 16) · mentions · text
+ *     a file                replies? 1 · (message 16) · attachment · mentions · text
  *     a list                list · mentions · text
  *     an edit               message 16 · mentions · text
  *     a reaction            message 16 · is on 1 · emoji
- *     a preview of a link   message 16 · preview
+ *     a link preview        message 16 · preview
  *     features              one bit each 4
  *     a hiding              message 16 · is hidden 1
  *     mentions              count 1 · each: key 32 · length 1 · name
  *
- * They are laid out by hand, as frames and lists of voters are, and so will be those that come. Then each value has one
- * encoding, and a decoder is a few lines. CBOR was weighed: it has several encodings for most values, so that strict
- * decoding means to forbid all but one, and a schema has to say once more what may stand there.
+ * The layouts are hand-written, like those of frames and voter sets, so each value has exactly one encoding and a
+ * decoder is a few lines. CBOR has several encodings for most values; strict decoding would have to forbid all but one,
+ * and would still need a schema.
  */
 import type { Features } from '../features.ts';
 import {
@@ -34,27 +34,27 @@ import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-pre
 import { type List, type NewList, readList, writeList } from './list.ts';
 import { lettersOf } from '../markup/truncate.ts';
 
-/** A text, with the message and the people that it refers to, and perhaps with a file or a list. */
+/** A text with its reply target and mentions, and optionally a file or a list. */
 export interface Text {
   /** Can be empty if there is a file. */
   readonly text: string;
   readonly file?: Attachment;
-  /** The text is its question. */
+  /** If set, `text` is the list's question. */
   readonly list?: List;
-  /** The message that it answers. */
+  /** The message that this one replies to. */
   readonly re?: MessageId;
   readonly mentions?: readonly Mention[];
 }
 
-/** The longest emoji that there is takes 35. */
+/** The longest existing emoji takes 35 bytes. */
 const EMOJI_BYTES_MAX = 40;
 
-/** In the place of a key: everybody. */
+/** The key that stands for a mention of the whole group. */
 const EVERYBODY = '00'.repeat(KEY_BYTES);
 
 const writer = new ByteWriter();
 
-/** The content of a text that refers to something. */
+/** Encodes a text that is a reply or has mentions. */
 export function encodeText({ mentions = [], re, text }: Text): Uint8Array {
   writer.reset();
   writer.u8(re === undefined ? 0 : 1);
@@ -63,7 +63,7 @@ export function encodeText({ mentions = [], re, text }: Text): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. A text that refers to nothing is none: its author would write a plain text. */
+/** Null if malformed, or if it has neither reply target nor mention: that must be encoded as a plain text. */
 export function decodeText(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
   const re = r.flag() ? r.uuid() : null;
@@ -72,7 +72,6 @@ export function decodeText(content: Uint8Array): Text | null {
   return words === null ? null : { ...words, re };
 }
 
-/** The content of a record that brings a file. */
 export function encodeFile({
   file,
   mentions = [],
@@ -87,7 +86,7 @@ export function encodeFile({
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeFile(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
   const re = r.flag() ? r.uuid() : null;
@@ -96,7 +95,6 @@ export function decodeFile(content: Uint8Array): Text | null {
   return words === null ? null : { ...words, file, ...(re !== null && { re }) };
 }
 
-/** The content of a list. */
 export function encodeList(
   { mentions = [], text }: Pick<Text, 'mentions' | 'text'>,
   list: NewList,
@@ -107,7 +105,7 @@ export function encodeList(
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeList(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
   const list = readList(r);
@@ -122,7 +120,7 @@ export function encodeEdit({ mentions = [], message, text }: Edit): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeEdit(content: Uint8Array): Edit | null {
   const r = new ByteReader(content);
   const message = r.uuid();
@@ -138,7 +136,7 @@ export function encodeReaction({ emoji, isOn, message }: Reaction): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeReaction(content: Uint8Array): Reaction | null {
   const r = new ByteReader(content);
   const [message, isOn] = [r.uuid(), r.flag()];
@@ -153,7 +151,7 @@ export function encodeLinkPreview({ message, preview }: AddedPreview): Uint8Arra
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeLinkPreview(content: Uint8Array): AddedPreview | null {
   const r = new ByteReader(content);
   const message = r.uuid();
@@ -168,7 +166,7 @@ export function encodeFeatures(features: Features): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeFeatures(content: Uint8Array): Features | null {
   const r = new ByteReader(content);
   const features = r.u32();
@@ -182,7 +180,7 @@ export function encodeHiding({ isHidden, message }: Hiding): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeHiding(content: Uint8Array): Hiding | null {
   const r = new ByteReader(content);
   const hiding = { message: r.uuid(), isHidden: r.flag() };
@@ -190,20 +188,19 @@ export function decodeHiding(content: Uint8Array): Hiding | null {
   return r.error === null ? hiding : null;
 }
 
-/** A name of at most {@link NAME_BYTES_MAX} bytes, with something to read and no control characters; null for others. */
+/** Decodes a name. Null if it exceeds {@link NAME_BYTES_MAX} bytes, is blank, or has control characters. */
 export function nameIn(content: Uint8Array): string | null {
   const name = content.length > NAME_BYTES_MAX ? null : decodeUtf8(content);
   return name === null || name.trim() === '' || /\p{Cc}/u.test(name) ? null : name;
 }
 
-/** Whether this is one emoji, as somebody sees it: a flag, a family or a hand with its colour is one. */
+/** Whether the text is one emoji as displayed: a flag, a family or a hand with a skin tone counts as one. */
 export function isOneEmoji(text: string): boolean {
   return isEmoji(text) && [...lettersOf(text)].length === 1;
 }
 
 /**
- * Whether this can stand below a message: nothing but emoji. Apps of the first release have put several there as one
- * reaction.
+ * Whether the text is a valid reaction: emoji only. Several are allowed, because the first release sent such reactions.
  */
 export function isEmoji(text: string): boolean {
   const isPicture = /[\p{Extended_Pictographic}\p{Regional_Indicator}\u20e3]/u.test(text);
@@ -237,7 +234,7 @@ function readText(r: ByteReader): Pick<Text, 'text' | 'mentions'> | null {
   return mentions.length === 0 ? { text } : { text, mentions };
 }
 
-/** Each name stands in the text, and once among the mentions: so it is clear who is meant. */
+/** Whether each mentioned name occurs in the text and is unique among the mentions, so that none is ambiguous. */
 function areIn(text: string, mentions: readonly Mention[]): boolean {
   const names = new Set(mentions.map(({ name }) => name));
   const isThere = (name: string): boolean => name !== '' && text.includes(`@${name}`);

@@ -1,11 +1,11 @@
 /**
- * Records without their content. Only their authors can delete them, and a deletion is a record like any other. An erased
- * record carries the deletion that is about it:
+ * Erasure: replacing a deleted record with a tombstone. Only a record's author can delete it, with a signed deletion
+ * record. The tombstone embeds that deletion:
  *
- *     all that stands before its salt · digest of salt and content 32 · after 16 · time 8 · the deletion
+ *     header and Merkle path · digest of salt and content 32 · after 16 · time 8 · the deletion
  *
- * So everybody can tell an erased record from one whose content somebody has withheld, without knowing anything else of
- * the history. Id, signature and hash chain hold as before.
+ * So any peer can tell an erased record from one whose content was withheld, without the rest of the log. The id, the
+ * signature and the hash chain stay valid.
  */
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
@@ -13,19 +13,19 @@ import type { Message } from '../protocol/types.ts';
 import { UUID_BYTES } from '../protocol/wire/uuid.ts';
 import { deletedBy, isAct, isErased, lastingBytes, lastingPart, type Sha256 } from './record.ts';
 
-/** A deletion on its own: its author is that of the record that it deletes. */
+/** A deletion embedded in an erased record. Its author is implied: it is that record's author. */
 type Deletion = Pick<Message, 'after' | 'sentAt' | 'body'>;
 
-/** Bytes before the record of the deletion. */
+/** Length of the `after` and `time` fields that precede the embedded deletion. */
 const HEAD_BYTES = UUID_BYTES + 8;
 
 /**
- * The body of a message without its content. Null if it stays as it is: because the deletion is about another one or by
- * somebody else, because every peer has to know what it says, or because it is erased already.
+ * Returns the erased form of a message's body. Null if it cannot be erased: the deletion targets another message or has
+ * another author, the message is a control record, or it is already erased.
  */
 export function erase(sha256: Sha256, message: Message, deletion: Message): Uint8Array | null {
   const { after, sentAt, author, body } = deletion;
-  // Nobody deletes what others have written, and nobody's first message can delete anything.
+  // Only the author can delete a message, so a deletion is never its author's first record.
   if (deletedBy(body) !== message.id || author !== message.author || after === null) return null;
   const isThere = lastingBytes(message.body) !== null;
   if (!isThere || isAct(message.body) || isErased(message.body)) return null;
@@ -37,7 +37,7 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   return w.take();
 }
 
-/** The deletion that the body of an erased message carries; null if there is none that is about this message. */
+/** The deletion embedded in an erased message; null if there is none that targets this message. */
 export function deletionIn({ id, body }: Pick<Message, 'id' | 'body'>): Deletion | null {
   const at = isErased(body) ? lastingBytes(body) : null;
   if (at === null || body.length < at + HEAD_BYTES) return null;

@@ -1,4 +1,4 @@
-/** What a group and its people are called, by the messages that say so. */
+/** The group name, member names, departures and feature flags, as derived from control records. */
 import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
@@ -15,7 +15,7 @@ function saying(n: number, author: number, type: number, text: string): Message 
   return { ...messageOf(n, author), seq: n, body: unsigned(type, encodeUtf8(text)) };
 }
 
-test('the newest name counts, also before it is final', () => {
+test('the newest name applies, even while it is pending', () => {
   const state = new GroupProfile(() => true);
   expect([state.groupName, state.nameOf(ada)]).toEqual(['', null]);
   const [first, second] = [saying(1, 1, MEMBER_NAME, 'Ada'), saying(2, 1, MEMBER_NAME, 'Ada L.')];
@@ -34,7 +34,7 @@ test('the newest name counts, also before it is final', () => {
   ]);
 });
 
-test('a name counts from the list of voters that brought it, or from when it was taken; a person from the first', () => {
+test('a name dates from the voter set or rename that introduced it; a member from the first of these', () => {
   const state = new GroupProfile(() => true);
   state.noteVoters(1, [{ key: ada }]);
   expect(state.noteVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
@@ -45,7 +45,7 @@ test('a name counts from the list of voters that brought it, or from when it was
   expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
 });
 
-test('people came with the same number, whether their names or the lists of voters are read first', () => {
+test('a member has the same join seq whether names or voter sets are read first', () => {
   const state = new GroupProfile(() => true);
   state.noteFinal(saying(7, 1, MEMBER_NAME, 'Ada'));
   state.noteVoters(1, [{ key: ada }]);
@@ -54,13 +54,13 @@ test('people came with the same number, whether their names or the lists of vote
   expect(state.sinceOf(ada)).toBe(7);
 });
 
-test('nobody can give somebody else a name', () => {
+test('a member cannot rename another member', () => {
   const state = new GroupProfile(({ author }) => author === ben);
   expect(state.noteFinal(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
   expect(state.nameOf(ada)).toBeNull();
 });
 
-test('somebody has left for good until they say their name again', () => {
+test('a departure lasts until the member announces a name again', () => {
   const state = new GroupProfile(() => true);
   state.noteFinal(saying(1, 1, DEPARTURE, ''));
   state.noteFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
@@ -69,7 +69,7 @@ test('somebody has left for good until they say their name again', () => {
   expect([...state.departed]).toEqual([]);
 });
 
-test('a crowd that leaves for good holds nobody up', async () => {
+test('many departures do not slow processing down', async () => {
   const state = new GroupProfile(() => true);
   const crowd = Array.from({ length: 10_000 }, (_, n) => saying(n + 1, n + 1, DEPARTURE, ''));
   const cpuMs = await cpuMsOf(() => crowd.map((each) => state.noteFinal(each)));
@@ -77,7 +77,7 @@ test('a crowd that leaves for good holds nobody up', async () => {
   expect(cpuMs).toBeLessThan(1_000);
 });
 
-test('what an app can read is what its own user has said last, also before it is final', () => {
+test("a member's features are the ones that member last announced, even while pending", () => {
   const state = new GroupProfile(({ id }) => id !== messageOf(3, 2).id);
   const says = (n: number, author: number, features: number): Message & { seq: number } => {
     const body = unsigned(FEATURES, encodeFeatures(features));
@@ -85,7 +85,7 @@ test('what an app can read is what its own user has said last, also before it is
   };
   expect(state.featuresOf(ada)).toBe(0);
   expect(state.noteWaiting(says(1, 1, 6))).toBe(true);
-  // Somebody else has written this one in Ben's name.
+  // This record is forged in Ben's name.
   expect(state.noteFinal(says(3, 2, 6))).toBe(false);
   expect([state.featuresOf(ada), state.featuresOf(ben)]).toEqual([6, 0]);
   state.noteFinal(says(1, 1, 6));

@@ -1,8 +1,7 @@
 /**
- * The state of a group that its members have declared: its name, what its people are called, and who has left for good.
- * Every peer keeps it, also one without a screen, from the acts among its messages (record.ts). Peers with the same
- * final messages agree on it. What is not final yet counts as well, so that a group without a quorum does not wait for
- * it.
+ * What members have declared about a group: its name, their names, and their departures. Every peer, headless ones too,
+ * derives it from the control records (record.ts), so peers with the same final messages agree. Pending records apply
+ * as well, so that a group without a quorum sees changes at once.
  */
 import type { Features } from '../features.ts';
 import { type MessageId, type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
@@ -10,33 +9,32 @@ import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isAct } from './record.ts';
 import { payloadOf } from './payload.ts';
 
-/** A name that somebody has given. */
+/** A name set by a control record. */
 interface Naming {
-  /** Whom: a person, or null for the group. */
+  /** The member named, or null for the group. */
   readonly whom: PersonKey | null;
   readonly name: string;
-  /** The message that says so. */
+  /** The record that set the name. */
   readonly by: MessageId;
 }
 
-/** The state of one group. */
 export class GroupProfile {
   readonly #isProven: (message: Message) => boolean;
   readonly #final = new Map<PersonKey | null, Naming>();
-  /** The newest that are not final. */
+  /** The newest pending names. */
   readonly #waiting = new Map<PersonKey | null, Naming>();
   readonly #departed = new Set<PeerKey>();
-  /** Features that members' apps can read, by their own word. */
+  /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
   readonly #since = new Map<PeerKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
-  /** `isProven`: whether its author has signed a message. What others say in somebody's name does not count. */
+  /** `isProven` verifies a message's signature. Forged records are ignored. */
   constructor(isProven: (message: Message) => boolean) {
     this.#isProven = isProven;
   }
 
-  /** Takes a message that has become final, in the order of the log; true if that may have changed something. */
+  /** Applies a final message; call in log order. Returns true if the state may have changed. */
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
     if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
     const naming = this.#namingIn(message);
@@ -50,7 +48,7 @@ export class GroupProfile {
     return true;
   }
 
-  /** Takes a final list of voters; true if somebody is in one for the first time. */
+  /** Applies a final voter set. Returns true if it includes a first-time voter. */
   noteVoters(seq: Seq, voters: readonly { readonly key: PeerKey }[]): boolean {
     const newcomers = voters.filter(({ key }) => !this.#since.has(key));
     for (const { key } of newcomers) this.#since.set(key, seq);
@@ -58,7 +56,7 @@ export class GroupProfile {
     return newcomers.length > 0;
   }
 
-  /** Takes a message that will become final; true if that may have changed something. */
+  /** Applies a pending message. Returns true if the state may have changed. */
   noteWaiting(message: Message): boolean {
     if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
     const naming = this.#namingIn(message);
@@ -68,33 +66,33 @@ export class GroupProfile {
     return true;
   }
 
-  /** Those who have left for good. */
+  /** Members who have left the group permanently. */
   get departed(): ReadonlySet<PeerKey> {
     return this.#departed;
   }
 
-  /** What the group is called; empty while nobody has named it. */
+  /** Empty until a member names the group. */
   get groupName(): string {
     return this.#newest(null) ?? '';
   }
 
-  /** What somebody calls itself; null if it has never said so. */
+  /** The name that a member has announced; null if there is none. */
   nameOf(key: PersonKey): string | null {
     return this.#newest(key);
   }
 
-  /** The number with which somebody came, or took another name; null until that is final. */
+  /** The seq of the member's join or latest rename; null until that is final. */
   sinceOf(key: PeerKey): Seq | null {
     return this.#since.get(key) ?? null;
   }
 
-  /** The number with which somebody came, whatever they are called since; null until that is final. */
+  /** The seq of the member's join, regardless of renames; null until that is final. */
   joinedOf(key: PeerKey): Seq | null {
     return this.#joined.get(key) ?? null;
   }
 
   #noteJoined(key: PeerKey, seq: Seq): void {
-    // At a start the names come before the lists of voters, though some stand behind them in the log.
+    // At startup, names are replayed before voter sets, even those that come later in the log.
     this.#joined.set(key, Math.min(seq, this.joinedOf(key) ?? seq));
   }
 
@@ -102,7 +100,7 @@ export class GroupProfile {
     return (this.#waiting.get(whom) ?? this.#final.get(whom))?.name ?? null;
   }
 
-  /** What somebody's app can read beyond the first release, by their own word: nobody else's counts. */
+  /** The features beyond the first release that a member's app supports. Only the member's own announcement counts. */
   featuresOf(key: PeerKey): Features {
     return this.#features.get(key) ?? 0;
   }
@@ -121,7 +119,7 @@ export class GroupProfile {
     return true;
   }
 
-  /** Somebody who says their name is here, also if they were about to leave for good. */
+  /** Announcing a name cancels a member's departure. */
   #noteReturn({ whom }: Naming): void {
     if (whom !== null) this.#departed.delete(whom);
   }

@@ -1,4 +1,4 @@
-/** What a preview of a link may say, and in which texts its address stands. */
+/** Validation of link previews, and matching of their URLs in a text. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { hasAddress, isLinkPreview, previewLine } from './link-preview.ts';
@@ -46,7 +46,7 @@ test.each([
   expect(hasAddress(text, 'https://a.example/b')).toBe(expected);
 });
 
-test('words of a page become one line that fits', () => {
+test('a page title is reduced to one line within the length limit', () => {
   expect(previewLine(' A\n\t title \u202eof\u0000 two ')).toBe('A title of two');
   for (const letter of ['a', 'ä', '漢', '👩🏽‍💻']) {
     const line = previewLine(letter.repeat(5_000));

@@ -1,8 +1,8 @@
 /**
- * A small picture of the page behind a link, as its sender's app saw it. It is a record of its own, about the text with the
- * link: so an app that can't read it shows the text all the same, and nobody who reads it has to ask that page.
+ * Encoding of a link preview, as fetched by the sender's app, so that recipients never contact the site. It is a
+ * separate record that refers to the text, so an app that cannot decode previews still shows the text.
  *
- *     address 2+n · title 1+n · site 1+n · picture 2+n
+ * `address 2+n · title 1+n · site 1+n · picture 2+n`
  */
 import { TURNING } from '../files/names.ts';
 import type { MessageId } from '../model.ts';
@@ -13,12 +13,12 @@ import { fitBytes } from '../markup/truncate.ts';
 import { isPreview } from './attachment.ts';
 
 export interface LinkPreview {
-  /** As it stands in the text. */
+  /** The URL exactly as written in the text. */
   readonly address: string;
   readonly title: string;
-  /** What the site calls itself; empty if it does not say. */
+  /** The site's name; empty if the page gives none. */
   readonly site: string;
-  /** A small WebP picture; empty if there is none. */
+  /** A WebP thumbnail; empty if there is none. */
   readonly picture: Uint8Array;
 }
 
@@ -29,22 +29,22 @@ export interface AddedPreview {
 }
 
 const ADDRESS_BYTES_MAX = 2048;
-/** Of a title, and of the name of a site. */
+/** Length limit of the title and of the site name. */
 const WORDS_BYTES_MAX = 255;
 
-/** Nothing in it is unseen, and it has a host. */
+/** An https URL with a host, and without whitespace or user info. */
 const ADDRESS = /^https:\/\/[^\s/?#\\@]+(?:[/?#]\S*)?$/i;
 
 /**
- * What shows that an address goes on, behind signs that may also end a sentence. So a text with `https://a.example/b.html`
- * does not have the address `https://a.example/b`.
+ * Matches when a URL continues, even after punctuation that could end a sentence. So a text with
+ * `https://a.example/b.html` does not contain the URL `https://a.example/b`.
  */
 const GOES_ON = /^[.,;:!?_-]*[\p{L}\p{Nd}/%#&=+$@~]/u;
 
-/** So many signs behind an address are looked at. No sentence ends with more. */
+/** How many characters after a URL are examined. No sentence ends with more punctuation. */
 const END_LENGTH = 8;
 
-/** Whether a record can have this preview. */
+/** Whether this preview is valid in a record. */
 export function isLinkPreview({ address, picture, site, title }: LinkPreview): boolean {
   const isTitled = title !== '' && [title, site].every(isLine);
   return isTitled && isAddress(address) && isPreview(picture);
@@ -59,14 +59,14 @@ function isLine(text: string): boolean {
   return text.trim() === text && !TURNING.test(text) && encodeUtf8(text).length <= WORDS_BYTES_MAX;
 }
 
-/** Words of a page as one line that a record can have, cut where they are too long. */
+/** Reduces text from a web page to one line that is valid in a record, truncating it if necessary. */
 export function previewLine(words: string): string {
   const clean = words.replaceAll(/\s+/g, ' ').replaceAll(new RegExp(TURNING, 'gu'), '').trim();
   if (encodeUtf8(clean).length <= WORDS_BYTES_MAX) return clean;
   return `${fitBytes(clean, WORDS_BYTES_MAX - encodeUtf8('…').length).trimEnd()}…`;
 }
 
-/** Whether a text has this address. A preview is shown only as long as that is so. */
+/** Whether the text contains this URL. A preview is shown only while it does. */
 export function hasAddress(text: string, address: string): boolean {
   let at = text.indexOf(address);
   while (at !== -1) {
@@ -92,11 +92,11 @@ export function writeLinkPreview(
   w.bytes(picture);
 }
 
-/** Fails the reader if there is none, or one that no app writes. */
+/** Fails the reader on a truncated or invalid preview. */
 export function readLinkPreview(r: ByteReader): LinkPreview {
   const address = decodeUtf8(r.bytes(r.u16())) ?? '';
   const title = decodeUtf8(r.bytes(r.u8())) ?? '';
-  // Bytes that are no text are no name either.
+  // Invalid UTF-8 becomes a control character, which validation rejects.
   const site = decodeUtf8(r.bytes(r.u8())) ?? '\0';
   const preview = { address, title, site, picture: r.bytes(r.u16()).slice() };
   if (!isLinkPreview(preview)) r.fail('bad preview of a link');

@@ -1,8 +1,8 @@
 /**
- * A list is a message with options, and each option has seats. Polls, tasks and queues are lists, too. view/seats.ts has the
- * rules, and this file has the bytes:
+ * Encodings of lists. A list is a message with options, each with a number of seats; polls, tasks and queues are all
+ * lists. The rules are in view/seats.ts.
  *
- *     a list             look 1 · one each? 1 · count 1 · options · mentions · text
+ *     a list             style 1 · single choice? 1 · count 1 · options · mentions · text
  *     an option          seats 2 · length 1 · label
  *     an added option    list 16 · number 1 · option
  *     a pick             list 16 · number of the option 1 · is on 1
@@ -13,11 +13,11 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
-/** How a list is shown. The rules are the same for all. */
+/** How a list is displayed. All styles follow the same rules. */
 export const LOOKS = ['poll', 'task', 'list', 'queue'] as const;
 export type Look = (typeof LOOKS)[number];
 
-/** What each look begins with. Without `hasLabels` it has one option, and the question says it all. */
+/** Defaults for each style. Without `hasLabels` a list has a single, unlabelled option. */
 export const PRESETS = {
   poll: { isSingle: true, seats: 0, hasLabels: true },
   task: { isSingle: true, seats: 1, hasLabels: false },
@@ -25,7 +25,7 @@ export const PRESETS = {
   queue: { isSingle: true, seats: 0, hasLabels: false },
 } as const satisfies Record<Look, object>;
 
-/** Options of one list, the added ones included. */
+/** Options per list, including those added later. */
 export const OPTIONS_MAX = 100;
 /** Longest label of an option, UTF-8 bytes. */
 export const LABEL_BYTES_MAX = 255;
@@ -34,7 +34,7 @@ export const SEATS_MAX = 65_535;
 
 /** An option as its author writes it. */
 export interface NewOption {
-  /** Empty where the question says it all, as in a task. */
+  /** Empty if the question alone describes the option, as in a task. */
   readonly label: string;
   /** 0 for no limit. */
   readonly seats: number;
@@ -43,15 +43,15 @@ export interface NewOption {
 /** A list as its author writes it, without the question. */
 export interface NewList {
   readonly look: Look;
-  /** Each person can be on one option only. */
+  /** Each member can pick only one option. */
   readonly isSingle: boolean;
   readonly options: readonly NewOption[];
 }
 
 export interface ListOption extends NewOption {
-  /** From 1. It never changes. */
+  /** 1-based and stable. */
   readonly number: number;
-  /** In the order of their picks. The first ones have the seats, and the others wait in line. */
+  /** Members in the order of their picks. The first ones get the seats; the rest form a waiting list. */
   readonly by: readonly PersonKey[];
 }
 
@@ -61,26 +61,26 @@ export interface List extends NewList {
   readonly isClosed: boolean;
 }
 
-/** Somebody puts themselves on an option. */
+/** A member picks an option. */
 export interface OptionPick {
   readonly message: MessageId;
   readonly option: number;
-  /** False takes them off. */
+  /** False withdraws the pick. */
   readonly isOn: boolean;
 }
 
-/** The author of a list gives it one more option, which has this number. */
+/** An option that the list's author adds later, with its number. */
 export interface AddedOption extends NewOption {
   readonly message: MessageId;
   readonly option: number;
 }
 
-/** From here on picks change nothing in this list. */
+/** Closes a list: later picks have no effect. */
 export interface Closing {
   readonly message: MessageId;
 }
 
-/** Why no record can have this list; null if one can. */
+/** Returns why the list is invalid, or null if it is valid. */
 export function wrongList({ options }: NewList): string | null {
   if (options.length < 1 || options.length > OPTIONS_MAX) {
     return `a list has 1 to ${OPTIONS_MAX} options`;
@@ -88,7 +88,7 @@ export function wrongList({ options }: NewList): string | null {
   return options.map(wrongOption).find((wrong) => wrong !== null) ?? null;
 }
 
-/** Why no list can have this option; null if one can. */
+/** Returns why the option is invalid, or null if it is valid. */
 export function wrongOption({ label, seats }: NewOption): string | null {
   if (!Number.isInteger(seats) || seats < 0 || seats > SEATS_MAX) {
     return `an option has 1 to ${SEATS_MAX} seats, or 0 for no limit`;
@@ -105,7 +105,7 @@ export function writeList(w: ByteWriter, { isSingle, look, options }: NewList): 
   for (const option of options) writeOption(w, option);
 }
 
-/** Reads a list on which nobody is yet. */
+/** Reads a list, with no picks yet. */
 export function readList(r: ByteReader): List {
   const [look, isSingle, count] = [LOOKS[r.u8()], r.flag(), r.u8()];
   if (look === undefined) r.fail('unknown look');
@@ -146,7 +146,7 @@ export function encodePick({ isOn, message, option }: OptionPick): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodePick(content: Uint8Array): OptionPick | null {
   const r = new ByteReader(content);
   const pick = { message: r.uuid(), option: readNumber(r), isOn: r.flag() };
@@ -162,7 +162,7 @@ export function encodeOption(added: AddedOption): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeOption(content: Uint8Array): AddedOption | null {
   const r = new ByteReader(content);
   const added = { message: r.uuid(), option: readNumber(r), ...readOption(r) };
@@ -176,7 +176,7 @@ export function encodeClosing({ message }: Closing): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeClosing(content: Uint8Array): Closing | null {
   const r = new ByteReader(content);
   const message = r.uuid();

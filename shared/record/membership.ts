@@ -1,16 +1,16 @@
 /**
- * The contents of records about who belongs to a group. A member lets people in by an invite: a key pair whose private
- * half is in the link. A newcomer signs their own key with it. So everybody can check who invited whom, and
- * nobody can use an invite without its link.
+ * Encodings of membership records. An invite is a key pair whose private key is in the invite link. The joining peer
+ * signs its own public key with it. So every peer can verify who invited whom, and an invite is useless without its
+ * link.
  *
- *     invite        public half 32 · until 8 · uses 2 · mark 8 · signature of its maker 64
- *     admission     maker 32 · public half 32 · until 8 · uses 2 · signature of its maker 64
- *                   · who comes 32 · signature with the private half 64
- *     revocation    public half 32
+ *     invite        public key 32 · until 8 · uses 2 · mark 8 · signature of its maker 64
+ *     admission     maker 32 · public key 32 · until 8 · uses 2 · signature of its maker 64
+ *                   · joining peer 32 · signature with the private key 64
+ *     revocation    public key 32
  *     removal       who 32
  *     appointment   who 32 · is an admin 1
  *
- * An admission repeats its invite, because those who check it may not have heard of the invite yet.
+ * An admission repeats its invite, because the verifying peer may not have received the invite record yet.
  */
 import { TIME_MAX, type InviteKey, type PeerKey, type PersonKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
@@ -22,31 +22,31 @@ import { SIGNATURE_BYTES } from './record.ts';
 export interface Invite {
   readonly maker: PeerKey;
   readonly key: InviteKey;
-  /** When it ends, milliseconds since 1970; 0 for never. */
+  /** Expiry, milliseconds since 1970; 0 for never. */
   readonly until: number;
   /** How many people can join with it, at most {@link USES_MAX}; 0 for any number. */
   readonly uses: number;
-  /** By its maker, over {@link inviteBytes}. */
+  /** The maker's signature over {@link inviteBytes}. */
   readonly signature: Uint8Array;
 }
 
-/** Somebody has come with an invite. */
+/** Proof that a joining peer held an invite. */
 export interface Admission {
   readonly invite: Invite;
   readonly who: PeerKey;
-  /** With the private half of the invite, over {@link entryBytes}. */
+  /** Made with the invite's private key, over {@link admissionSignedBytes}. */
   readonly signature: Uint8Array;
 }
 
 /** An invite as its maker records it. */
 export type MadeInvite = Omit<Invite, 'maker'> & {
-  /** Only its maker makes use of it: see `keys/invite.ts`. */
+  /** A nonce from which the maker derives the invite's private key: see `keys/invite.ts`. */
   readonly mark: Uint8Array;
 };
 
-/** People whom one invite can let in, if their number is limited. */
+/** The highest use limit of an invite. */
 export const USES_MAX = 0xffff;
-/** Bytes of the mark of an invite. */
+/** Length of {@link MadeInvite.mark}. */
 export const MARK_BYTES = 8;
 
 const writer = new ByteWriter();
@@ -65,7 +65,7 @@ function readTerms(r: ByteReader): Terms {
   return terms;
 }
 
-/** The bytes that the maker of an invite signs. Peers have a new key in each group, so no group is named. */
+/** The bytes that an invite's maker signs. They omit the group id, because a peer has a different key in each group. */
 export function inviteBytes(terms: Terms): Uint8Array {
   writer.reset();
   writer.bytes(encodeUtf8('lockstep invite\0'));
@@ -73,7 +73,7 @@ export function inviteBytes(terms: Terms): Uint8Array {
   return writer.take();
 }
 
-/** The bytes that a newcomer signs with the private half of the invite. */
+/** The bytes that a joining peer signs with the invite's private key. */
 export function entryBytes(who: PeerKey): Uint8Array {
   writer.reset();
   writer.bytes(encodeUtf8('lockstep entry\0'));
@@ -89,7 +89,7 @@ export function encodeInvite(invite: MadeInvite): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeInvite(content: Uint8Array): MadeInvite | null {
   const r = new ByteReader(content);
   const terms = readTerms(r);
@@ -98,7 +98,6 @@ export function decodeInvite(content: Uint8Array): MadeInvite | null {
   return r.error === null ? invite : null;
 }
 
-/** Appends an admission. */
 export function writeAdmission(w: ByteWriter, { invite, signature, who }: Admission): void {
   w.key(invite.maker);
   writeTerms(w, invite);
@@ -107,7 +106,6 @@ export function writeAdmission(w: ByteWriter, { invite, signature, who }: Admiss
   w.bytes(signature);
 }
 
-/** Reads what {@link writeAdmission} has written. */
 export function readAdmission(r: ByteReader): Admission {
   const maker = r.key();
   const invite = { maker, ...readTerms(r), signature: r.bytes(SIGNATURE_BYTES) };
@@ -120,7 +118,7 @@ export function encodeAdmission(admission: Admission): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeAdmission(content: Uint8Array): Admission | null {
   const r = new ByteReader(content);
   const admission = readAdmission(r);
@@ -135,7 +133,7 @@ export function encodeKey(key: PeerKey): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeKey(content: Uint8Array): PeerKey | null {
   const r = new ByteReader(content);
   const key = r.key();
@@ -143,7 +141,7 @@ export function decodeKey(content: Uint8Array): PeerKey | null {
   return r.error === null ? key : null;
 }
 
-/** A member that becomes an admin, or is one no longer. */
+/** Grants or revokes a member's admin rights. */
 export interface Appointment {
   readonly who: PersonKey;
   readonly isAdmin: boolean;
@@ -156,7 +154,7 @@ export function encodeAppointment({ isAdmin, who }: Appointment): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeAppointment(content: Uint8Array): Appointment | null {
   const r = new ByteReader(content);
   const appointment = { who: r.key(), isAdmin: r.flag() };

@@ -1,22 +1,22 @@
 /**
- * Who said a record. Records that are written together are the leaves of a hash tree whose root is signed once; each
- * carries the signature and its own way to the root. So each proves its author alone, whatever becomes of the others,
- * and a paste of a thousand lines costs few signatures.
+ * Batch signatures with a Merkle tree. Records written together are the leaves, and only the root is signed. Each
+ * record carries the signature and its Merkle path, so it can be verified without the others, and a paste of a thousand
+ * lines needs few signatures.
  */
 import { STEP_BYTES, STEPS_MAX, type Proof, type Sha256 } from './record.ts';
 
-/** Records that can be signed together. */
+/** The most records under one signature. */
 export const TOGETHER_MAX = 2 ** STEPS_MAX;
 
-/** One level of a tree, step beside step, and a pair of neighbours: hashed too often for memory of their own. */
+/** Reused buffers for one tree level and for one pair of siblings: allocating per hash would cost too much. */
 const level = new Uint8Array(TOGETHER_MAX * STEP_BYTES);
 const pair = new Uint8Array(2 * STEP_BYTES);
-/** What a pair has become. */
+/** Reused buffer for the hash of a pair. */
 const node = new Uint8Array(32);
 
 /**
- * The root over these digests, which is valid until the next call, and the way there from each. At least one digest, at most
- * {@link TOGETHER_MAX}.
+ * Returns the Merkle root, valid until the next call, and each leaf's path. Takes 1 to {@link SIGNED_BATCH_MAX}
+ * digests.
  */
 export function growTree(
   sha256: Sha256,
@@ -28,7 +28,7 @@ export function growTree(
   let root = digests[0] as Uint8Array;
   let count = digests.length;
   for (let height = 0; count > 1; height++) {
-    // Where a neighbour is missing, there are zeros.
+    // A missing sibling is all zeros.
     level.fill(0, count * STEP_BYTES, (count + 1) * STEP_BYTES);
     for (let place = 0; place < digests.length; place++) {
       copyStep(level, (place >> height) ^ 1, paths, (place * pathBytes) / STEP_BYTES + height);
@@ -47,7 +47,7 @@ export function growTree(
   };
 }
 
-/** The root that this record's way leads to: what its author must have signed. */
+/** Computes the root from a record's Merkle path. The author's signature must be over this root. */
 export function rootOf(sha256: Sha256, digest: Uint8Array, { path, place }: Proof): Uint8Array {
   let node = digest;
   for (let height = 0; height < path.length / STEP_BYTES; height++) {
@@ -59,7 +59,7 @@ export function rootOf(sha256: Sha256, digest: Uint8Array, { path, place }: Proo
   return node;
 }
 
-/** Copies one step. Places are counted in steps. */
+/** Copies one tree node. Offsets are in units of `STEP_BYTES`. */
 function copyStep(from: Uint8Array, at: number, to: Uint8Array, toAt: number): void {
   for (let i = 0; i < STEP_BYTES; i++) {
     to[toAt * STEP_BYTES + i] = from[at * STEP_BYTES + i] as number;

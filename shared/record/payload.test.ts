@@ -41,7 +41,7 @@ const photo = {
   preview: webp(64, 48),
 } as const;
 
-/** The beginning of a small WebP picture. */
+/** The header of a small WebP picture. */
 function webp(width: number, height: number): Uint8Array {
   const bytes = new Uint8Array(40);
   bytes.set(utf8('RIFF'), 0);
@@ -89,7 +89,7 @@ test.each([
   ],
   [record(FEATURES, encodeFeatures(2 ** 31 + 2)), { kind: 'features', features: 2 ** 31 + 2 }],
   [record(TEXT | ERASED, new Uint8Array(16)), { kind: 'erased' }],
-])('reads what a record says (%#)', (bytes, said) => {
+])('decodes a payload (%#)', (bytes, said) => {
   expect(payloadOf(bytes)).toEqual(said);
 });
 
@@ -118,7 +118,7 @@ test.each([
     'a file beyond 4 GB',
     record(FILE, encodeFile({ file: { ...photo, size: 4 * 1024 ** 3 + 1 }, text: '' })),
   ],
-])('tells people that they can’t read %s', (_, bytes) => {
+])('decodes %s as unknown', (_, bytes) => {
   expect(payloadOf(bytes)).toEqual({ kind: 'unknown' });
 });
 
@@ -146,6 +146,6 @@ test.each([
     record(REACTION, encodeReaction({ message: ID, emoji: '1', isOn: true })),
   ],
   ['a name that is too long', record(MEMBER_NAME, utf8('a'.repeat(65)))],
-])('makes nothing of %s', (_, bytes) => {
+])('decodes %s as void', (_, bytes) => {
   expect(payloadOf(bytes)).toEqual({ kind: 'void' });
 });

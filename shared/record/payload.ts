@@ -1,7 +1,6 @@
 /**
- * What somebody says with a record. It keeps this shape from the log to the page; only the JSON interface gives programs
- * other fields (main/cli/json/json-interface.ts). Decoding is strict: a record that does not hold to its type says nothing
- * that this version can show, on every screen alike.
+ * The decoded payload of a record. It has this shape from the log to the renderer; only the JSON interface maps it to other
+ * fields (main/cli/json/json-interface.ts). Decoding is strict, so that all peers treat a malformed record alike.
  */
 import type { Features } from '../features.ts';
 import {
@@ -92,60 +91,62 @@ import {
 export type Payload =
   | ({
       readonly kind: 'text';
-      /** The author has not signed it: somebody else may have written it in that name. */
+      /** The signature is invalid: the text may be forged. */
       readonly isUnsigned?: true;
     } & Text)
-  /** Another text for an earlier message, if both have the same author. */
+  /** Replaces the text of an earlier message, if both have the same author. */
   | ({ readonly kind: 'edit' } & Edit)
   | ({ readonly kind: 'reaction' } & Reaction)
   /** A preview for a link in an earlier message, if both have the same author. */
   | ({ readonly kind: 'link-preview' } & AddedPreview)
   | ({ readonly kind: 'pick' } & OptionPick)
-  /** One more option for a list, if both have the same author. */
+  /** Adds an option to a list, if both have the same author. */
   | ({ readonly kind: 'option' } & AddedOption)
-  /** Closes a list of the same author, or any list if an admin says it. */
+  /** Closes a list of the same author, or any list if the author is an admin. */
   | ({ readonly kind: 'closing'; readonly asAdmin: boolean } & Closing)
   | ({ readonly kind: 'filing' } & Filing)
-  /** Moves a message of the same author, or any message if an admin says it. */
+  /** Moves a message of the same author to another topic, or any message if the author is an admin. */
   | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
   | ({ readonly kind: 'topic' } & TopicAct)
-  /** Its author has deleted it: its content is gone from every disk. */
+  /** A tombstone: the author has deleted the message, and peers have erased its content. */
   | { readonly kind: 'erased' }
   /** Deletes that earlier record, if both have the same author. */
   | { readonly kind: 'deletion'; readonly message: MessageId }
   /** Hides that earlier message, or shows it again, if the author is an admin. */
   | ({ readonly kind: 'hiding' } & Hiding)
-  /** From here on the group is called this. */
+  /** Renames the group. */
   | { readonly kind: 'group-name'; readonly name: string }
-  /** From here on its author is called this. */
+  /** Renames the author. */
   | { readonly kind: 'member-name'; readonly name: string }
-  /** Its author has left the group for good. */
+  /** The author has left the group permanently. */
   | { readonly kind: 'departure' }
-  /** Its author has made an invite. */
+  /** The author has created an invite. */
   | ({ readonly kind: 'invite' } & MadeInvite)
-  /** Its author lets somebody in. */
+  /** The author has admitted a joining peer. */
   | ({ readonly kind: 'admission' } & Admission)
-  /** The invite with this key counts no longer. */
+  /** Revokes the invite with this key. */
   | { readonly kind: 'revocation'; readonly invite: InviteKey }
-  /** They belong to the group no longer. */
+  /** Removes a member from the group. */
   | { readonly kind: 'removal'; readonly who: PersonKey }
   | ({ readonly kind: 'appointment' } & Appointment)
-  /** From here on its author's app can read this. */
+  /** Announces the features that the author's app supports. */
   | { readonly kind: 'features'; readonly features: Features }
   /** Only a newer version can show it. */
   | { readonly kind: 'unknown' }
-  /** A change or an act that counts for nothing here: only a newer version knows it, or its author has not signed it. */
+  /**
+   * An amendment or control record that is ignored: its type is unknown to this version, or its signature is invalid.
+   */
   | { readonly kind: 'void' };
 
 const UNKNOWN = { kind: 'unknown' } as const;
 const VOID = { kind: 'void' } as const;
 
-/** Whether its author has signed a message. */
+/** Whether a message has its author's valid signature. */
 export type IsSigned = (message: Message) => boolean;
 
 /**
- * What a message says. Nobody can delete, name or react in somebody else's name. A text stays in any case, but it says
- * whether its author has signed it.
+ * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `void`. A forged text is
+ * kept, and flagged as unsigned.
  */
 export function saidBy(message: Message, isSigned: IsSigned): Payload {
   const said = payloadOf(message.body);
@@ -153,13 +154,13 @@ export function saidBy(message: Message, isSigned: IsSigned): Payload {
   return said.kind === 'text' ? { ...said, isUnsigned: true } : VOID;
 }
 
-/** A message that is not final, as it is told. */
+/** A pending message in the form in which the peer reports it. */
 export function waitingOf(message: Message, n: number | null, isSigned: IsSigned): WaitingMessage {
   const { author, id, sentAt } = message;
   return { id, author: personOf(author), sentAt, said: saidBy(message, isSigned), n };
 }
 
-/** What the body of a message says, whoever has signed it. */
+/** Decodes a message body without checking its signature. */
 export function payloadOf(bytes: Uint8Array): Payload {
   const said = saidInRecord(bytes);
   const isRead = said.kind !== 'unknown' && said.kind !== 'erased';
@@ -251,7 +252,7 @@ function saidOfListOrTopic(type: number, content: Uint8Array): Payload {
   }
 }
 
-/** The topic that a record names for the author's next one; null for all records that are no filings. */
+/** The topic that a filing assigns to its author's next record; null for other record types. */
 export function filingIn(body: Uint8Array): TopicId | null {
   const said = body[0] === FILING ? payloadOf(body) : null;
   return said?.kind === 'filing' ? said.topic : null;

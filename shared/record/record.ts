@@ -1,14 +1,14 @@
 /**
- * A record is what somebody says: typed, signed, and encoded once, by its author. The same bytes are ordered, sent,
- * stored and hashed as the body of a message; the protocol never looks into them.
+ * A record is the body of a message: typed, signed and encoded once, by its author. The same bytes are ordered, sent,
+ * stored and hashed, and are opaque to the replication protocol.
  *
- *     type 1 · steps 1 · place 2 · signature 64 · steps × 16 of its path · salt 16 · content
+ *     type 1 · depth 1 · leaf index 2 · signature 64 · Merkle path depth × 16 · salt 16 · content
  *
- * Its id proves what it says, and its signature who says it (merkle-proof.ts). A type never changes its meaning: a new rule is
- * a new type.
+ * Its id is derived from its content, and its signature proves its author (merkle-proof.ts). A type never changes its
+ * meaning: a new rule needs a new type.
  *
- * A record can be erased (erasure.ts): in the place of salt and content stands their digest then, and the highest bit of
- * its type is set. The salt is there so that nobody can guess a short text from the digest.
+ * In an erased record (erasure.ts) the digest of salt and content replaces them, and the highest bit of the type is
+ * set. The salt prevents guessing a short text from that digest.
  */
 import { assert } from '../assert.ts';
 import type { MessageId, PeerKey } from '../model.ts';
@@ -17,119 +17,114 @@ import { writeKey } from '../protocol/wire/key.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
 
 /**
- * Types of records. A peer keeps and passes on those that it does not know. Types from 1 to 63 are said to people, and
- * their authors can delete them.
+ * Record types. A peer stores and forwards types that it does not know. Types 1 to 63 are user content, which authors
+ * can delete.
  */
 export const TEXT = 1;
-/** A text that answers a message or mentions somebody (contents.ts). */
+/** A text that is a reply or has mentions (contents.ts). */
 export const REFERRING_TEXT = 2;
 /** A file, with or without a text (attachment.ts). */
 export const FILE = 3;
 /** A question with options that people can pick (list.ts). */
 export const LIST = 4;
 /**
- * Types from here to 63 are *changes* of an earlier message. They have no line of their own, also in a version that does
- * not know them. This one gives a message of the same author another text.
+ * Types from here to 63 are *amendments* of an earlier message. They get no row of their own, even in a version that
+ * does not know them. An edit replaces the text of a message of the same author.
  */
 export const EDIT = 32;
-/** An emoji below a message, from anybody. */
+/** An emoji reaction, by any member. */
 export const REACTION = 33;
 /** A preview for a link in a text of the same author (link-preview.ts). */
 export const LINK_PREVIEW = 34;
-/** One more option for a list of the same author. */
+/** Adds an option to a list of the same author. */
 export const OPTION = 35;
 /** The author's next record belongs to a topic (topic.ts). */
 export const FILING = 36;
 /** Moves a message of the same author to another topic. */
 export const MOVE = 37;
 /**
- * Types from here to 127 are *acts*: every peer takes note of them, whether it has a screen or not. They stay,
- * because later members have to know them, too. This one's content is the id of an earlier record of the same author,
- * which is to be erased everywhere.
+ * Types from here to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted,
+ * because members who join later need them. A deletion holds the id of an earlier record of the same author, which all
+ * peers erase.
  */
 export const DELETION = 64;
-/** Its content is the group's name from here on. */
+/** Holds the group's new name. */
 export const GROUP_NAME = 65;
-/** Its content is its author's name from here on. */
+/** Holds the author's new name. */
 export const MEMBER_NAME = 66;
-/** Its author has left the group for good. It has no content. */
+/** The author has left the group permanently. No content. */
 export const DEPARTURE = 67;
-/** Acts about who belongs to the group (membership.ts). With this one its author makes an invite. */
+/** The first of the membership records (membership.ts). The author creates an invite. */
 export const INVITE = 68;
-/** Its author lets somebody in who has shown an invite. */
+/** The author admits a joining peer that has presented an invite. */
 export const ADMISSION = 69;
-/** An invite counts no longer. */
+/** Revokes an invite. */
 export const REVOCATION = 70;
-/** Somebody belongs to the group no longer. */
+/** Removes a member. */
 export const REMOVAL = 71;
-/** Somebody becomes an admin, or is one no longer. */
+/** Grants or revokes admin rights. */
 export const APPOINTMENT = 72;
-/** Tells what its author's app can read from here on (features.ts): four bytes. */
+/** Announces the features that the author's app supports (features.ts): four bytes. */
 export const FEATURES = 73;
 /**
- * An admin hides a message, or shows it again. The bytes of the message stay: only its author can have them erased, and
- * every app refuses a record that is erased without that author's deletion.
+ * An admin hides or unhides a message. Its bytes stay: only the author can have them erased, and every peer rejects an
+ * erased record that lacks the author's deletion.
  */
 export const HIDING = 74;
 /**
- * Its author puts themselves on an option of a list, or takes themselves off. As an act it can't be deleted, so nobody changes
- * the result of a closed list by that.
+ * The author picks a list option, or withdraws the pick. It is a control record so that it cannot be deleted, which
+ * would change the result of a closed list.
  */
 export const PICK = 75;
 /** Closes a list of the same author. */
 export const CLOSING = 76;
-/** An admin closes somebody else's list. */
+/** An admin closes another member's list. */
 export const ADMIN_CLOSING = 77;
-/** An admin moves somebody else's message to another topic. */
+/** An admin moves another member's message to another topic. */
 export const ADMIN_MOVE = 78;
-/** Opens a topic, renames it, closes it, or opens it again. */
+/** Opens, renames, closes or reopens a topic. */
 export const TOPIC = 79;
-/** This bit of a type says that the content is gone. */
+/** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
-/** Bytes of a digest. */
 const DIGEST_BYTES = 32;
 
-/** Bytes of chance before the content. */
+/** Random salt before the content. */
 export const SALT_BYTES = 16;
-/** Bytes of a signature. */
 export const SIGNATURE_BYTES = 64;
-/** Bytes of each step on the path from a record to what was signed. */
+/** Length of each sibling hash in a Merkle path. */
 export const STEP_BYTES = 16;
 /**
- * Most steps of a path: 2^5 records are signed together. They share the 40 µs of a signature; one more step would save
- * less than its 16 bytes cost on every link and disk.
+ * Maximum Merkle tree depth: 2^5 records share one signature of 40 µs. Another level would save less than its 16 bytes
+ * cost on every connection and disk.
  */
 export const STEPS_MAX = 5;
-/** Bytes before the path. */
+/** Length of the header before the Merkle path. */
 const HEAD_BYTES = 4 + SIGNATURE_BYTES;
 /** What a record adds to its content at most. */
 export const RECORD_OVERHEAD_MAX = HEAD_BYTES + STEPS_MAX * STEP_BYTES + SALT_BYTES;
 
 const NOTHING = new Uint8Array(0);
 
-/** Lays out the bytes for a hash. New memory for each record would cost more than the hash. */
+/** Reused buffer for hashing: allocating one per record costs more than the hash. */
 const writer = new ByteWriter();
-/** The same for {@link lastingPart}: its length follows from the number of steps. */
+/** Reused buffers for {@link chainedPart}, one per path length. */
 const lastingByStep = Array.from(
   { length: STEPS_MAX + 1 },
   (_, steps) => new Uint8Array(HEAD_BYTES + steps * STEP_BYTES + DIGEST_BYTES),
 );
 
-/**
- * Gives memory of this length, with anything in it. Where records are many, parts of a larger block cost a tenth of
- * what a new block costs for each.
- */
+/** Returns uninitialised memory. For many records, slices of a larger block cost a tenth of separate allocations. */
 export type Allocate = (length: number) => Uint8Array;
 
 const newBytes: Allocate = (length) => new Uint8Array(length);
 
-/** Computes SHA-256, into the memory given for a result that nobody keeps. */
+/** Computes SHA-256. `into` avoids an allocation for a result that the caller does not retain. */
 export type Sha256 = (bytes: Uint8Array, into?: Uint8Array) => Uint8Array;
 
-/** What a record's digest is over: group 16 · author 32 · after 16 · time 8 · type 1 · digest of the content 32. */
+/** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32. */
 const digested = new Uint8Array(73 + DIGEST_BYTES);
 const digestedView = new DataView(digested.buffer);
-/** The end of it, where the content is hashed in place. */
+/** The last field of `digested`, so that the content digest is written in place. */
 const contentHash = digested.subarray(73);
 /** For {@link digestOf}. */
 const lastDigest = new Uint8Array(DIGEST_BYTES);
@@ -141,32 +136,31 @@ export interface Draft {
   readonly content: Uint8Array;
 }
 
-/** Where and when somebody says it. */
+/** The context that a record's digest binds it to. */
 export interface Saying {
   /** The group's id. */
   readonly group: Uint8Array;
   readonly author: PeerKey;
-  /** The author's record before this one. */
+  /** The id of the author's previous record. */
   readonly after: MessageId | null;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
 }
 
-/** The proof that a record carries: a signature over the root of a hash tree, and the way there. */
+/** A record's proof of authorship: the signature over a Merkle root, and the path to that root. */
 export interface Proof {
-  /** Which leaf of the tree this record is. */
+  /** The record's leaf index. */
   readonly place: number;
-  /** The neighbours on the way to the root, {@link STEP_BYTES} each. */
+  /** The sibling hashes from the leaf to the root, {@link STEP_BYTES} each. */
   readonly path: Uint8Array;
   readonly signature: Uint8Array;
 }
 
-/** A record as it is read. Of an erased one there is neither salt nor content. */
+/** A decoded record. An erased one has neither salt nor content. */
 export interface Record extends Draft {
   readonly proof: Proof;
 }
 
-/** The bytes of a record. */
 export function encodeRecord(
   { type, salt, content }: Draft,
   { path, place, signature }: Proof,
@@ -185,7 +179,7 @@ export function encodeRecord(
   return bytes;
 }
 
-/** Reads a record; null for bytes that are none. Its parts are views of these bytes. */
+/** Null if malformed. The result's fields are views into `bytes`. */
 export function decodeRecord(bytes: Uint8Array): Record | null {
   const at = saltAt(bytes);
   if (at === null) return null;
@@ -202,7 +196,7 @@ export function decodeRecord(bytes: Uint8Array): Record | null {
   };
 }
 
-/** Where salt and content begin, or the digest of an erased one; null for bytes that are no record. */
+/** The offset of the salt, or of the digest in an erased record; null if malformed. */
 function saltAt(bytes: Uint8Array): number | null {
   const steps = bytes[1] ?? 0;
   const at = HEAD_BYTES + steps * STEP_BYTES;
@@ -210,12 +204,11 @@ function saltAt(bytes: Uint8Array): number | null {
   return bytes.length - at >= (isErased(bytes) ? DIGEST_BYTES : SALT_BYTES) ? at : null;
 }
 
-/** True for a record whose content is gone. */
 export function isErased(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & ERASED) !== 0;
 }
 
-/** True for a record that every peer takes note of. */
+/** True for a control record, which every peer interprets. */
 export function isAct(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
   return type >= DELETION && type < ERASED;
@@ -230,23 +223,23 @@ export function isOfFirstRelease(bytes: Uint8Array): boolean {
   );
 }
 
-/** True for an edit, the preview of a link, or an added option. Its author deletes it together with its message. */
+/** True for an edit, a link preview or an added option. The author deletes these together with their message. */
 export function isAddition(bytes: Uint8Array): boolean {
   return bytes[0] === EDIT || bytes[0] === LINK_PREVIEW || bytes[0] === OPTION;
 }
 
-/** True for an act that counts only if its author is an admin. */
+/** True for a control record that is valid only if its author is an admin. */
 export function needsAdmin(bytes: Uint8Array): boolean {
   return bytes[0] === HIDING || bytes[0] === ADMIN_CLOSING || bytes[0] === ADMIN_MOVE;
 }
 
-/** True for a record that changes an earlier message, also if its content is gone. */
+/** True for an amendment of an earlier message, even if erased. */
 export function isChange(bytes: Uint8Array): boolean {
   const type = (bytes[0] ?? 0) & ~ERASED;
   return type >= EDIT && type < DELETION;
 }
 
-/** The part of a message that the hash chain covers: it stays when the message is erased. Valid until the next call. */
+/** The part of a message that the hash chain covers; erasure does not change it. Valid until the next call. */
 export function lastingPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
   const at = saltAt(bytes);
   if (at === null) return bytes;
@@ -257,7 +250,7 @@ export function lastingPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
   return lasting;
 }
 
-/** The length of {@link lastingPart}; null for bytes that are no record. */
+/** The length of {@link chainedPart}; null if malformed. */
 export function lastingBytes(bytes: Uint8Array): number | null {
   const at = saltAt(bytes);
   return at === null ? null : at + DIGEST_BYTES;
@@ -269,7 +262,7 @@ function contentDigest(sha256: Sha256, bytes: Uint8Array, at: number): Uint8Arra
   return sha256(bytes.subarray(at), contentHash);
 }
 
-/** Which record a deletion is about; null for other records. */
+/** The id that a deletion targets; null for other records. */
 export function deletedBy(bytes: Uint8Array): MessageId | null {
   const at = bytes[0] === DELETION ? saltAt(bytes) : null;
   if (at === null || bytes.length !== at + SALT_BYTES + UUID_BYTES) return null;
@@ -283,13 +276,13 @@ export function deletionOf(id: MessageId): Uint8Array {
   return content;
 }
 
-/** The UTF-8 bytes of a text, without copying; null for a record of another type, or none. */
+/** The UTF-8 bytes of a text, without copying; null for another record type, or if malformed. */
 export function textIn(bytes: Uint8Array): Uint8Array | null {
   const at = bytes[0] === TEXT ? saltAt(bytes) : null;
   return at === null ? null : bytes.subarray(at + SALT_BYTES);
 }
 
-/** What a record is signed by, and its id made of: everything that it says, and where. Valid until the next call. */
+/** The digest of a record's content and context, from which its signature and id derive. Valid until the next call. */
 export function digestOf(sha256: Sha256, saying: Saying, bytes: Uint8Array): Uint8Array | null {
   const at = saltAt(bytes);
   if (at === null) return null;
@@ -297,7 +290,7 @@ export function digestOf(sha256: Sha256, saying: Saying, bytes: Uint8Array): Uin
   return sha256(digestedOf(saying, type, contentDigest(sha256, bytes, at)), lastDigest);
 }
 
-/** The same of one that is not signed yet, in memory of its own. */
+/** Like {@link digestOf}, for an unsigned record. The result is newly allocated. */
 export function digestOfDraft(sha256: Sha256, saying: Saying, draft: Draft): Uint8Array {
   writer.reset();
   writer.bytes(draft.salt);
@@ -332,7 +325,7 @@ function writeTime(bytes: Uint8Array, at: number, time: number): void {
 /** For {@link recordId}. */
 const idBytes = new Uint8Array(UUID_BYTES);
 
-/** The id of a record: a UUIDv7 of its time whose bits of chance are those of its digest. */
+/** A record's id: a UUIDv7 of its timestamp, with the random bits taken from its digest. */
 export function recordId(sentAt: number, digest: Uint8Array): MessageId {
   const bytes = idBytes;
   writeTime(bytes, 0, sentAt);

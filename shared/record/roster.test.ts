@@ -1,4 +1,4 @@
-/** Who belongs to a group, by what its members say. */
+/** Group membership as derived from membership records. */
 import { expect, test } from 'vitest';
 import type { PeerKey } from '../model.ts';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
@@ -26,7 +26,7 @@ const signature = new Uint8Array(64);
 
 let last = 0;
 
-/** An act by one of {@link keyOf}'s keys, at {@link NOW}. */
+/** A control record by one of {@link keyOf}'s keys, at {@link NOW}. */
 function act(author: number, type: number, content: Uint8Array): Message & { seq: number } {
   const seq = ++last;
   return { ...messageOf(seq, author), seq, sentAt: NOW, body: unsigned(type, content) };
@@ -44,14 +44,14 @@ function removes(by: number, who: PeerKey): Message & { seq: number } {
   return act(by, REMOVAL, encodeKey(who));
 }
 
-/** A group of Ada, who has founded it. */
+/** A group founded by Ada. */
 function rosterWith(...acts: readonly (Message & { seq: number })[]): Roster {
   const roster = new Roster(ada, { isProven: () => true, verify: () => true });
   for (const each of acts) roster.noteFinal(each);
   return roster;
 }
 
-test('an invite for one person lets in one, whatever two members have thought', () => {
+test('a single-use invite admits one peer, even if two members accept it concurrently', () => {
   const invite = inviteBy(ada, { uses: 1 });
   const [byAda, byBen] = [admits(1, cleo, invite), admits(2, dan, invite)];
   const roster = rosterWith(admits(1, ben));
@@ -66,11 +66,11 @@ test('an invite for one person lets in one, whatever two members have thought', 
 });
 
 test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], Partial<Invite>]>([
-  ['that is over', () => [], { until: NOW - 1 }],
-  ['that was taken back', ({ key }) => [act(1, REVOCATION, encodeKey(key))], {}],
-  ['of somebody who is no member', () => [], { maker: eve }],
-  ['of somebody whom an admin has removed', () => [removes(1, ben)], { maker: ben }],
-])('nobody comes in with an invite %s', (_what, before, terms) => {
+  ['that has expired', () => [], { until: NOW - 1 }],
+  ['that was revoked', ({ key }) => [act(1, REVOCATION, encodeKey(key))], {}],
+  ['made by a non-member', () => [], { maker: eve }],
+  ['made by a removed member', () => [removes(1, ben)], { maker: ben }],
+])('rejects an invite %s', (_what, before, terms) => {
   const { maker, ...invite } = inviteBy(ada, terms);
   const made = act(1, INVITE, encodeInvite({ ...invite, mark: new Uint8Array(8) }));
   const roster = rosterWith(admits(1, ben), made, ...before({ ...invite, maker }));
@@ -78,7 +78,7 @@ test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], P
   expect(roster.isMember(cleo)).toBe(false);
 });
 
-test('nobody comes in with an invite that its maker has not signed, or without its link', () => {
+test('rejects an invite that its maker has not signed, and an admission without its private key', () => {
   for (const wrong of [1, 2]) {
     let asked = 0;
     const roster = new Roster(ada, { isProven: () => true, verify: () => ++asked !== wrong });
@@ -87,12 +87,12 @@ test('nobody comes in with an invite that its maker has not signed, or without i
   }
 });
 
-test('only admins remove people, and a removed member has no say any more', () => {
+test('only admins remove members, and the records of a removed member are ignored', () => {
   const roster = rosterWith(admits(1, ben), admits(1, cleo), removes(2, cleo));
   expect(roster.isMember(cleo)).toBe(true);
   roster.noteFinal(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
   const [byBen, byAda] = [removes(2, ada), removes(1, ben)];
-  // Both remove each other at the same moment, and this peer hears of one first. The order decides.
+  // Two admins remove each other concurrently. This peer receives one removal first, but log order decides.
   roster.noteWaiting(byAda);
   expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([true, false]);
   roster.noteFinal(byBen);
@@ -103,13 +103,13 @@ test('only admins remove people, and a removed member has no say any more', () =
   expect(roster.isMember(ada)).toBe(false);
 });
 
-test('everybody can be traced back to the founder, also through somebody who was removed', () => {
+test('every admission chain leads back to the founder, even through a removed member', () => {
   const roster = rosterWith(admits(1, ben), admits(2, cleo), removes(1, ben));
   expect(roster.wayOf(cleo)?.map(({ who }) => who)).toEqual([ben, cleo]);
   expect([roster.wayOf(ada), roster.wayOf(eve)]).toEqual([[], null]);
 });
 
-test('the signatures of many who came while nobody could decide are checked once or twice each', () => {
+test('verifies each of many pending admissions at most twice', () => {
   let checks = 0;
   const verify = (): boolean => ++checks > 0;
   const roster = new Roster(ada, { isProven: () => true, verify });
@@ -119,7 +119,7 @@ test('the signatures of many who came while nobody could decide are checked once
   for (const each of admissions) roster.noteWaiting(each);
   for (const each of admissions) {
     roster.noteFinal(each);
-    // A peer looks who is removed after each turn.
+    // A peer reads the removed members after each batch.
     expect(roster.removed.size).toBe(0);
   }
   expect(newcomers.every((who) => roster.isFinalMember(who))).toBe(true);

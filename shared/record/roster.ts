@@ -1,9 +1,9 @@
 /**
- * Who belongs to a group, and how they came: by the acts among its messages, in their order. Peers with the same final
- * messages agree on it, so an invite for one person lets in one, also when two use it at the same moment.
+ * Group membership, derived from the membership records in log order. Peers with the same final messages agree on it,
+ * so a single-use invite admits one peer even if two use it concurrently.
  *
- * Messages without a final number count, too. Without a quorum members let people in all the same, and nobody talks with
- * somebody whom an admin has removed. When such a message gets its final place, the order decides anew.
+ * Pending records apply provisionally, so that admissions and removals take effect without a quorum. They are
+ * re-evaluated in log order when they become final.
  */
 import {
   type GoneOn,
@@ -26,77 +26,77 @@ import {
 import { ADMISSION, APPOINTMENT, INVITE, needsAdmin, REMOVAL } from './record.ts';
 import { type Payload, payloadOf } from './payload.ts';
 
-/** A member, as the log has it. */
+/** A member's admission, as recorded in the log. */
 export interface Entrant {
-  /** How they came; null for the founder. */
+  /** Null for the founder. */
   readonly admission: Admission | null;
-  /** The number of the message that let them in; null as long as it has none. */
+  /** The seq of the admitting message; null while that is pending. */
   readonly seq: Seq | null;
-  /** That message; null for the founder. A member that has not read it yet can be shown it. */
+  /** The admitting message; null for the founder. It serves as proof to a member that has not received it yet. */
   readonly voucher: Message | null;
 }
 
-/** An invite, and how often it was used or whether it was taken back. */
+/** An invite with its use count and revocation state. */
 export interface InviteState extends Invite {
-  /** See {@link MadeInvite}; null if the group knows the invite only from those who came with it. */
+  /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
   readonly mark: Uint8Array | null;
   readonly used: number;
   readonly isRevoked: boolean;
 }
 
-/** Decisions that follow from the rules of the group, not from an entry alone. */
+/** Outcomes that depend on the group's state, and cannot be read from a single entry. */
 export interface Decisions {
-  /** Where the group has gone on without some of its members. */
+  /** The group's forks. */
   readonly branches: readonly GoneOn[];
-  /** The messages that have removed somebody. Other removals came too late, or their authors were no admins. */
+  /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
-  /** The numbers of acts that only admins may do, where the author was one. */
+  /** The seqs of admin-only records whose author was an admin. */
   readonly byAdmins: ReadonlySet<Seq>;
-  /** Everybody whom the log has let in: from which number on, and with which number they were removed, or Infinity. */
+  /** Every member ever admitted: the seq of the admission, and that of the removal or Infinity. */
   readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;
 }
 
-/** Why an invite does not let somebody in. */
+/** Why an admission is rejected. */
 export type EntryProblem =
-  /** No member has signed it, or it was not used with its link. */
+  /** The maker's signature, or the one made with the invite's private key, is invalid. */
   | 'false'
   /** An admin has removed its maker. */
   | 'maker'
-  /** Nobody here has heard of its maker yet. */
+  /** The invite's maker is not known to this peer yet. */
   | 'unknown'
   | 'expired'
   | 'revoked'
   | 'used'
-  /** An admin has removed them. */
+  /** An admin has removed the joining peer. */
   | 'removed';
 
-/** Whether a signature over the bytes was made with the private half of the key. */
+/** Verifies a signature against a public key. */
 export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) => boolean;
 
-/** Whether the signatures of an admission are right. */
+/** Whether both signatures of an admission are valid. */
 type AreSigned = (admission: Admission) => boolean;
 
-/** Questions that the roster asks its owner. */
+/** Signature checks that the caller provides. */
 export interface RosterChecks {
-  /** Whether its author has signed a message. */
+  /** Whether a message has its author's valid signature. */
   readonly isProven: (message: Message) => boolean;
   readonly verify: Verify;
 }
 
-/** Stands for the number of a message that has none yet: it comes behind everything that is final. */
+/** The seq used for a pending message: it sorts after all final ones. */
 const LAST: Seq = Infinity;
 
 /** Members, admins and invites at one point of a group's history. */
 class Belonging {
-  /** Everybody who was ever let in. */
+  /** Every member ever admitted. */
   readonly entrants: Map<PeerKey, Entrant>;
   readonly ranks: Admins;
-  /** With the message by which an admin has removed them. They can't come back under that key. */
+  /** Removed members, each with the removal. They cannot rejoin under the same key. */
   readonly removed: Map<PersonKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
-  /** The messages that have taken back invites and made admins, by whom or what they are about: others can check them. */
+  /** Revocations and appointments by the key that they concern, retained as proof for other peers. */
   readonly shown: Map<PeerKey, Message>;
-  /** Null until somebody asks. */
+  /** Computed lazily. */
   #admins: ReadonlySet<PersonKey> | null = null;
 
   constructor(from: Pick<Belonging, 'entrants' | 'ranks' | 'removed' | 'invites' | 'shown'>) {
@@ -112,7 +112,7 @@ class Belonging {
     return this.#admins;
   }
 
-  /** Somebody has come along with a group that had gone on. */
+  /** Called when a member has joined a fork, which may change who is an admin. */
   noteArrival(): void {
     this.#admins = null;
   }
@@ -121,7 +121,7 @@ class Belonging {
     return this.entrants.has(who) && !this.removed.has(personOf(who));
   }
 
-  /** Takes one act of a member; others have no say. */
+  /** Applies a membership record. Records by non-members are ignored. */
   apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
     if (!this.isMember(message.author)) return;
     const said = payloadOf(message.body);
@@ -174,7 +174,7 @@ class Belonging {
     this.removed.set(who, by);
   }
 
-  /** Whether one member may remove another with the message that has this number. */
+  /** Whether `by` may remove `who` with a message at this seq. */
   mayRemove(by: PersonKey, who: PersonKey, seq: Seq): boolean {
     return this.isMember(by) && this.isMember(who) && this.ranks.mayDismiss(by, who, seq);
   }
@@ -196,7 +196,7 @@ class Belonging {
     this.#admins = null;
   }
 
-  /** Why this admission lets nobody in at a time, milliseconds since 1970; null if it does. */
+  /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
   problemWith(admission: Admission, at: number, areSigned: AreSigned): EntryProblem | null {
     const { invite, who } = admission;
     if (this.removed.has(who)) return 'removed';
@@ -210,7 +210,7 @@ class Belonging {
   }
 }
 
-/** True if the invite is signed by its maker, and the newcomer had its link. */
+/** Verifies both signatures: the maker's on the invite, and the one made with the invite's private key. */
 export function isTrue({ invite, signature, who }: Admission, verify: Verify): boolean {
   return (
     verify(invite.maker, inviteBytes(invite), invite.signature) &&
@@ -222,24 +222,24 @@ export function isTrue({ invite, signature, who }: Admission, verify: Verify): b
 export class Roster {
   readonly #checks: RosterChecks;
   readonly #final: Belonging;
-  /** Acts that are not final, in the order in which they came. */
+  /** Pending membership records, in arrival order. */
   readonly #waiting = new Map<MessageId, Message>();
   /**
-   * Whether the signatures in these messages are right. The roster applies waiting messages anew whenever one becomes
-   * final, and a member can let any number of people wait.
+   * Cache of signature checks. Pending records are reapplied whenever one becomes final, and a member can create any
+   * number of pending admissions.
    */
   readonly #checked = new WeakMap<Message, boolean>();
-  /** The state if they become final in this order; null until somebody asks. */
+  /** The state with the pending records applied in arrival order; computed lazily. */
   #expected: Belonging | null = null;
   readonly #branches: Branches;
-  /** See {@link Decisions.byAdmins}; in their order. */
+  /** See {@link Decisions.byAdmins}; ascending. */
   readonly #byAdmins: Seq[] = [];
   /** See {@link Decisions.members}. */
   readonly #members = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
-  /** The messages that are hidden, and by whom. */
+  /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
-  /** `branches`: where the group has gone on without some of its members, in the order of its log. */
+  /** `branches`: the group's forks, in log order. */
   constructor(founder: PeerKey, checks: RosterChecks, branches: readonly GoneOn[] = []) {
     this.#checks = checks;
     this.#branches = new Branches(branches);
@@ -253,7 +253,7 @@ export class Roster {
     });
   }
 
-  /** Takes a message that has become final, in the order of the log; true if that may have changed something. */
+  /** Applies a final message; call in log order. Returns true if the state may have changed. */
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
     if (needsAdmin(message.body)) this.#noteAdminAct(message);
     if (!this.#isAbout(message)) return false;
@@ -273,7 +273,7 @@ export class Roster {
     else if (this.#final.isMember(said.who)) this.#members.set(who, [from, Infinity]);
   }
 
-  /** Whether a member is an admin at this number, which is the last final one. */
+  /** Whether a member is an admin at `seq`, which must be the latest final seq. */
   isFinalAdmin(who: PeerKey, seq: Seq): boolean {
     return this.#final.isMember(who) && this.#final.ranks.isAdmin(personOf(who), seq);
   }
@@ -288,12 +288,12 @@ export class Roster {
     else if (!this.#hidden.has(said.message)) this.#hidden.set(said.message, personOf(author));
   }
 
-  /** The admin who has hidden a message; null if it can be read. */
+  /** The admin who has hidden a message; null if it is visible. */
   hiderOf(message: MessageId): PersonKey | null {
     return this.#hidden.get(message) ?? null;
   }
 
-  /** Takes a message that will become final; true if that may have changed something. */
+  /** Applies a pending message. Returns true if the state may have changed. */
   noteWaiting(message: Message): boolean {
     if (!this.#isAbout(message) || this.#waiting.has(message.id)) return false;
     this.#waiting.set(message.id, message);
@@ -302,8 +302,8 @@ export class Roster {
   }
 
   /**
-   * Takes a final list of voters: it shows who has come along where the group has gone on. Lists have to come before the
-   * acts that stand behind them in the log. One that comes again changes nothing.
+   * Applies a final voter set, which shows who has joined a fork. Call it before applying records that follow it in the
+   * log. Idempotent.
    */
   noteVoters(seq: Seq, voters: readonly PeerKey[]): void {
     if (!this.#branches.noteVoters(seq, voters)) return;
@@ -335,7 +335,7 @@ export class Roster {
     return expected;
   }
 
-  /** About the final messages from this number on. */
+  /** The decisions for the final messages from this seq on. */
   decisionsFrom(seq: Seq): Decisions {
     const removals = Array.from(this.#final.removed.values(), ({ id }) => id);
     const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
@@ -352,7 +352,7 @@ export class Roster {
     return this.#now.ranks.mayDismiss(by, who, LAST);
   }
 
-  /** True if this message, once it counts, removes a member. Its signature is not checked here. */
+  /** True if applying this message would remove a member. Does not check its signature. */
   wouldRemove({ author, body }: Message): boolean {
     const by = personOf(author);
     if (body[0] !== REMOVAL || !this.#now.admins.has(by)) return false;
@@ -362,8 +362,8 @@ export class Roster {
   }
 
   /**
-   * Takes a removal that is final for others before this peer has read of it. It comes before all that waits here: two admins
-   * may have removed each other, and then the first removal counts. False if it removes nobody.
+   * Applies a removal that is final at other peers but not yet in this peer's log. It takes precedence over all pending
+   * records: if two admins removed each other, the first removal wins. Returns false if it has no effect.
    */
   noteDecided(message: Message): boolean {
     const said = message.body[0] === REMOVAL ? payloadOf(message.body) : null;
@@ -384,17 +384,17 @@ export class Roster {
     return this.#now.isMember(who);
   }
 
-  /** True if the log itself has removed them. */
+  /** True if a final message has removed this member. */
   isFinallyRemoved(who: PersonKey): boolean {
     return this.#final.removed.has(who);
   }
 
-  /** True if the log itself has let them in. */
+  /** True if a final message has admitted this member. */
   isFinalMember(who: PeerKey): boolean {
     return this.#final.isMember(who);
   }
 
-  /** Everybody who was ever let in, also for the moment only. */
+  /** Every member ever admitted, including provisionally. */
   get entrants(): ReadonlyMap<PeerKey, Entrant> {
     return this.#now.entrants;
   }
@@ -403,7 +403,7 @@ export class Roster {
     return this.#now.admins;
   }
 
-  /** Those whom admins have removed, each with the message that says so. */
+  /** Removed members, each with the removal. */
   get removed(): ReadonlyMap<PersonKey, Message> {
     return this.#now.removed;
   }
@@ -414,8 +414,8 @@ export class Roster {
   }
 
   /**
-   * The messages by which an invite was taken back, or its maker removed, behind those that have made their authors
-   * admins: from the founder on everybody can check them. Empty if nothing of this has happened.
+   * The records that revoked an invite or removed its maker, preceded by the appointments that made their authors
+   * admins, so that any peer can verify them starting from the founder. Empty if neither has happened.
    */
   actsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
     const { removed, shown } = this.#now;
@@ -428,24 +428,24 @@ export class Roster {
     return acts;
   }
 
-  /** Those who have come with this invite, as they have signed it. */
+  /** The peers admitted with this invite, with their signatures. */
   entriesWith(invite: InviteKey): readonly Pick<Admission, 'who' | 'signature'>[] {
     return [...this.#now.entrants.values()].flatMap(({ admission }) =>
       admission?.invite.key === invite ? [admission] : [],
     );
   }
 
-  /** Why this admission would let nobody in now; null if it would. `at`: milliseconds since 1970. */
+  /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
   problemWith(admission: Admission, at: number): EntryProblem | null {
     return this.#now.problemWith(admission, at, this.#areSigned);
   }
 
-  /** Like {@link problemWith}, without a look at signatures: it costs next to nothing. */
+  /** Like {@link problemWith}, but cheap: it skips the signature checks. */
   termsProblemWith(admission: Admission, at: number): EntryProblem | null {
     return this.#now.problemWith(admission, at, () => true);
   }
 
-  /** True if a member says in this message that it has let this peer in. */
+  /** True if this message is a member's admission of `who`. */
   isVoucherFor(who: PeerKey, message: Message): boolean {
     const said = message.body[0] === ADMISSION ? payloadOf(message.body) : null;
     if (said?.kind !== 'admission' || said.who !== who) return false;
@@ -458,8 +458,8 @@ export class Roster {
   }
 
   /**
-   * How somebody came: behind the admission of each stands that of the one whom they invited. It begins with somebody
-   * whom the founder has invited; it is empty for the founder, and null for somebody who was never let in.
+   * The chain of admissions from the founder to this member, starting with the founder's invitee. Empty for the
+   * founder; null for a peer that was never admitted.
    */
   wayOf(who: PeerKey): readonly Admission[] | null {
     const way: Admission[] = [];

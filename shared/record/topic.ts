@@ -1,11 +1,12 @@
 /**
- * Records about topics. A message in a topic stays the text that every version can show. The record before it names the topic.
+ * Encodings of topic records. A message in a topic is an ordinary text, which every version can show. A separate record
+ * before it, a *filing*, names the topic.
  *
  *     a filing    topic 8
  *     a move      message 16 · (topic 8)
- *     an act      topic 8 · verb 1 · (name)
+ *     an action   topic 8 · verb 1 · (name)
  *
- * The filing comes first, so that a message has its topic from the moment in which anybody sees it.
+ * The filing comes first so that a message never appears without its topic.
  */
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
@@ -22,33 +23,33 @@ export interface Filing {
   readonly topic: TopicId;
 }
 
-/** A message goes to another topic. */
+/** Moves a message to another topic. */
 export interface Move {
   readonly message: MessageId;
   /** Null for none. */
   readonly topic: TopicId | null;
 }
 
-/** What somebody does with a topic. topics.ts says who may. */
+/** An operation on a topic. topics.ts has the permissions. */
 export type TopicAct = { readonly topic: TopicId } & (
   | { readonly verb: 'open' | 'rename'; readonly name: string }
   | { readonly verb: 'close' | 'reopen' }
 );
 
-/** For each author whose last record was a filing: that record. Plain data, so that it can be stored. */
+/** The filing of each author whose latest record is one. Plain data, so that it can be persisted. */
 export type Filings = Record<PersonKey, Filing & { readonly id: MessageId }>;
 
 /** A record as {@link topicOf} needs it. */
 interface Filed {
   readonly id: MessageId;
   readonly author: PersonKey;
-  /** The author's record before it; missing where that is not known. */
+  /** The id of the author's previous record; missing if unknown. */
   readonly after?: MessageId | null;
 }
 
 /**
- * Takes each record of an author, in their order, and gives the topic that it belongs to. `filing`: the topic that the record
- * names, if it is a filing. A message is signed together with the id before it, so nobody can forge a filing for it.
+ * Returns a record's topic; call it for each of an author's records in order. `filing` is the topic that the record
+ * names, if it is a filing. A message's signature covers the previous record's id, so its filing cannot be forged.
  */
 export function topicOf(
   filings: Filings,
@@ -67,7 +68,7 @@ function writeTopic(topic: TopicId): void {
   for (let at = 0; at < topic.length; at += 2) writer.u8(parseInt(topic.slice(at, at + 2), 16));
 }
 
-/** The id that these bytes begin with. */
+/** The topic id at the start of these bytes. */
 export function topicIdIn(bytes: Uint8Array): TopicId {
   const digits = (byte: number): string => byte.toString(16).padStart(2, '0');
   return Array.from(bytes.subarray(0, TOPIC_ID_BYTES), digits).join('');
@@ -79,7 +80,7 @@ export function encodeFiling({ topic }: Filing): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeFiling(content: Uint8Array): Filing | null {
   return content.length === TOPIC_ID_BYTES ? { topic: topicIdIn(content) } : null;
 }
@@ -91,7 +92,7 @@ export function encodeMove({ message, topic }: Move): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeMove(content: Uint8Array): Move | null {
   const r = new ByteReader(content);
   const message = r.uuid();
@@ -108,7 +109,7 @@ export function encodeTopicAct(act: TopicAct): Uint8Array {
   return writer.take();
 }
 
-/** Null if the bytes are no such content. */
+/** Null if malformed. */
 export function decodeTopicAct(content: Uint8Array): TopicAct | null {
   const r = new ByteReader(content);
   const [topic, verb] = [topicIdIn(r.bytes(TOPIC_ID_BYTES)), VERBS[r.u8()]];

@@ -1,4 +1,4 @@
-/** Who may do what with a topic, and which message a filing is about. */
+/** Permissions on topics, and which message a filing applies to. */
 import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
@@ -78,19 +78,19 @@ test.each<[string, readonly (readonly [number, TopicAct])[], object | undefined]
   expect(topics.all).toMatchObject(wanted);
 });
 
-test('an act that its author has not signed opens nothing', () => {
+test('a forged record opens no topic', () => {
   const topics = new Topics(() => false);
   topics.noteFinal(act(1, BEN, opens), rights);
   expect(topics.all).toEqual([]);
 });
 
-test('a topic is found whatever the case, the spaces and the unseen signs of its name are', () => {
+test('topic lookup ignores case, spacing and invisible characters', () => {
   const known = { id: topic, name: 'Hütte am See', by: keyOf(BEN), isClosed: false };
   expect(topicCalled([known], ' HU\u0308TTE  am\u200b see')).toBe(known);
   expect(topicCalled([known], 'Hütte')).toBeUndefined();
 });
 
-test('a filing is about the next record of its author, if that names it as the one before', () => {
+test("a filing applies to its author's next record, if that names it as its predecessor", () => {
   const filings: Filings = {};
   const take = (n: number, author: number, after: number, filing: string | null = null) =>
     topicOf(filings, { id: idOf(n), author: keyOf(author), after: idOf(after) }, filing);

@@ -1,6 +1,6 @@
 /**
- * The topics of a group, by the acts among its messages, in their order. Any member can open one. That member and admins can
- * rename it, close it, and open it again. Acts without a final number count, too, so that a group without a quorum can go on.
+ * A group's topics, derived from its control records in log order. Any member can open a topic. That member and admins
+ * can rename, close and reopen it. Pending records apply too, so that topics work without a quorum.
  */
 import {
   type MessageId,
@@ -17,22 +17,21 @@ import type { Roster } from './roster.ts';
 import { type IsSigned, saidBy } from './payload.ts';
 import type { TopicAct } from './topic.ts';
 
-/** Topics of one group, the closed ones included. Each status has all of them. */
+/** Topics per group, including closed ones. Every status report contains all of them. */
 export const TOPICS_MAX = 1_000;
 
-/** An act of a member, with the rights that its author has there. */
+/** A topic operation, with its author's rights at that point in the log. */
 interface TopicStep {
   readonly author: PersonKey;
   readonly isAdmin: boolean;
   readonly act: TopicAct;
 }
 
-/** Names that are the same in this form mean the same topic. */
+/** Normalises a name: names with the same result denote the same topic. */
 export function plainTopicName(name: string): string {
   return oneLine(name).toLowerCase();
 }
 
-/** The topic with this name. */
 export function topicCalled(topics: Iterable<TopicView>, name: string): TopicView | undefined {
   const wanted = plainTopicName(name);
   return [...topics].find((topic) => plainTopicName(topic.name) === wanted);
@@ -44,14 +43,14 @@ export class Topics {
   readonly #isSigned: IsSigned;
   readonly #final = new Map<TopicId, TopicView>();
   readonly #waiting = new Map<MessageId, TopicStep>();
-  /** Null until somebody asks. */
+  /** The topics with pending records applied; computed lazily. */
   #expected: readonly TopicView[] | null = null;
 
   constructor(isSigned: IsSigned) {
     this.#isSigned = isSigned;
   }
 
-  /** Takes a message that has become final, in the order of the log; true if that may have changed something. */
+  /** Applies a final message; call in log order. Returns true if the topics may have changed. */
   noteFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const { author, id, seq } = message;
     const act = this.#actIn(message);
@@ -63,7 +62,7 @@ export class Topics {
     return true;
   }
 
-  /** Takes a message that will become final; true if that may have changed something. */
+  /** Applies a pending message. Returns true if the topics may have changed. */
   noteWaiting(message: Message, rights: Rights): boolean {
     const act = this.#actIn(message);
     if (act === null || !rights.isMember(message.author)) return false;
@@ -88,7 +87,7 @@ export class Topics {
   }
 }
 
-/** Two people who open the same name at the same time give it the same id. The first one has opened it then. */
+/** Two members who open the same name concurrently derive the same id. The first in the log counts as the opener. */
 function apply(topics: Map<TopicId, TopicView>, { act, author, isAdmin }: TopicStep): void {
   const id = act.topic;
   const known = topics.get(id);

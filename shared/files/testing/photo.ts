@@ -1,4 +1,4 @@
-/** A photo as a phone writes it: with the place where it was taken. */
+/** A fixture like a phone's photo, with a location. */
 
 export const PLACE = 'GPS 46.5 N 9.8 E';
 
@@ -11,7 +11,7 @@ function part(mark: number, content: readonly number[]): readonly number[] {
   return [0xff, mark, length >> 8, length & 255, ...content];
 }
 
-/** Bytes of a JPEG picture. Portraits have up to megabytes of `depth` before the size: how far away everything was. */
+/** A JPEG picture. `depth` is the length of a depth map before the frame header; in portraits it can be megabytes. */
 export function photoOf(width: number, height: number, depth = 0): Uint8Array<ArrayBuffer> {
   const place = part(0xe1, bytesOf(`Exif\0\0MM\0*\0\0\0\b\0\0${PLACE}`));
   const far = Array.from({ length: depth }, () => part(0xe1, Array(60_000).fill(65)));

@@ -36,7 +36,9 @@ const entry = (tag: number, type: number, count: number, value: number): string 
 const directory = (next: number, ...entries: readonly string[]): string =>
   u16(entries.length) + entries.join('') + u32(next);
 
-/** One page, turned by a quarter, with the place in its GPS directory and in XMP. `tag` is a further one of its own. */
+/**
+ * One page, rotated by 90°, with a location in its GPS directory and in XMP. `tag` is one extra tag in its directory.
+ */
 export function tiff(tag = 296): string {
   const [gpsAt, valuesAt] = [74, 92];
   const page = directory(
@@ -53,7 +55,7 @@ export function tiff(tag = 296): string {
 
 const EXIF = `Exif\0\0${tiff().replace(PIXELS, '')}`;
 
-/** The segments of a photo of 40 × 30 pixels, turned by a quarter. */
+/** The segments of a photo of 40 × 30 pixels, rotated by 90°. */
 export const JPEG_SEGMENTS: readonly string[] = [
   '\xff\xd8',
   segment(0xe0, `JFIF\0\x01\x01\0${u16(1)}${u16(1)}\0\0`),
@@ -96,7 +98,7 @@ export function gif(frames = 1): string {
   return `GIF89a\x28\0\x1e\0\0\0\0${loop}${xmp}${frame.repeat(frames)}!\xfe${blocks(PLACE)};`;
 }
 
-/** A picture of 40 × 30 pixels, turned by a quarter. Its Exif data lies in `mdat`, and its XMP in `idat`. */
+/** A picture of 40 × 30 pixels, rotated by 90°. Its Exif data is in `mdat`, and its XMP in `idat`. */
 export function heif(brand = 'heic'): string {
   const item = (id: number, type: string): string =>
     box('infe', u32(2 << 24), u16(id), u16(0), type, '\0');
@@ -123,7 +125,9 @@ export function heif(brand = 'heic'): string {
 
 const FTYP = box('ftyp', 'qt  ', u32(0), 'qt  ');
 
-/** A track of 40 × 30 pixels, turned by a quarter. Its one chunk of two samples is the start of {@link movie}'s media data. */
+/**
+ * A track of 40 × 30 pixels, rotated by 90°. Its one chunk of two samples is the start of {@link movie}'s media data.
+ */
 export function track(handler: string, ...more: readonly string[]): string {
   const matrix = u32(0, 1 << 16, 0, -1 << 16, 0, 0, 0, 0, 1 << 30);
   const tables = [
@@ -143,7 +147,7 @@ export function movie(children: readonly string[], samples = zeros(PLACE.length)
   return FTYP + box('mdat', samples, PIXELS) + box('moov', box('mvhd', zeros(100)), ...children);
 }
 
-/** Files that have {@link PLACE}, each in the way of some camera or program. */
+/** Files that contain {@link PLACE}, each as some camera or program writes it. */
 export const LOCATED: Readonly<Record<string, string>> = {
   JPEG: JPEG_SEGMENTS.join(''),
   PNG: png(),

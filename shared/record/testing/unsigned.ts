@@ -1,14 +1,12 @@
-/** Records for tests that do not ask who has written them. */
+/** Unsigned records, for tests that do not check authorship. */
 import { encodeRecord, SALT_BYTES, SIGNATURE_BYTES, TEXT } from '../record.ts';
 
-/** A record that nobody has signed. */
 export function unsigned(type: number, content: Uint8Array): Uint8Array {
   const signature = new Uint8Array(SIGNATURE_BYTES);
   const draft = { type, salt: new Uint8Array(SALT_BYTES), content };
   return encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
 }
 
-/** A text that nobody has signed. */
 export function unsignedText(content: Uint8Array): Uint8Array {
   return unsigned(TEXT, content);
 }
