@@ -24,7 +24,8 @@ import { hasInvite, readCommandLine, type CommandLine } from './app/command-line
 import { endOnBugs } from './app/diagnostics/crash.ts';
 import { prefillFrom, takeFirstStep } from './app/startup-action.ts';
 import { answerCommands } from './cli/control-socket.ts';
-import { NewerFile, openSettingsStore, type SettingsStore } from './peer/groups/settings-store.ts';
+import { NewerFile } from './peer/groups/settings-file.ts';
+import { openSettingsStore, type SettingsStore } from './peer/groups/settings-store.ts';
 import { askWhere } from './app/files/export-dialog.ts';
 import { createComputer } from './app/system-requests.ts';
 import { keepDumps } from './app/diagnostics/crash-dumps.ts';

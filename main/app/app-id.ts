@@ -1,7 +1,7 @@
 /** How the systems know the app, and where it keeps its data. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { userFolder } from '../peer/keys/invite-store.ts';
+import { userFolder } from '../platform/fs/user-folder.ts';
 
 /**
  * Windows finds by it which notifications, which shortcut and which start at login belong together. The installer gives it to

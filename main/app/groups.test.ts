@@ -25,11 +25,8 @@ import type { News } from '../peer/groups/notifier.ts';
 import { readCommandLine } from './command-line.ts';
 import { takeFirstStep } from './startup-action.ts';
 import { setAside } from '../peer/groups/group-folders.ts';
-import {
-  openSettingsStore,
-  type GroupRecord,
-  type SettingsStore,
-} from '../peer/groups/settings-store.ts';
+import type { GroupRecord } from '../peer/groups/settings-schema.ts';
+import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import { atHome, lookAt } from '../peer/groups/testing/group-fixture.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';

@@ -11,7 +11,7 @@ import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/p
 import { parseAddress } from '../peer/network/addresses.ts';
 import { parseCode } from '../peer/keys/join-code.ts';
 import { parseInvite } from '../peer/keys/invite.ts';
-import { userFolder } from '../peer/keys/invite-store.ts';
+import { userFolder } from '../platform/fs/user-folder.ts';
 import { wrongName } from '../peer/node/peer-options.ts';
 
 /** What the command line asks for. */

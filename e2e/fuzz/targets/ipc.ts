@@ -19,11 +19,8 @@ import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { err, ok } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import {
-  type GroupRecord,
-  SettingsStore,
-  type Remembered,
-} from '../../../main/peer/groups/settings-store.ts';
+import type { GroupRecord, Remembered } from '../../../main/peer/groups/settings-schema.ts';
+import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { Node, OpenNode } from '../../../main/peer/groups/open-group.ts';
 import { NO_FILES, quietDoor, together } from '../../../main/peer/groups/testing/fake-node.ts';
 import { createLogger } from '../../../main/platform/logger.ts';

@@ -5,13 +5,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import {
-  type GroupRecord,
-  type SettingsStore,
-  NewerFile,
-  openSettingsStore,
-  type Remembered,
-} from '../../../main/peer/groups/settings-store.ts';
+import { NewerFile } from '../../../main/peer/groups/settings-file.ts';
+import type { GroupRecord, Remembered } from '../../../main/peer/groups/settings-schema.ts';
+import { type SettingsStore, openSettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { usablePlace } from '../../../main/app/window/placement.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';

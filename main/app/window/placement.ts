@@ -1,7 +1,7 @@
 /**
  * Where the window may stand: where it stood, unless the screen it stood on has gone. Pure.
  */
-import type { WindowPlace } from '../../peer/groups/settings-store.ts';
+import type { WindowPlace } from '../../peer/groups/settings-schema.ts';
 
 /** A part of the screens, in their common coordinates. */
 export interface Area {

@@ -5,25 +5,13 @@
  *
  * No byte leaves here unchecked. A piece that fails its checksum is missing from then on, also after a restart.
  */
-import { randomUUID } from 'node:crypto';
-import {
-  mkdir,
-  open,
-  readdir,
-  readFile,
-  rename,
-  rm,
-  stat,
-  statfs,
-  truncate,
-  utimes,
-  writeFile,
-} from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { crypto } from '#platform/crypto';
+import { files, type TemporaryCopies } from '#platform/files';
+import { runtime, type Timer } from '#platform/runtime';
 import { fileDigest, PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
-import { hexOf } from '../bytes.ts';
+import { concatBytes, hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
+import { fileErrorCode } from './file-error.ts';
 import { Intake } from './import.ts';
 import {
   allPieces,
@@ -34,13 +22,12 @@ import {
   type Manifest,
   readPieceAt,
 } from './integrity.ts';
-import { TemporaryCopies } from '../../platform/fs/temporary-copies.ts';
 
 /** What files leave free on the disk. */
 const RESERVE_BYTES = 1024 ** 3;
 
 /** Beside the folder of the files. */
-const LOANS = 'opened.noindex';
+const COPIES_FOLDER = 'opened.noindex';
 
 const WHOLE = '.list';
 const FETCHING = '.fetching';
@@ -76,18 +63,18 @@ export type BlobStoreListener = (digest: string, why: 'damaged' | 'scanned') => 
 export class BlobStore {
   readonly #folder: string;
   readonly #listener: BlobStoreListener;
-  readonly #loans: TemporaryCopies;
+  readonly #copies: TemporaryCopies | null;
   readonly #held = new Map<string, Held>();
   /** What is done to one file is done in turn: nothing is stored while it is being removed. */
   readonly #turns = new Map<string, Promise<unknown>>();
   /** Files that the system has refused to remove. On Windows it does so while another program has them open. */
   readonly #stuck = new Set<string>();
-  #retrying: NodeJS.Timeout | null = null;
+  #retrying: Timer | null = null;
 
   private constructor(folder: string, listener: BlobStoreListener) {
     this.#folder = folder;
     this.#listener = listener;
-    this.#loans = new TemporaryCopies(join(dirname(folder), LOANS));
+    this.#copies = files.temporaryCopies(files.join(folder, '..', COPIES_FOLDER));
   }
 
   /**
@@ -99,29 +86,29 @@ export class BlobStore {
     sizesOf: (digest: string) => readonly number[],
     listener: BlobStoreListener = () => undefined,
   ): Promise<BlobStore> {
-    const shelf = new BlobStore(folder, listener);
-    await shelf.#loans.endAll();
+    const store = new BlobStore(folder, listener);
+    await store.#copies?.removeAll();
     // There is none before the first file.
-    const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
-    const names = new Set(entries.filter((one) => !one.isDirectory()).map(({ name }) => name));
+    const entries = await files.list(folder).catch(() => []);
+    const names = new Set(entries.filter((one) => !one.isFolder).map(({ name }) => name));
     const unfinished: string[] = [];
     for (const name of names) {
       const [isOwn, digest = ''] = OWN_NAME.exec(name) ?? [];
       if (isOwn === undefined) continue;
       const sizes = sizesOf(digest);
-      if (sizes.length === 0) await isRemoved(join(folder, name));
+      if (sizes.length === 0) await isRemoved(files.join(folder, name));
       else if (name !== digest) continue;
-      else if (names.has(digest + WHOLE)) await shelf.#findWhole(digest, sizes);
+      else if (names.has(digest + WHOLE)) await store.#findWhole(digest, sizes);
       else unfinished.push(digest);
     }
     let before: Promise<void> = Promise.resolve();
     for (const digest of unfinished) {
       const previous = before;
-      before = shelf.#inTurn(digest, () =>
-        previous.then(() => shelf.#scan(digest, sizesOf(digest))),
+      before = store.#inTurn(digest, () =>
+        previous.then(() => store.#scan(digest, sizesOf(digest))),
       );
     }
-    return shelf;
+    return store;
   }
 
   /** Resolves when the scans, writes and removals that have begun are done. */
@@ -146,7 +133,7 @@ export class BlobStore {
       const manifest = await this.#readManifest(digest, sizes, FETCHING);
       if (manifest === null) return;
       const missing = await badPieces(path, manifest);
-      if (missing.size === 0) await retryWhileBusy(() => rename(path + FETCHING, path + WHOLE));
+      if (missing.size === 0) await files.rename(path + FETCHING, path + WHOLE);
       this.#held.set(digest, { ...manifest, missing });
     } catch {
       // What can't be read now is not here.
@@ -162,16 +149,16 @@ export class BlobStore {
     ending: string,
   ): Promise<Manifest | null> {
     const path = this.#pathOf(digest);
-    const list = await readFile(path + ending).catch(() => NOTHING);
+    const list = await files.read(path + ending).catch(() => NOTHING);
     const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
     if (listed !== undefined) return { size: listed, list };
-    const { size } = await stat(path);
+    const { size } = await files.stat(path);
     const rebuilt = sizes.includes(size) ? { size, list: await hashPieces(path, size) } : null;
     if (rebuilt === null || !isManifestOf(digest, rebuilt)) {
       await this.#clear(digest);
       return null;
     }
-    await writeFile(path + ending, rebuilt.list, { mode: 0o600 });
+    await files.write(path + ending, rebuilt.list);
     return rebuilt;
   }
 
@@ -206,8 +193,7 @@ export class BlobStore {
   async hasRoom(bytes: number): Promise<boolean> {
     try {
       await this.#makeFolder();
-      const { bavail, bsize } = await statfs(this.#folder);
-      return bavail * bsize - bytes >= RESERVE_BYTES;
+      return (await files.freeBytes(this.#folder)) - bytes >= RESERVE_BYTES;
     } catch {
       return false;
     }
@@ -223,8 +209,8 @@ export class BlobStore {
         await this.#makeFolder();
         // The list of a file that was taken away would make the new one look whole at the next start.
         await isRemoved(path + WHOLE);
-        await writeFile(path + (size === 0 ? WHOLE : FETCHING), list, { mode: 0o600 });
-        await writeFile(path, NOTHING, { mode: 0o600 });
+        await files.write(path + (size === 0 ? WHOLE : FETCHING), list);
+        await files.write(path, NOTHING);
         this.#held.set(digest, { size, list, missing: allPieces(size) });
       });
     });
@@ -245,14 +231,14 @@ export class BlobStore {
 
   async #write(digest: string, held: Held, piece: number, bytes: Uint8Array): Promise<void> {
     const path = this.#pathOf(digest);
-    const file = await open(path, 'r+');
+    const file = await files.open(path, 'update');
     try {
-      await file.write(bytes, 0, bytes.length, piece * PIECE_BYTES);
+      await file.write(bytes, piece * PIECE_BYTES);
     } finally {
       await file.close();
     }
     const isLast = held.missing.size === 1 && held.missing.has(piece);
-    if (isLast) await retryWhileBusy(() => rename(path + FETCHING, path + WHOLE));
+    if (isLast) await files.rename(path + FETCHING, path + WHOLE);
     held.missing.delete(piece);
   }
 
@@ -268,7 +254,7 @@ export class BlobStore {
 
   /** If somebody has taken a file away, perhaps a virus scanner, it has to be fetched again. */
   #noteFailure(digest: string, error: unknown): void {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') this.#lose(digest);
+    if (fileErrorCode(error) === 'ENOENT') this.#lose(digest);
   }
 
   #lose(digest: string): void {
@@ -312,7 +298,7 @@ export class BlobStore {
     void this.#inTurn(digest, async () => {
       if (this.#held.get(digest) !== held) return;
       await this.#storing(digest, async () => {
-        await writeFile(path + FETCHING, manifest.list, { mode: 0o600 });
+        await files.write(path + FETCHING, manifest.list);
         await isRemoved(path + WHOLE);
         for (const bad of await badPieces(path, manifest)) held.missing.add(bad);
       });
@@ -330,20 +316,20 @@ export class BlobStore {
       if (bytes === null) break;
       parts.push(bytes.subarray(at % PIECE_BYTES).subarray(0, to - at));
     }
-    return parts.length > 1 ? Buffer.concat(parts) : (parts[0] ?? NOTHING);
+    return parts.length > 1 ? concatBytes(...parts) : (parts[0] ?? NOTHING);
   }
 
   /** Takes in a file of this user, from its beginning to its end. `onKept` runs before the intake ends. */
   async take(onKept?: (digest: string) => Promise<void>): Promise<Intake> {
     await this.#makeFolder();
-    const path = join(this.#folder, `new-${randomUUID()}`);
-    const file = await open(path, 'wx', 0o600);
+    const path = files.join(this.#folder, `new-${crypto.randomUuid()}`);
+    const file = await files.open(path, 'create');
     return new Intake(file, {
       keep: async (size, list) => {
         const digest = hexOf(fileDigest(sha256, size, list));
         await this.#inTurn(digest, async () => {
-          await writeFile(this.#pathOf(digest) + WHOLE, list, { mode: 0o600 });
-          await retryWhileBusy(() => rename(path, this.#pathOf(digest)));
+          await files.write(this.#pathOf(digest) + WHOLE, list);
+          await files.rename(path, this.#pathOf(digest));
           this.#held.set(digest, { size, list, missing: new Set() });
         });
         await onKept?.(digest);
@@ -355,34 +341,32 @@ export class BlobStore {
 
   /** Keeps for the next start when somebody has used a file. */
   async use(digest: string, at: number): Promise<void> {
-    const seconds = at / 1_000;
     // Some disks keep no times, and a scanner may have taken the file away.
-    await utimes(this.#pathOf(digest), seconds, seconds).catch(() => undefined);
+    await files.touch(this.#pathOf(digest), at).catch(() => undefined);
   }
 
   /** What {@link use} has kept, milliseconds since 1970; 0 if the disk does not tell. */
   async usedAt(digest: string): Promise<number> {
-    return (await stat(this.#pathOf(digest)).catch(() => null))?.mtimeMs ?? 0;
+    return (await files.stat(this.#pathOf(digest)).catch(() => null))?.modifiedAt ?? 0;
   }
 
   /** Changes whenever a program writes to the file or replaces it; null if the disk does not tell. */
   async versionOf(digest: string): Promise<string | null> {
-    const facts = await stat(this.#pathOf(digest)).catch(() => null);
-    return facts && `${facts.ino} ${facts.size} ${facts.ctimeMs}`;
+    return (await files.stat(this.#pathOf(digest)).catch(() => null))?.version ?? null;
   }
 
   /** Copies a whole file for other programs, under this name. Answers where the copy is; null if the file fails its check. */
   async lend(digest: string, name: string): Promise<string | null> {
     const size = this.#held.get(digest)?.size;
     if (size === undefined) return null;
-    const memory = Buffer.alloc(Math.min(size, PIECE_BYTES));
+    const memory = new Uint8Array(Math.min(size, PIECE_BYTES));
     for (let piece = 0; piece < pieceCount(size); piece++) {
       if ((await this.readPiece(digest, piece, memory)) === null) return null;
     }
     const path = this.#pathOf(digest);
     // No checksum covers bytes behind the end.
-    if ((await stat(path)).size > size) await truncate(path, size);
-    return this.#loans.lend(digest, path, name);
+    if ((await files.stat(path)).size > size) await files.truncate(path, size);
+    return this.#copies?.create(digest, path, name) ?? null;
   }
 
   /** Takes a file off the disk, as soon as the system lets it go. */
@@ -391,7 +375,7 @@ export class BlobStore {
     this.#held.delete(digest);
     await this.#inTurn(digest, async () => {
       this.#held.delete(digest);
-      await this.#loans.end(digest);
+      await this.#copies?.remove(digest);
       await this.#clear(digest);
     });
   }
@@ -401,7 +385,8 @@ export class BlobStore {
     const areRemoved = await Promise.all([path, path + WHOLE, path + FETCHING].map(isRemoved));
     if (areRemoved.every(Boolean)) this.#stuck.delete(digest);
     else this.#stuck.add(digest);
-    if (this.#stuck.size > 0) this.#retrying ??= setTimeout(() => this.#retry(), RETRY_MS).unref();
+    if (this.#stuck.size > 0)
+      this.#retrying ??= runtime.unref(setTimeout(() => this.#retry(), RETRY_MS));
   }
 
   #retry(): void {
@@ -421,17 +406,17 @@ export class BlobStore {
   }
 
   #pathOf(digest: string): string {
-    return join(this.#folder, digest);
+    return files.join(this.#folder, digest);
   }
 
   async #makeFolder(): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+    await files.makeFolder(this.#folder, { parents: true });
   }
 }
 
 /** False if the system refuses, or if this is a folder. */
 function isRemoved(path: string): Promise<boolean> {
-  return retryWhileBusy(() => rm(path, { force: true })).then(
+  return files.remove(path).then(
     () => true,
     () => false,
   );

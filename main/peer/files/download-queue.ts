@@ -2,6 +2,7 @@
  * Which files are being fetched, and what all files count against the quota. A download reserves its whole size once a peer has
  * sent the list of its pieces, and not before: anybody can write a record of a file that does not exist.
  */
+import type { Timer } from '#platform/runtime';
 import { wallNow } from '../clock.ts';
 import type { Exchange } from './exchange.ts';
 import { isManifestOf } from './integrity.ts';
@@ -33,7 +34,7 @@ export class DownloadQueue {
   readonly #admitted = new Map<string, number>();
   /** Files that were missing at the start and are not asked for yet, the newest last. */
   #late: string[] = [];
-  #finding: NodeJS.Timeout | null = null;
+  #finding: Timer | null = null;
   #isClosed = false;
 
   constructor(options: DownloadsOptions) {

@@ -3,7 +3,7 @@
  * no more at once than the window of that link allows. A piece comes from one peer. If it is wrong, that peer is not asked for
  * this file again. If it takes long, somebody else is asked for it, too.
  */
-import { setImmediate as othersTurn } from 'node:timers/promises';
+import { runtime } from '#platform/runtime';
 import {
   hasAny,
   isIn,
@@ -254,7 +254,7 @@ export class Download {
       const stored = await this.#shelf.begin(this.digest, size, list);
       if (stored !== 'wrong') return stored;
       // Somebody may have named thousands of sizes.
-      await othersTurn();
+      await new Promise<void>((resolve) => runtime.setImmediate(resolve));
     }
     return 'wrong';
   }

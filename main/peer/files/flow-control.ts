@@ -1,5 +1,4 @@
 /** How much may be asked of each peer at once: so much that its line is busy, and so little that texts do not wait behind it. */
-import { setTimeout as pause } from 'node:timers/promises';
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
 import { Window } from '../../../shared/files/flow-window.ts';
 import type { PeerId } from '../../../shared/model.ts';
@@ -70,7 +69,7 @@ export class Flows {
       if (ms === null) break;
       flow.window.note(ms);
       this.#options.ask();
-      await pause(PING_MS);
+      await new Promise<void>((resolve) => void setTimeout(resolve, PING_MS));
     }
     flow.isTimed = false;
   }

@@ -1,6 +1,7 @@
 /** Copies a file of this user into the group's folder, and hashes its pieces on the way. */
-import type { FileHandle } from 'node:fs/promises';
+import type { OpenFile } from '#platform/files';
 import { FILE_BYTES_MAX, PIECE_BYTES } from '../../../shared/files/pieces.ts';
+import { concatBytes } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 
 /** What becomes of a file that was taken in. */
@@ -12,14 +13,14 @@ interface IntakeEnds {
 
 /** A file of this user that is being copied. */
 export class Intake {
-  readonly #file: FileHandle;
+  readonly #file: OpenFile;
   readonly #ends: IntakeEnds;
   readonly #digests: Uint8Array[] = [];
   /** The beginning of the next piece. */
   #rest: Uint8Array = new Uint8Array(0);
   #size = 0;
 
-  constructor(file: FileHandle, ends: IntakeEnds) {
+  constructor(file: OpenFile, ends: IntakeEnds) {
     this.#file = file;
     this.#ends = ends;
   }
@@ -31,9 +32,9 @@ export class Intake {
   /** The next bytes. False if the file becomes too large. */
   async add(bytes: Uint8Array): Promise<boolean> {
     if (this.#size + bytes.length > FILE_BYTES_MAX) return false;
-    await this.#file.write(bytes, 0, bytes.length, this.#size);
+    await this.#file.write(bytes, this.#size);
     this.#size += bytes.length;
-    let rest = Buffer.concat([this.#rest, bytes]);
+    let rest = concatBytes(this.#rest, bytes);
     while (rest.length >= PIECE_BYTES) {
       this.#digests.push(sha256(rest.subarray(0, PIECE_BYTES)));
       rest = rest.subarray(PIECE_BYTES);
@@ -48,7 +49,7 @@ export class Intake {
     try {
       await this.#file.sync();
       await this.#file.close();
-      return await this.#ends.keep(this.#size, Buffer.concat(this.#digests));
+      return await this.#ends.keep(this.#size, concatBytes(...this.#digests));
     } catch (error) {
       await this.drop();
       throw error;

@@ -1,6 +1,6 @@
 /** Reads stored pieces, and checks them against the digest of their file. */
-import { subtle } from 'node:crypto';
-import { open } from 'node:fs/promises';
+import { crypto } from '#platform/crypto';
+import { files } from '#platform/files';
 import {
   DIGEST_BYTES,
   fileDigest,
@@ -11,6 +11,7 @@ import {
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
+import { fileErrorCode } from './file-error.ts';
 
 /** A file's size, and the digests of its pieces one behind the other. */
 export interface Manifest {
@@ -29,12 +30,7 @@ export async function isPiece(
 ): Promise<boolean> {
   if (bytes.length !== pieceBytes(size, piece)) return false;
   const digest = list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
-  return bytesEqual(await hashOf(bytes), digest);
-}
-
-/** Hashes on the thread pool, so that no message waits for it. */
-async function hashOf(bytes: Uint8Array): Promise<Uint8Array> {
-  return new Uint8Array(await subtle.digest('SHA-256', bytes));
+  return bytesEqual(await crypto.sha256Async(bytes), digest);
 }
 
 /** Unchecked bytes of a piece, in `memory`: fewer if the file is truncated, none on a bad sector. Throws on other errors. */
@@ -42,14 +38,17 @@ export async function readPieceAt(
   path: string,
   size: number,
   piece: number,
-  memory: Uint8Array = Buffer.alloc(pieceBytes(size, piece)),
+  memory: Uint8Array = new Uint8Array(pieceBytes(size, piece)),
 ): Promise<Uint8Array> {
-  const file = await open(path, 'r');
+  const file = await files.open(path, 'read');
   try {
-    const { bytesRead } = await file.read(memory, 0, pieceBytes(size, piece), piece * PIECE_BYTES);
+    const bytesRead = await file.read(
+      memory.subarray(0, pieceBytes(size, piece)),
+      piece * PIECE_BYTES,
+    );
     return memory.subarray(0, bytesRead);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EIO') return memory.subarray(0, 0);
+    if (fileErrorCode(error) === 'EIO') return memory.subarray(0, 0);
     throw error;
   } finally {
     await file.close();
@@ -58,10 +57,13 @@ export async function readPieceAt(
 
 /** The digests of the pieces as the disk has them now. */
 export async function hashPieces(path: string, size: number): Promise<Uint8Array> {
-  const memory = Buffer.alloc(Math.min(size, PIECE_BYTES));
-  const list = Buffer.alloc(pieceCount(size) * DIGEST_BYTES);
+  const memory = new Uint8Array(Math.min(size, PIECE_BYTES));
+  const list = new Uint8Array(pieceCount(size) * DIGEST_BYTES);
   for (let piece = 0; piece < pieceCount(size); piece++) {
-    list.set(await hashOf(await readPieceAt(path, size, piece, memory)), piece * DIGEST_BYTES);
+    list.set(
+      await crypto.sha256Async(await readPieceAt(path, size, piece, memory)),
+      piece * DIGEST_BYTES,
+    );
   }
   return list;
 }

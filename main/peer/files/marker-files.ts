@@ -2,9 +2,7 @@
  * Empty files beside the bytes of files. Each says something about one of them by its name, `DIGEST.ending`, also after a
  * restart.
  */
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
+import { files } from '#platform/files';
 
 export class EmptyFiles {
   readonly #folder: string;
@@ -20,7 +18,11 @@ export class EmptyFiles {
 
   static async open(folder: string): Promise<EmptyFiles> {
     // There is none before the first file.
-    return new EmptyFiles(folder, await readdir(folder).catch((): string[] => []));
+    const entries = await files.list(folder).catch(() => []);
+    return new EmptyFiles(
+      folder,
+      entries.map(({ name }) => name),
+    );
   }
 
   /** Removes files, and then makes one. A disk that refuses it is full or gone, and then the next start knows less. */
@@ -35,10 +37,10 @@ export class EmptyFiles {
 
   async #write(removed: readonly string[], made: string | null): Promise<void> {
     for (const name of removed) {
-      await retryWhileBusy(() => rm(join(this.#folder, name), { force: true }));
+      await files.remove(files.join(this.#folder, name));
     }
     if (made === null) return;
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 });
-    await writeFile(join(this.#folder, made), '', { mode: 0o600 });
+    await files.makeFolder(this.#folder, { parents: true });
+    await files.write(files.join(this.#folder, made), new Uint8Array(0));
   }
 }

@@ -83,7 +83,7 @@ export class Offers {
         toldAt = monotonicNow();
       }
       const read = this.#turn.then(() => {
-        this.#memory ??= Buffer.allocUnsafe(PIECE_BYTES);
+        this.#memory ??= new Uint8Array(PIECE_BYTES);
         return this.#isClosed ? null : this.#shelf.readPiece(digest, piece, this.#memory);
       });
       this.#turn = read;

@@ -2,6 +2,7 @@
  * Finds out that a file of this user has reached a member whose app does not announce that: after such an app has asked for
  * bytes, everybody is asked for a while who has the file.
  */
+import type { Timer } from '#platform/runtime';
 
 const ASK_MS = 1_000;
 const ASKS = 30;
@@ -11,7 +12,7 @@ export class Receipts {
   readonly #find: (digest: string) => void;
   /** How many more times each file is asked about. */
   readonly #asks = new Map<string, number>();
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
 
   /** `isOpen`: no member is known to have the file. `find` asks everybody. */
   constructor(isOpen: (digest: string) => boolean, find: (digest: string) => void) {

@@ -1,4 +1,5 @@
 /** Finds out which of the others who are here have all of a file. */
+import type { Timer } from '#platform/runtime';
 import type { PeerId } from '../../../shared/model.ts';
 
 /** A peer that has the file answers within this time, or reports progress; one that lacks it says nothing, milliseconds. */
@@ -9,7 +10,7 @@ interface Question {
   readonly asked: Map<PeerId, number>;
   readonly owners: Set<PeerId>;
   readonly enough: number;
-  readonly timer: NodeJS.Timeout;
+  timer: Timer;
   readonly settle: () => void;
 }
 
@@ -47,10 +48,14 @@ export class Copies {
 
   /** A peer has so many pieces of this file. While their number grows, it is still checking its copy. */
   hear(from: PeerId, digest: string, pieces: number, isWhole: boolean): void {
-    for (const { asked, enough, owners, settle, timer } of this.#questions.get(digest) ?? []) {
+    for (const question of this.#questions.get(digest) ?? []) {
+      const { asked, enough, owners, settle } = question;
       const before = asked.get(from);
       if (before === undefined) continue;
-      if (pieces > before) timer.refresh();
+      if (pieces > before) {
+        clearTimeout(question.timer);
+        question.timer = setTimeout(settle, ANSWER_MS);
+      }
       asked.set(from, Math.max(before, pieces));
       if (isWhole) owners.add(from);
       else owners.delete(from);

@@ -2,6 +2,7 @@
  * Hands out the bytes of files. A PART leaves only when the link has taken the one before: so texts and heartbeats overtake
  * whatever is asked for.
  */
+import { runtime, type Timer } from '#platform/runtime';
 import { LIST, type FileFrame } from '../../../shared/files/frames.ts';
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
@@ -75,12 +76,12 @@ export class Uploader {
 /** Reads pieces for one peer. It asks for one part of a piece after the other, so each is read once, into the same memory. */
 class PieceReader {
   readonly #shelf: BlobStore;
-  readonly #memory = Buffer.allocUnsafe(PIECE_BYTES);
+  readonly #memory = new Uint8Array(PIECE_BYTES);
   #last: { readonly digest: string; readonly piece: number; readonly bytes: Uint8Array } = {
     ...{ digest: '', piece: 0, bytes: NOTHING },
   };
 
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
 
   constructor(shelf: BlobStore) {
     this.#shelf = shelf;
@@ -88,7 +89,7 @@ class PieceReader {
 
   /** Calls `end` if nobody asks for anything for a while. */
   rest(end: () => void): void {
-    this.#timer = setTimeout(end, IDLE_MS).unref();
+    this.#timer = runtime.unref(setTimeout(end, IDLE_MS));
   }
 
   work(): void {

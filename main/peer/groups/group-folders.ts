@@ -3,10 +3,8 @@
  * good is set aside first, so that a crash in between leaves neither a group without its data nor data that
  * nobody knows of.
  */
-import { readdir, rename, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { files } from '#platform/files';
 import type { Logger } from '../logger.ts';
-import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 
 /** The folder of a group that was left ends like this. No other one does. */
 const asideEnding = '.left';
@@ -14,7 +12,7 @@ const asideEnding = '.left';
 /** Removes a folder with all that is in it; the log says why if it can't. */
 export async function removeFolder(folder: string, log: Logger): Promise<void> {
   try {
-    await retryWhileBusy(() => rm(folder, { recursive: true, force: true }));
+    await files.removeFolder(folder);
   } catch (error) {
     log.warn('folder-not-removed', { folder, reason: (error as Error).message });
   }
@@ -24,7 +22,7 @@ export async function removeFolder(folder: string, log: Logger): Promise<void> {
 export async function setAside(folder: string): Promise<string> {
   const aside = `${folder}${asideEnding}`;
   try {
-    await retryWhileBusy(() => rename(folder, aside));
+    await files.rename(folder, aside);
     return aside;
   } catch {
     // The folder is gone already, or something in it is still open. Then it is removed where it is.
@@ -34,8 +32,8 @@ export async function setAside(folder: string): Promise<string> {
 
 /** Removes what was set aside among these folders. */
 export async function removeSetAside(folders: string, log: Logger): Promise<void> {
-  const names = await readdir(folders).catch(() => []);
-  for (const name of names.filter((one) => one.endsWith(asideEnding))) {
-    await removeFolder(join(folders, name), log);
+  const entries = await files.list(folders).catch(() => []);
+  for (const { name } of entries.filter((one) => one.name.endsWith(asideEnding))) {
+    await removeFolder(files.join(folders, name), log);
   }
 }

@@ -13,7 +13,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { NewerFile, openSettingsStore, type GroupRecord } from './settings-store.ts';
+import { NewerFile } from './settings-file.ts';
+import type { GroupRecord } from './settings-schema.ts';
+import { openSettingsStore } from './settings-store.ts';
 
 /** A disk that is nearly full takes a part of a write, and says so by its count only. */
 vi.mock(import('node:fs'), async (original) => {

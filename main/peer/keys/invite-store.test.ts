@@ -3,8 +3,9 @@ import { mkdtemp, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { userFolder } from '../../platform/fs/user-folder.ts';
 import { random } from './identity.ts';
-import { forgetInvite, type KeptInvite, openInviteStore, userFolder } from './invite-store.ts';
+import { forgetInvite, type KeptInvite, openInviteStore } from './invite-store.ts';
 import { founder, ticketBy } from './testing/groups.ts';
 
 let folder = '';

@@ -3,13 +3,10 @@
  * of the same user joins a group by naming a seed, without being given an invite. It keeps invites only; an identity never
  * leaves its peer's database.
  */
-import { randomUUID } from 'node:crypto';
-import { chmod, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { files } from '#platform/files';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
+import { hexOf } from '../bytes.ts';
+import { fileErrorCode } from '../files/file-error.ts';
 import { formatInvite, type Invitation, readInvite } from './invite.ts';
 
 /** An invite that needs no place to join through. */
@@ -23,28 +20,8 @@ export interface InviteStore {
   readonly put: (invite: KeptInvite) => Promise<Result<null, string>>;
 }
 
-/**
- * The folder for this user's Lockstep data: `LOCKSTEP_HOME` if set, else the place that the system
- * has for such things. It is not made here.
- */
-export function userFolder(
-  env: Readonly<Record<string, string | undefined>> = process.env,
-  platform: NodeJS.Platform = process.platform,
-): string {
-  const own = env['LOCKSTEP_HOME'];
-  if (own) return own;
-  const home = homedir();
-  if (platform === 'win32') {
-    return join(env['LOCALAPPDATA'] || join(home, 'AppData', 'Local'), 'Lockstep');
-  }
-  if (platform === 'darwin') return join(home, 'Library', 'Application Support', 'Lockstep');
-  // A relative path here must be ignored, says the XDG specification.
-  const xdg = env['XDG_DATA_HOME'];
-  return join(xdg?.startsWith('/') ? xdg : join(home, '.local', 'share'), 'lockstep');
-}
-
 /** The store in a folder, which is made when the first invite comes. */
-export function openInviteStore(folder = join(userFolder(), 'invites')): InviteStore {
+export function openInviteStore(folder = defaultFolder()): InviteStore {
   return {
     newest: (limit) => readNewest(folder, limit),
     put: (invite) => writeInvite(folder, invite),
@@ -53,24 +30,25 @@ export function openInviteStore(folder = join(userFolder(), 'invites')): InviteS
 
 const ENDING = '.invite';
 
+function defaultFolder(): string {
+  return files.join(files.userFolder(), 'invites');
+}
+
 /** Removes the invite to a group, given by its id in hex, if there is one. */
-export async function forgetInvite(
-  group: string,
-  folder = join(userFolder(), 'invites'),
-): Promise<void> {
-  await retryWhileBusy(() => rm(join(folder, `${group}${ENDING}`), { force: true }));
+export async function forgetInvite(group: string, folder = defaultFolder()): Promise<void> {
+  await files.remove(files.join(folder, `${group}${ENDING}`));
 }
 
 async function readNewest(folder: string, limit: number): Promise<readonly KeptInvite[]> {
   // No folder yet, or not ours to read: either way this user has no invites here.
-  const names = await readdir(folder).catch(() => []);
-  const files = await Promise.all(
-    names.filter((name) => name.endsWith(ENDING)).map((name) => datedFile(join(folder, name))),
+  const entries = await files.list(folder).catch(() => []);
+  const dated = await Promise.all(
+    entries
+      .filter(({ name }) => name.endsWith(ENDING))
+      .map(({ name }) => datedFile(files.join(folder, name))),
   );
-  const newest = files.toSorted((a, b) => b.changedMs - a.changedMs).slice(0, limit);
-  const invites = await Promise.all(
-    newest.map(({ path }) => readFile(path, 'utf8').catch(() => '')),
-  );
+  const newest = dated.toSorted((a, b) => b.changedMs - a.changedMs).slice(0, limit);
+  const invites = await Promise.all(newest.map(({ path }) => files.readText(path).catch(() => '')));
   return invites.flatMap((text) => {
     const read = readInvite(text);
     return read.ok ? [read.value] : [];
@@ -79,8 +57,8 @@ async function readNewest(folder: string, limit: number): Promise<readonly KeptI
 
 async function datedFile(path: string): Promise<{ path: string; changedMs: number }> {
   // One that has gone meanwhile is the oldest.
-  const changedMs = await stat(path).then(
-    ({ mtimeMs }) => mtimeMs,
+  const changedMs = await files.stat(path).then(
+    ({ modifiedAt }) => modifiedAt,
     () => 0,
   );
   return { path, changedMs };
@@ -88,23 +66,14 @@ async function datedFile(path: string): Promise<{ path: string; changedMs: numbe
 
 /** Written beside and renamed, so that a crash leaves the old invite or the new one, never half of one. */
 async function writeInvite(folder: string, invite: KeptInvite): Promise<Result<null, string>> {
-  const path = join(folder, `${Buffer.from(invite.group).toString('hex')}${ENDING}`);
-  const draft = `${path}.${randomUUID()}.tmp`;
+  const path = files.join(folder, `${hexOf(invite.group)}${ENDING}`);
   try {
-    makePrivateFolder(folder);
-    await chmod(folder, 0o700);
-    const file = await open(draft, 'wx', 0o600);
-    try {
-      await file.writeFile(`${formatInvite({ ...invite, name: '', seeds: [] })}\n`);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await retryWhileBusy(() => rename(draft, path));
+    await files.makeSecretFolder(folder);
+    await files.writeAtomically(path, `${formatInvite({ ...invite, name: '', seeds: [] })}\n`);
     return ok(null);
   } catch (error) {
-    await rm(draft, { force: true }).catch(() => undefined);
-    const { code, message } = error as NodeJS.ErrnoException;
-    return err(`cannot keep an invite in ${folder}: ${code ?? message}`);
+    return err(
+      `cannot keep an invite in ${folder}: ${fileErrorCode(error) ?? (error as Error).message}`,
+    );
   }
 }

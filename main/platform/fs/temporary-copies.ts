@@ -6,21 +6,21 @@
 import { constants } from 'node:fs';
 import { access, chmod, copyFile, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { TemporaryCopies } from '../../peer/platform/files.ts';
 import { retryWhileBusy } from './retry-busy.ts';
 import { quarantine } from './quarantine.ts';
 
 /** Letters of a digest that name the folder of a copy: some programs take no long paths. */
 const SHORT = 16;
 
-export class TemporaryCopies {
+export class TemporaryCopyFolder implements TemporaryCopies {
   readonly #folder: string;
 
   constructor(folder: string) {
     this.#folder = folder;
   }
 
-  /** Copies a file, unless that was done before. Answers where the copy is. */
-  async lend(digest: string, from: string, name: string): Promise<string> {
+  async create(digest: string, from: string, name: string): Promise<string> {
     const folder = this.#folderOf(digest);
     const path = join(folder, name);
     const isThere = await access(path).then(
@@ -36,12 +36,11 @@ export class TemporaryCopies {
     return path;
   }
 
-  /** Removes the copies of one file. */
-  async end(digest: string): Promise<void> {
+  async remove(digest: string): Promise<void> {
     await removed(this.#folderOf(digest));
   }
 
-  async endAll(): Promise<void> {
+  async removeAll(): Promise<void> {
     await removed(this.#folder);
   }
 

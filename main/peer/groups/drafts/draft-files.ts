@@ -2,8 +2,7 @@
  * Stores the files that wait in drafts, in the folder `drafts` of their group: `KEY.json` describes a file, and `KEY` holds
  * its bytes. They are removed when the file is sent or taken off, and with the group's folder.
  */
-import { mkdir, open, readdir, readFile, rm, stat, statfs } from 'node:fs/promises';
-import { join } from 'node:path';
+import { files } from '#platform/files';
 import * as v from 'valibot';
 import { PIECE_BYTES } from '../../../../shared/files/pieces.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
@@ -13,8 +12,6 @@ import {
   type StoredDraftFile,
 } from '../../../../shared/ipc/draft-files.ts';
 import type { Answers, COMPUTER_REQUESTS } from '../../../../shared/ipc/requests.ts';
-import { saveAs } from '../../../platform/fs/atomic-write.ts';
-import { retryWhileBusy } from '../../../platform/fs/retry-busy.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 /** Copies leave this much of the disk to the conversations. */
@@ -38,7 +35,7 @@ export function createDraftFiles(
     failed: Value,
     work: (folder: string) => Promise<Value>,
   ): Promise<Value> {
-    const folder = join(groups.folderOf(group), 'drafts');
+    const folder = files.join(groups.folderOf(group), 'drafts');
     const done = queue
       .then(() => (groups.group(group) === null ? failed : work(folder)))
       .catch(() => failed);
@@ -51,10 +48,10 @@ export function createDraftFiles(
     addToDraftFile: ({ bytes, group, key }) =>
       inTurn(group, false, (folder) => append(folder, key, bytes)),
     readDraftFile: ({ at, group, key }) =>
-      inTurn(group, null, (folder) => readPiece(join(folder, String(key)), at)),
+      inTurn(group, null, (folder) => readPiece(files.join(folder, String(key)), at)),
     dropDraftFile: ({ group, key }) =>
       inTurn(group, null, async (folder) => {
-        for (const name of [`${key}.json`, String(key)]) await remove(join(folder, name));
+        for (const name of [`${key}.json`, String(key)]) await remove(files.join(folder, name));
         return null;
       }),
     getDraftFiles: async () => {
@@ -68,23 +65,24 @@ export function createDraftFiles(
 
 async function describe(folder: string, file: DraftFile): Promise<boolean> {
   // Not recursive: the folder of a group that is being left must not come back.
-  await mkdir(folder, { mode: 0o700 }).catch(() => undefined);
-  await saveAs(join(folder, `${file.key}.json`), [JSON.stringify(file)]);
+  await files.makeFolder(folder, { parents: false }).catch(() => undefined);
+  await files.writeAtomically(files.join(folder, `${file.key}.json`), JSON.stringify(file));
   return true;
 }
 
 async function descriptionOf(folder: string, key: number): Promise<DraftFile> {
-  return v.parse(schema, JSON.parse(await readFile(join(folder, `${key}.json`), 'utf8')));
+  const text = await files.readText(files.join(folder, `${key}.json`));
+  return v.parse(schema, JSON.parse(text));
 }
 
 async function append(folder: string, key: number, bytes: Uint8Array): Promise<boolean> {
   const { size } = await descriptionOf(folder, key);
-  const { bavail, bsize } = await statfs(folder);
-  const file = await open(join(folder, String(key)), 'a', 0o600);
+  const free = await files.freeBytes(folder);
+  const file = await files.open(files.join(folder, String(key)), 'append');
   try {
-    const missing = size - (await file.stat()).size;
-    if (bytes.length > missing || bavail * bsize - missing < RESERVE_BYTES) return false;
-    await file.appendFile(bytes);
+    const missing = size - (await file.size());
+    if (bytes.length > missing || free - missing < RESERVE_BYTES) return false;
+    await file.append(bytes);
     if (bytes.length === missing) await file.sync();
     return true;
   } finally {
@@ -93,11 +91,10 @@ async function append(folder: string, key: number, bytes: Uint8Array): Promise<b
 }
 
 async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
-  const file = await open(path, 'r');
+  const file = await files.open(path, 'read');
   try {
     const piece = new Uint8Array(PIECE_BYTES);
-    const { bytesRead } = await file.read(piece, 0, piece.length, at);
-    return piece.slice(0, bytesRead);
+    return piece.slice(0, await file.read(piece, at));
   } finally {
     await file.close();
   }
@@ -105,22 +102,22 @@ async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
 
 /** Also removes what a crash has left: partial copies, and bytes without a readable description. */
 async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraftFile[]> {
-  const names = await readdir(folder);
-  const files: StoredDraftFile[] = [];
+  const names = (await files.list(folder)).map(({ name }) => name);
+  const stored: StoredDraftFile[] = [];
   for (const name of names.filter((one) => /^\d+\.json$/.test(one))) {
     const key = Number.parseInt(name);
     const file = await descriptionOf(folder, key).catch(() => null);
-    const { size } = await stat(join(folder, String(key))).catch(() => ({ size: 0 }));
-    if (file !== null) files.push({ ...file, group, isWhole: size === file.size });
+    const { size } = await files.stat(files.join(folder, String(key))).catch(() => ({ size: 0 }));
+    if (file !== null) stored.push({ ...file, group, isWhole: size === file.size });
   }
   const kept = new Set(
-    files.flatMap(({ isWhole, key }) => [`${key}.json`, ...(isWhole ? [String(key)] : [])]),
+    stored.flatMap(({ isWhole, key }) => [`${key}.json`, ...(isWhole ? [String(key)] : [])]),
   );
-  for (const name of names.filter((one) => !kept.has(one))) await remove(join(folder, name));
-  return files;
+  for (const name of names.filter((one) => !kept.has(one))) await remove(files.join(folder, name));
+  return stored;
 }
 
 /** What another program holds open goes at the next start. */
 async function remove(path: string): Promise<void> {
-  await retryWhileBusy(() => rm(path, { force: true })).catch(() => undefined);
+  await files.remove(path).catch(() => undefined);
 }
