@@ -1,12 +1,11 @@
 /**
- * House rules that no other tool knows: nothing is left for later, modules and protocol scripts
- * introduce themselves, links and CONTRIBUTING's tree are true, and migrations stay as they are. Each failure
- * names the place and what to do.
+ * Repository conventions that no linter checks: no leftover markers, an opening comment in every module and protocol
+ * script, valid links between pages, a true tree in ARCHITECTURE.md, bounded folder sizes, and frozen migrations.
  */
 import { createHash } from 'node:crypto';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
@@ -14,8 +13,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const thisFile = 'e2e/tidy.test.ts';
 
 /**
- * sha256 of each migration: an old database must meet the same steps for ever. Until the first release a step
- * may still change, and its line here with it.
+ * SHA-256 of each migration. Existing databases depend on these exact steps, so a released one never changes.
  */
 const knownMigrations: Readonly<Record<string, string>> = {
   '0001-layout.ts': '8426690c8cfe41d74b39e8876b8849789c4775e3fc56a6a7eadcce49c0560e2f',
@@ -53,11 +51,11 @@ function placesOf(pattern: RegExp, among: readonly string[]): readonly string[] 
     );
 }
 
-test('nothing is left for later', () => {
+test('no file has a to-do marker', () => {
   expect(placesOf(/\b(?:TODO|FIXME|XXX|HACK)\b/, text)).toEqual([]);
 });
 
-test('no test is focused or switched off', () => {
+test('no test is focused or skipped', () => {
   const tests = code.filter((file) => file.includes('.test.'));
   expect(placesOf(/\b(?:test|it|describe)\.(?:only|skip|todo|fails)\b/, tests)).toEqual([]);
 });
@@ -67,7 +65,7 @@ test('no test retries, or asserts on elapsed time', () => {
   expect(placesOf(/\bretry: |expect\((?:performance|Date)\.now\(\) - /, tests)).toEqual([]);
 });
 
-test('lint rules are switched off with a reason', () => {
+test('every lint suppression has a reason', () => {
   const bare = code
     .filter((file) => file !== thisFile)
     .flatMap((file) => {
@@ -88,8 +86,8 @@ test('the lock file names no host', () => {
   expect(read('package-lock.json')).not.toMatch(/"resolved": "https?:/);
 });
 
-test('every module opens with what it is for', () => {
-  // A test is introduced by the module it stands beside; one in e2e/ stands beside none.
+test('every module has an opening comment', () => {
+  // A unit test needs none, because the module beside it has one. Tests in e2e/ have no such module.
   const modules = code.filter((file) => !file.includes('.test.') || file.startsWith('e2e/'));
   const silent = modules.filter((file) => {
     const comment = /^(?:#![^\n]*\n)?\/\*\*([\s\S]*?)\*\//.exec(read(file))?.[1] ?? '';
@@ -98,7 +96,7 @@ test('every module opens with what it is for', () => {
   expect(silent).toEqual([]);
 });
 
-test('links from one page to another lead somewhere', () => {
+test('relative links and anchors in Markdown pages resolve', () => {
   const pages = files.filter((file) => file.endsWith('.md'));
   const broken = pages.flatMap((page) =>
     [...read(page).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)]
@@ -112,7 +110,7 @@ test('links from one page to another lead somewhere', () => {
   expect(broken).toEqual([]);
 });
 
-/** The names by which links reach the headings of a page. */
+/** The anchors of a page's headings, as GitHub derives them. */
 function headingsOf(page: string): readonly string[] {
   return [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, words = '']) =>
     words
@@ -122,7 +120,7 @@ function headingsOf(page: string): readonly string[] {
   );
 }
 
-test('every protocol script opens with its point', () => {
+test('every protocol script has an opening comment', () => {
   const scripts = files.filter((file) => /\/testdata\/.*\.txt$/.test(file));
   expect(scripts.length).toBeGreaterThan(0);
   expect(scripts.filter((file) => !/^# \S/.test(read(file)))).toEqual([]);
@@ -148,7 +146,7 @@ test('files are named in kebab-case', () => {
   expect(odd).toEqual([]);
 });
 
-test('the tree in CONTRIBUTING.md is the tree on disk', () => {
+test('the tree in ARCHITECTURE.md is the tree on disk', () => {
   const { entries, problems } = treeOfFolders();
   expect(problems).toEqual([]);
   expect(entries.length).toBeGreaterThan(5);
@@ -159,16 +157,24 @@ test('the tree in CONTRIBUTING.md is the tree on disk', () => {
   expect(unshown).toEqual([]);
 });
 
+test('no folder has more than 27 source files', () => {
+  const sources = code.filter((file) => !/\.test\.|^e2e\/|\/migrations\/|\/testdata\//.test(file));
+  const counts = new Map<string, number>();
+  for (const file of sources) counts.set(dirname(file), (counts.get(dirname(file)) ?? 0) + 1);
+  expect(counts.size).toBeGreaterThan(5);
+  expect([...counts].filter(([, count]) => count > 27)).toEqual([]);
+});
+
 /**
  * Reads the code block under the heading “Where things live”: a path at the start of a line, what it holds after
  * two or more spaces. An indented line, or one drawn with branches, lies in the folder above it.
  */
 function treeOfFolders(): { entries: readonly string[]; problems: readonly string[] } {
   const block = /^#+ Where things live\n[\s\S]*?^```\w*\n([\s\S]*?)^```/m.exec(
-    read('CONTRIBUTING.md'),
+    read('ARCHITECTURE.md'),
   )?.[1];
   if (block === undefined)
-    return { entries: [], problems: ['CONTRIBUTING.md has no tree under “Where things live”'] };
+    return { entries: [], problems: ['ARCHITECTURE.md has no tree under “Where things live”'] };
   const entries: string[] = [];
   const above: { depth: number; path: string }[] = [];
   for (const line of block.split('\n')) {
