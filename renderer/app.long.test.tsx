@@ -1,4 +1,4 @@
-/** The window as a person meets it: found by role and name, on the fake bridge. */
+/** Integration tests of the whole UI on the fake bridge, with elements queried by role and name. */
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -45,7 +45,7 @@ function asked(fake: FakeBridge, name: string): readonly unknown[] {
   return fake.requests.filter((request) => request.name === name).map((request) => request.args);
 }
 
-/** Chooses one of the offers behind a button. */
+/** Picks an option of a select. */
 async function choose(label: string, offer: string): Promise<void> {
   await userEvent.click(screen.getByRole('combobox', { name: label }));
   await userEvent.click(await screen.findByRole('option', { name: offer }));
@@ -61,19 +61,19 @@ const talk = [
   textRow(3, { seq: 4, text: 'and that' }),
 ];
 
-/** The settings of somebody who wants to see the protocol. */
+/** Settings that show protocol rows. */
 const watching = settings({ protocol: true });
 
 function conversation(part: Parameters<typeof status>[0] = {}) {
   return snapshot({ conversation: conversationOf(talk), status: status({ commit: 4, ...part }) });
 }
 
-describe('the first card', () => {
+describe('the start card', () => {
   const field = (name: string) => screen.getByRole('textbox', { name });
   const press = async (name: string) =>
     userEvent.click(await screen.findByRole('button', { name }));
 
-  test('offers two ways in, and asks for a name and the invitation, in words that everybody knows', async () => {
+  test('offers two modes, and asks for a name and an invite link without jargon', async () => {
     const fake = show(firstCard());
     const choice = await screen.findByRole('button', { name: 'I have an invitation' });
     expect(choice.className).toBe(screen.getByRole('button', { name: 'Start a group' }).className);
@@ -97,7 +97,7 @@ describe('the first card', () => {
     ]);
   });
 
-  test('says what is missing at its field', async () => {
+  test('shows a validation error at its field', async () => {
     show(firstCard());
     await press('I have an invitation');
     await press('Join');
@@ -108,7 +108,7 @@ describe('the first card', () => {
     expect(screen.queryByRole('alert')).toBeNull();
   });
 
-  test('has a door for those who start a group', async () => {
+  test('can create a group', async () => {
     const fake = show(firstCard());
     await press('Start a group');
     expect(document.activeElement).toBe(field('Name of the group'));
@@ -118,7 +118,7 @@ describe('the first card', () => {
     ]);
   });
 
-  test('has a door for those who know an address', async () => {
+  test('can join by address', async () => {
     const fake = show(firstCard());
     await press('Join by address');
     await userEvent.type(field('Address'), '10.0.0.1:6001');
@@ -127,13 +127,13 @@ describe('the first card', () => {
     expect(asked(fake, 'joinGroup')).toMatchObject([
       { seed: '10.0.0.1:6001', invite: '', code: 'abc' },
     ]);
-    // A link that is pasted there is an invitation all the same.
+    // An invite link pasted into the address field is still recognised.
     await userEvent.clear(field('Address'));
     await userEvent.paste('lockstep://join/x');
     expect(screen.getByDisplayValue('lockstep://join/x')).toBe(field('Your invitation'));
   });
 
-  test('knows an invitation that is pasted before there is a field for it', async () => {
+  test('accepts an invite link pasted before its field is shown', async () => {
     show(firstCard());
     await screen.findByRole('button', { name: 'I have an invitation' });
     fireEvent.paste(document.body, { clipboardData: { getData: () => 'Hello!' } });
@@ -143,7 +143,7 @@ describe('the first card', () => {
     expect(screen.getByDisplayValue(sent)).toBe(field('Your invitation'));
   });
 
-  test('knows an invitation that is pasted as the name of a group', async () => {
+  test('recognises an invite link pasted into the group name', async () => {
     show(firstCard());
     await press('Start a group');
     await userEvent.click(field('Name of the group'));
@@ -151,19 +151,19 @@ describe('the first card', () => {
     expect(field('Your invitation')).toBe(screen.getByDisplayValue(/lockstep:..join.x/));
   });
 
-  test('an invitation to a group that the app is in shows that group', async () => {
+  test('an invite to a group that is already joined shows that group', async () => {
     const invite = { group: 'c0ffee00c0ffee00', name: '', by: '', seeds: ['h:1'], known: 'here' };
     const start = startView({ invite: 'lockstep://join/x' });
     show({ app: appView({ selected: null, start }), invite: ok(invite) });
     const words = await screen.findByText(/You are in this group already. Join shows it\.$/);
     expect(within(words).getByText('Ben Okafor and Chiara')).toBeDefined();
     cleanup();
-    // One that has stopped is joined anew.
+    // A group that has stopped is joined again.
     show({ app: appView({ selected: null, start }), invite: ok({ ...invite, known: null }) });
     expect(await screen.findByText(/The invitation is complete/)).toBeDefined();
   });
 
-  test('says where a copied invitation leads, and asks for a name alone', async () => {
+  test('summarises an invite from the clipboard, and asks only for a name', async () => {
     const fake = show(firstCard({ invite: 'lockstep://join/x', isCopied: true }));
     await screen.findByText(/^Lockstep has found your invitation/);
     expect(screen.getAllByRole('textbox')).toEqual([field('Your name')]);
@@ -176,7 +176,7 @@ describe('the first card', () => {
     expect(screen.getByDisplayValue('lockstep://join/y')).toBe(field('Your invitation'));
   });
 
-  test('joining says what does not answer, and the form is as it was after Cancel', async () => {
+  test('joining names the unreachable address, and Cancel restores the form', async () => {
     const fake = show(firstCard());
     await press('Join by address');
     await userEvent.type(field('Address'), 'h:1');
@@ -197,18 +197,15 @@ test.each([
   ['joining', /Somebody else is waiting there, too/],
   ['itself', /^This one works only on the same Wi-Fi.*Ask for a new one/],
   ['others', /^You need another invitation/],
-] as const)(
-  'joining says what helps where the address leads nowhere: %s',
-  async (deadEnd, words) => {
-    const invited = { by: 'Ada', to: '' };
-    const target = '10.0.0.2:6001';
-    const phase = { kind: 'joining', target, notice: 'words', deadEnd, invited } as const;
-    show({ snapshot: snapshot({ phase }) });
-    expect(await screen.findByText(words)).toBeDefined();
-  },
-);
+] as const)('joining suggests a remedy for an unusable address: %s', async (deadEnd, words) => {
+  const invited = { by: 'Ada', to: '' };
+  const target = '10.0.0.2:6001';
+  const phase = { kind: 'joining', target, notice: 'words', deadEnd, invited } as const;
+  show({ snapshot: snapshot({ phase }) });
+  expect(await screen.findByText(words)).toBeDefined();
+});
 
-test('somebody who has typed an address reads of that address, and of no invitation of theirs', async () => {
+test('joining by address reports on the address and mentions no invite', async () => {
   const target = '10.0.0.2:6001';
   const phase = { kind: 'joining', target, notice: 'words', deadEnd: 'others' } as const;
   show({ snapshot: snapshot({ phase }) });
@@ -216,7 +213,7 @@ test('somebody who has typed an address reads of that address, and of no invitat
   expect(document.body.textContent).not.toMatch(/another invitation|new invitation/);
 });
 
-test('joining asks nobody for help if this computer is offline', async () => {
+test('joining offers no reminder while this computer is offline', async () => {
   const notice = 'This computer is offline.';
   const phase = { kind: 'joining', target: 'a.example:1', notice, isHere: true } as const;
   show({ snapshot: snapshot({ phase }) });
@@ -224,7 +221,7 @@ test('joining asks nobody for help if this computer is offline', async () => {
   expect(screen.queryByRole('button', { name: /^Copy/ })).toBeNull();
 });
 
-test('joining names who can help, and has a message for them', async () => {
+test('joining names the inviter, and offers a reminder to copy', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
@@ -239,7 +236,7 @@ test('joining names who can help, and has a message for them', async () => {
   screen.getByText(text);
 });
 
-test('somebody who waits to be let in writes already, and can delete that again', async () => {
+test('a joining user can queue messages and delete them', async () => {
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase, draft: 'Hel' }) });
   await screen.findByDisplayValue('Hel');
@@ -254,7 +251,7 @@ test('somebody who waits to be let in writes already, and can delete that again'
   expect(asked(fake, 'deleteEarly')).toEqual([{ group: 'here', index: 0 }]);
 });
 
-test('an invitation that is pasted while somebody waits is opened, and is no message', async () => {
+test('an invite link pasted while joining is opened, not queued as a message', async () => {
   const phase = { kind: 'joining', target: '10.0.0.2:6001', notice: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   const url = `lockstep://join?group=${'A'.repeat(22)}&invite=${'A'.repeat(184)}&seed=a.example:1`;
@@ -268,7 +265,7 @@ test('an invitation that is pasted while somebody waits is opened, and is no mes
 test.each([
   ['words', 1],
   [null, 0],
-])('somebody is welcomed if they had to wait (notice: %s)', async (notice, lines) => {
+])('the welcome line appears only if the user had to wait (notice: %s)', async (notice, lines) => {
   const fake = show({ snapshot: snapshot({ phase: { kind: 'joining', target: 'a:1', notice } }) });
   await screen.findByRole('button', { name: 'Cancel joining' });
   fake.answers.snapshot = conversation();
@@ -280,7 +277,7 @@ test.each([
   expect(screen.getByDisplayValue('Hi')).toBeDefined();
 });
 
-test('the welcome goes when somebody answers, and not for what was said before', async () => {
+test('a new message dismisses the welcome line, an older one does not', async () => {
   const phase = { kind: 'joining', target: 'a:1', notice: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   await screen.findByRole('button', { name: 'Cancel joining' });
@@ -312,7 +309,7 @@ test.each([
 );
 
 describe('the conversation', () => {
-  test('shows messages, slim lines and their states', async () => {
+  test('shows messages with their states, and system notes', async () => {
     show({ app: appView({ settings: watching }), snapshot: conversation() });
     const log = await screen.findByRole('log', { name: 'Conversation' });
     const note = within(log).getByRole('note', { name: '#2 Chiara leads · epoch 4' });
@@ -330,7 +327,7 @@ describe('the conversation', () => {
     expect(within(log).getByText('this').tagName).toBe('STRONG');
   });
 
-  test('without a quorum a line says who has joined, above their first message', async () => {
+  test('a pending join is shown above the new member’s first message', async () => {
     const admits = (id: number) =>
       waitingMessage('', { said: { kind: 'admission', who: keyOf(id) } as Payload });
     const waiting = [
@@ -349,7 +346,7 @@ describe('the conversation', () => {
     );
   });
 
-  test('a day begins once; what comes a day late says when it was written', async () => {
+  test('each day has one divider, and a message that is a day late shows its date', async () => {
     const now = new Date().setHours(12, 0);
     const yesterday = new Date(now).setDate(new Date(now).getDate() - 1);
     const days = [yesterday, now, yesterday, now];
@@ -368,7 +365,7 @@ describe('the conversation', () => {
     expect(log.getByText(/^written yesterday, /).tagName).toBe('TIME');
   });
 
-  test('days and times are right after the computer slept over midnight, and where it was taken', async () => {
+  test('dates and times update after sleeping past midnight and after a time zone change', async () => {
     onTestFinished(() => {
       vi.useRealTimers();
       vi.unstubAllEnvs();
@@ -387,7 +384,7 @@ describe('the conversation', () => {
         .trim(),
     ];
     expect(shown()).toEqual(['Today', '10:15']);
-    // No timer runs while a computer sleeps.
+    // Timers don't run during system sleep.
     vi.setSystemTime(evening + 9 * 3_600_000);
     act(() => void vi.advanceTimersByTime(10_000));
     expect(shown()).toEqual(['Yesterday', '10:15']);
@@ -396,12 +393,12 @@ describe('the conversation', () => {
     expect(shown()).toEqual(['Yesterday', '9:15']);
   });
 
-  test('whatever one row has, the others are shown', async () => {
+  test('a malformed row does not affect the others', async () => {
     const now = Date.now();
     const texts = ['now', 'never', 'far', 'long ago', 'again', null as unknown as string];
     const times = [now, 2 ** 53, 8.64e15, -8.64e15, now, now];
     const rows = texts.map((text, i) => textRow(i + 1, { text, sentAt: times[i] ?? 0 }));
-    // React tells of the row that it cannot draw.
+    // React logs the row that fails to render.
     vi.spyOn(console, 'error').mockImplementationOnce(() => undefined);
     show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
     const log = within(await screen.findByRole('log', { name: 'Conversation' }));
@@ -412,7 +409,7 @@ describe('the conversation', () => {
     expect(log.getAllByRole('separator').map((line) => line.textContent)).toEqual(['Today']);
   });
 
-  test('an id that was used twice leaves no row behind', async () => {
+  test('a duplicate message id leaves no stale row in the DOM', async () => {
     const rows = textRows(1, 6).map((row) => (row.place % 2 === 0 ? { ...row, id: 'twice' } : row));
     const fake = show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
     await screen.findByText('message 6');
@@ -445,7 +442,7 @@ describe('the conversation', () => {
     expect(screen.getAllByText(/world/)).toHaveLength(1);
   });
 
-  test('alone one is told so, and what one writes is not sent until somebody comes', async () => {
+  test('with nobody else online, the composer says so and messages stay unsent until a member connects', async () => {
     const leader = { established: false, leader: 1 } as const;
     const fake = show({ snapshot: conversation({ ...leader, peers: [] }) });
     const form = within(await screen.findByRole('form', { name: 'Write a message' }));
@@ -463,12 +460,12 @@ describe('the conversation', () => {
     const voters = [1, 2, 3, 4, 5];
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [peer(2)] })));
     expect(label()).toMatch(/, no number yet$/);
-    // The others have it: that stays true when they go.
+    // Once delivered, a message stays delivered when the others go offline.
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [] })));
     expect(label()).toMatch(/, no number yet$/);
   });
 
-  test('a text that is not accepted yet stays in sight, and returns when it is refused', async () => {
+  test('a text stays visible until it is accepted, and returns to the input if refused', async () => {
     let refuse: (answer: Awaited<ReturnType<FakeBridge['bridge']['sendMessage']>>) => void = () =>
       undefined;
     const fake = createFakeBridge({ snapshot: conversation() });
@@ -487,7 +484,7 @@ describe('the conversation', () => {
     expect((composer as HTMLTextAreaElement).value).toBe('hello\nand');
   });
 
-  test('a refused message comes back with the reason', async () => {
+  test('a refused message returns to the input with the reason', async () => {
     const refusal = { code: 'TOO_LONG', message: 'Too long by far.', fatal: false } as const;
     show({ snapshot: conversation(), refusal });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
@@ -496,7 +493,7 @@ describe('the conversation', () => {
     expect((composer as HTMLTextAreaElement).value).toBe('words');
   });
 
-  test('a text that is too long is not even sent', async () => {
+  test('a text over the size limit is not submitted', async () => {
     const fake = show({
       snapshot: { ...conversation(), draft: 'ä'.repeat(TEXT_BYTES_MAX / 2 + 1) },
     });
@@ -508,18 +505,18 @@ describe('the conversation', () => {
     expect(asked(fake, 'sendMessage')).toEqual([]);
   });
 
-  test('the draft of the group is there, and what is typed is kept', async () => {
+  test('the draft is restored, and typed text is saved', async () => {
     const fake = show({ snapshot: { ...conversation(), draft: 'half' } });
     await userEvent.type(await screen.findByDisplayValue('half'), ' a word');
     await waitFor(() => expect(asked(fake, 'saveDraft')).not.toEqual([]));
   });
 
-  test('an empty conversation invites to write', async () => {
+  test('an empty conversation shows the empty state', async () => {
     show({ snapshot: snapshot({ conversation: conversationOf(talk.slice(0, 1)) }) });
     expect(await screen.findByText(/Nothing has been said yet/)).toBeDefined();
   });
 
-  test('somebody new is told what the empty window waits for', async () => {
+  test('a new member is told why the conversation is still empty', async () => {
     const nothing = { established: false, leader: null, voters: [], commit: 0 } as const;
     const fake = show({ snapshot: snapshot({ status: status({ ...nothing, peers: [] }) }) });
     const words = 'The conversation appears as soon as somebody from the group is here.';
@@ -529,7 +526,7 @@ describe('the conversation', () => {
     expect(screen.getByText('Opening the conversation…')).toBeDefined();
   });
 
-  test('months without a word leave no trace but in the numbers, or one line', async () => {
+  test('hundreds of elections show only as a gap in the numbers, or as one optional line', async () => {
     const now = new Date().setHours(12, 0);
     const before = new Date(now).setDate(new Date(now).getDate() - 61);
     const rows = [
@@ -559,7 +556,7 @@ describe('the conversation', () => {
     ]);
   });
 
-  test('a long message is folded until somebody asks for the rest, and again', async () => {
+  test('a long message is collapsed, and can be expanded and collapsed again', async () => {
     const long = textRow(1, { text: `${'word '.repeat(1000)}end` });
     show({ snapshot: snapshot({ conversation: conversationOf([long]) }) });
     const more = await screen.findByRole('button', { name: /^Show all/ });
@@ -574,14 +571,14 @@ describe('the conversation', () => {
   });
 });
 
-describe('the details', () => {
-  /** Opens the tab for those who want to see the protocol at work. */
+describe('the details panel', () => {
+  /** Opens the protocol status tab. */
   async function lookUnderTheHood() {
     await userEvent.click(await screen.findByRole('tab', { name: 'Under the hood' }));
     return within(screen.getByRole('tabpanel', { name: 'Under the hood' }));
   }
 
-  test('everybody is here or away, and the leader is marked', async () => {
+  test('lists members as online or offline, and marks the leader', async () => {
     const members = [1, 2, 3, 6].map((id) => {
       return { id, key: keyOf(id), name: `P${id}`, address: 'h:1', voter: id !== 6 };
     });
@@ -609,7 +606,7 @@ describe('the details', () => {
     ]);
   });
 
-  test('the protocol has its figures under the hood, and both can be hidden', async () => {
+  test('shows the protocol status, and can be hidden', async () => {
     const fake = show({ snapshot: conversation() });
     const hood = await lookUnderTheHood();
     expect(screen.getByText('Leader').nextSibling?.textContent).toBe('Chiara (id 3)');
@@ -629,7 +626,7 @@ describe('the details', () => {
     ]);
   });
 
-  test('a message on its way to its number does not make the sentence flicker', async () => {
+  test('a briefly pending message does not make the status flicker', async () => {
     const fake = show({ snapshot: conversation() });
     const panel = within(await screen.findByRole('tabpanel', { name: 'People' }));
     const said: (string | null)[] = [];
@@ -644,7 +641,7 @@ describe('the details', () => {
     observer.disconnect();
   });
 
-  test('the dots show who is needed, also when one is not enough', async () => {
+  test('the quorum dots show which voters are needed, even if one is not enough', async () => {
     const voters = [1, 2, 3, 4, 5];
     const peers = voters.slice(1).map((id) => peer(id, { connected: false }));
     show({ snapshot: conversation({ established: false, leader: 1, voters, peers }) });
@@ -658,7 +655,7 @@ describe('the details', () => {
     ]);
   });
 
-  test('in a narrow window they open over the conversation', async () => {
+  test('opens as an overlay in a narrow window', async () => {
     const fake = show({ snapshot: conversation() }, 640);
     await screen.findByRole('log');
     const details = () => screen.queryByRole('complementary', { name: 'Details' });
@@ -677,7 +674,7 @@ describe('the details', () => {
     expect(asked(fake, 'saveSettings')).toEqual([]);
   });
 
-  test('in a narrow window they close when the keyboard leaves them', async () => {
+  test('as an overlay, closes when it loses the focus', async () => {
     show({ snapshot: conversation() }, 640);
     await userEvent.click(await screen.findByRole('button', { name: 'Details' }));
     const details = screen.getByRole('complementary', { name: 'Details' });
@@ -685,7 +682,7 @@ describe('the details', () => {
     expect(details.isConnected).toBe(false);
   });
 
-  test('in a narrow window they stay when a dialog over them closes', async () => {
+  test('as an overlay, stays open when a dialog above it closes', async () => {
     show({ snapshot: conversation() }, 640);
     await userEvent.click(await screen.findByRole('button', { name: 'Details' }));
     const details = screen.getByRole('complementary', { name: 'Details' });
@@ -697,13 +694,13 @@ describe('the details', () => {
     expect(details.isConnected).toBe(true);
   });
 
-  test('catching up shows how far', async () => {
+  test('catching up shows its progress', async () => {
     show({ snapshot: conversation({ progress: { at: 12_400, target: 80_000 } }) });
     const bar = await screen.findByRole('progressbar', { name: 'Catching up' });
     expect([bar.getAttribute('value'), bar.getAttribute('max')]).toEqual(['12400', '80000']);
   });
 
-  test('a history that differs is loud, and shows the way out', async () => {
+  test('a diverged history raises an alarm that offers to rejoin', async () => {
     const fake = show({ snapshot: conversation({ diverged: true }) });
     const alarm = await screen.findByRole('alert');
     expect(alarm.textContent).toMatch(/conversation on this computer differs/);
@@ -714,7 +711,7 @@ describe('the details', () => {
     expect(message?.getAttribute('aria-label')).toMatch(/number 3 here, perhaps not in the group$/);
   });
 
-  /** An app whose user invites people in the same network. */
+  /** An app whose user invites people on the same network. */
   const inviting = appView({ groups: [groupCard({ friends: 'here' })] });
 
   test('the invite dialog has the link, copies it, and closes', async () => {
@@ -731,7 +728,7 @@ describe('the details', () => {
     expect(screen.queryByRole('dialog')).toBeNull();
   });
 
-  test('the invite dialog makes an invite if there is none, and another one for other terms', async () => {
+  test('the invite dialog creates an invite if there is none, and a new one when the terms change', async () => {
     const fake = show({ app: inviting, snapshot: conversation(), invites: [] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     await screen.findByRole('textbox', { name: 'Invite link' });
@@ -739,7 +736,7 @@ describe('the details', () => {
     await userEvent.click(screen.getByText('More options'));
     await choose('How many people', 'one person');
     expect(asked(fake, 'makeInvite')).toMatchObject([{ uses: 10 }, { uses: 1 }]);
-    // Nobody has been given the first one.
+    // The first invite was never copied, so it is replaced.
     await waitFor(() => expect(fake.answers.invites).toMatchObject([{ uses: 1 }]));
     await userEvent.click(screen.getByRole('button', { name: 'Copy invitation' }));
     await choose('For how long', 'for ever');
@@ -764,7 +761,7 @@ describe('the details', () => {
     expect(await screen.findByText(/while you, Ben Okafor or Chiara is online\./)).toBeDefined();
   });
 
-  test('somebody who invites people elsewhere stays online for them with one click', async () => {
+  test('inviting over the internet offers start at login with one click', async () => {
     const far = inviteView({ link: `${inviteView().link}&seed=1:a0.dht.alt:1` });
     const app = appView({ settings: settings({ keepRunning: false }) });
     const fake = show({ app, snapshot: conversation({ anywhere: 'on' }), invites: [far] });
@@ -775,7 +772,7 @@ describe('the details', () => {
     ]);
   });
 
-  test('nobody gets an invitation before it is known where the friends are, and that it works there', async () => {
+  test('an invite is offered only once the location is chosen and the link works from there', async () => {
     const far = inviteView({ link: `${inviteView().link}&seed=1:a0.dht.alt:1` });
     const fake = show({ snapshot: conversation(), invites: [far] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
@@ -792,7 +789,7 @@ describe('the details', () => {
     expect(await screen.findByRole('button', { name: 'Copy invitation' })).toBeDefined();
   });
 
-  test('friends in the same network see the group, and the next invitation does not ask again', async () => {
+  test('inviting on the LAN makes the group discoverable, and the location is remembered', async () => {
     const words = /works on this computer only/;
     const wide = inviteView();
     const link = `${wide.link?.split('&seed')[0]}&seed=1:127.0.0.1:6001`;
@@ -808,7 +805,7 @@ describe('the details', () => {
     act(() => fake.emit('phase-changed', openPhase()));
     expect(await screen.findByDisplayValue(wide.link ?? '')).toBeDefined();
     expect(screen.queryByText(words)).toBeNull();
-    // What became final while the group was opened anew comes with another snapshot.
+    // A second snapshot delivers what became final while the group was reopened.
     expect(asked(fake, 'getSnapshot')).toHaveLength(2);
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
     await act(async () => fake.change(inviting));
@@ -818,7 +815,7 @@ describe('the details', () => {
     expect(await screen.findByRole('button', { name: 'Copy invitation' })).toBeDefined();
   });
 
-  test('when a message has to wait for somebody, the window explains once what helps', async () => {
+  test('a message that needs an offline member triggers the always-on hint once', async () => {
     const peers = [peer(2, { connected: false }), peer(3, { connected: false })];
     const lone = { ...conversation(), status: status({ established: false, leader: null, peers }) };
     const fake = show({ snapshot: lone });
@@ -832,7 +829,7 @@ describe('the details', () => {
     await userEvent.click(screen.getByRole('checkbox', { name: keep }));
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
     expect(offer()).toBeNull();
-    // The settings end it.
+    // The settings can turn always-on off again.
     await userEvent.click(screen.getByRole('button', { name: 'Settings' }));
     screen.getByRole('radio', { name: 'Day and night', checked: true });
     await userEvent.click(screen.getByRole('radio', { name: 'Until you quit Lockstep' }));
@@ -841,7 +838,7 @@ describe('the details', () => {
     expect(saved.map(({ alwaysOn }) => alwaysOn)).toEqual([false, true, false]);
   });
 
-  test('a group goes on without people who never come back, and somebody who does comes along', async () => {
+  test('the user can fork without lost voters, or follow another member’s fork', async () => {
     const peers = [peer(2, { connected: false }), peer(3, { connected: false })];
     const lone = { ...conversation(), status: status({ established: false, leader: null, peers }) };
     const fake = show({ snapshot: lone });
@@ -857,7 +854,7 @@ describe('the details', () => {
     expect(screen.queryByRole('button', { name: 'What if they never come back?' })).toBeNull();
   });
 
-  test('a restored copy says so, and can go on although its group has nobody else', async () => {
+  test('a restored backup is reported, and can fork even without other members', async () => {
     const stale = status({ established: false, lists: [[status().id]], peers: [], stale: true });
     const fake = show({ snapshot: { ...conversation(), status: stale } });
     await screen.findByText(t.goingOn.oldCopy);
@@ -867,7 +864,7 @@ describe('the details', () => {
     expect(asked(fake, 'goOn')).toMatchObject([{ how: 'alone' }]);
   });
 
-  test('somebody unknown has gone on: it is the group that did', async () => {
+  test('a fork by an unknown member is attributed to the group', async () => {
     const phase = { ...openPhase(), goneOnBy: keyOf(99) };
     show({ snapshot: { ...conversation(), phase } });
     const words = (await screen.findByRole('alert')).textContent ?? '';
@@ -878,17 +875,17 @@ describe('the details', () => {
   test.each([
     ['while this user was away', [peer(2, { connected: false }), peer(3, { connected: false })]],
     ['beside others who are here', [peer(2, { connected: false }), peer(3)]],
-  ])('somebody has gone on %s', async (how, peers) => {
+  ])('reports that another member has forked %s', async (how, peers) => {
     const phase = { ...openPhase(), goneOnBy: keyOf(2) };
     const leads = status({ leader: status().id, established: true, peers });
     show({ snapshot: { ...conversation(), phase, status: leads } });
     const words = (await screen.findByRole('alert')).textContent ?? '';
-    // Alone nobody can leave others behind.
+    // A user who is alone leaves no members behind.
     expect(words.includes('leaves the others here behind')).toBe(how.startsWith('beside'));
     expect(words.includes('while you were away')).toBe(!how.startsWith('beside'));
   });
 
-  test('an error stands until it is dismissed', async () => {
+  test('an error is shown until it is dismissed', async () => {
     const fake = show({ snapshot: conversation() });
     await screen.findByRole('log');
     const error = { code: 'UNREACHABLE', message: 'h:1 does not answer.', fatal: false } as const;
@@ -910,7 +907,7 @@ describe('groups', () => {
     ],
   });
 
-  test('are listed with what is new, and what is wrong', async () => {
+  test('are listed with their last message, unread count and error', async () => {
     show({ app, snapshot: conversation() });
     const list = within(await screen.findByRole('navigation', { name: 'Groups' }));
     const lines = list.getAllByRole('listitem').map((line) => {
@@ -930,7 +927,7 @@ describe('groups', () => {
     expect(document.title).toBe('(107) Lockstep');
   });
 
-  test('switch at once, and each keeps its own words', async () => {
+  test('switch at once, and each keeps its own draft', async () => {
     const fake = show({ app, snapshot: conversation() });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
     await userEvent.type(composer, 'half a');
@@ -946,7 +943,7 @@ describe('groups', () => {
     expect(await screen.findByRole('heading', { name: 'Start a group' })).toBeDefined();
   });
 
-  test('can be quieter, and renamed, and left after one question', async () => {
+  test('can be muted, renamed, and left after a confirmation', async () => {
     const fake = show({ app, snapshot: conversation() });
     const choose = async (item: string) => {
       await userEvent.click(await screen.findByRole('button', { name: 'More' }));
@@ -968,7 +965,7 @@ describe('groups', () => {
   });
 
   test.each([true, false])(
-    'an admin who removes somebody can end the open invitations with that: %s',
+    'removing a member can also revoke the open invites: %s',
     async (endsInvites) => {
       const [self, ...others] = status().members;
       const members = self === undefined ? [] : [{ ...self, admin: true as const }, ...others];
@@ -983,13 +980,13 @@ describe('groups', () => {
     },
   );
 
-  test('an admin who is asked about one person is not asked the same about the next', async () => {
+  test('a removal confirmation does not carry over to the next member', async () => {
     const [self, ...others] = status().members;
     const members = self === undefined ? [] : [{ ...self, admin: true as const }, ...others];
     const fake = show({ app, snapshot: conversation({ members }) });
     await userEvent.click(await screen.findByRole('button', { name: /^Chiara/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
-    // Another admin is faster.
+    // Another admin removes the member first.
     const left = members.map((one) => (one.key === keyOf(3) ? { ...one, removed: true } : one));
     act(() => fake.emit('status-changed', status({ members: left as typeof members })));
     expect(screen.queryByRole('dialog')).toBeNull();
@@ -998,7 +995,7 @@ describe('groups', () => {
     expect(await screen.findByRole('dialog', { name: /^Ben/ })).toBeDefined();
   });
 
-  test('the only admin who leaves is told to appoint another one', async () => {
+  test('the only admin is asked to appoint another before leaving', async () => {
     const [self, ...others] = status().members;
     const members = self === undefined ? [] : [{ ...self, admin: true as const }, ...others];
     show({ app, snapshot: conversation({ members }) });
@@ -1007,7 +1004,7 @@ describe('groups', () => {
     expect(await screen.findByText(/You are the only admin/)).toBeDefined();
   });
 
-  test('the last one who leaves is told that nobody keeps the conversation', async () => {
+  test('the last member is warned that leaving destroys the conversation', async () => {
     const members = status().members.slice(0, 1);
     show({ app, snapshot: conversation({ members, peers: [] }) });
     await userEvent.click(await screen.findByRole('button', { name: 'More' }));
@@ -1015,7 +1012,7 @@ describe('groups', () => {
     expect(await screen.findByText(/the conversation will be gone for good/)).toBeDefined();
   });
 
-  test('lie over the conversation in a narrow window, and go once one is chosen', async () => {
+  test('are an overlay in a narrow window, which closes on selection', async () => {
     show({ app, snapshot: conversation() }, 640);
     const list = () => screen.queryByRole('navigation', { name: 'Groups' });
     await userEvent.click(await screen.findByRole('button', { name: 'Groups' }));
@@ -1025,7 +1022,7 @@ describe('groups', () => {
   });
 });
 
-test('settings count at once, and are kept', async () => {
+test('settings apply immediately and are saved', async () => {
   const fake = show({ snapshot: conversation() });
   await userEvent.click(await screen.findByRole('button', { name: 'Settings' }));
   await userEvent.click(screen.getByRole('radio', { name: 'Dark' }));
@@ -1062,7 +1059,7 @@ test.each([
   },
 );
 
-test('a new version is told below the groups, and starts with a click', async () => {
+test('an update is announced below the groups, and starts with a click', async () => {
   const fake = show({ snapshot: conversation() });
   const update = { version: '2.0.0', news: ['Groups have a gallery.'], isReady: true };
   act(() => fake.change(appView({ update })));
@@ -1072,7 +1069,7 @@ test('a new version is told below the groups, and starts with a click', async ()
   expect(asked(fake, 'takeUpdate')).toEqual([{}]);
 });
 
-test('the whole window speaks German as soon as somebody chooses it', async () => {
+test('choosing German translates the whole window immediately', async () => {
   const fake = show({ snapshot: conversation() });
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Hallo');
   await userEvent.click(screen.getByRole('button', { name: 'Settings' }));
@@ -1080,7 +1077,7 @@ test('the whole window speaks German as soon as somebody chooses it', async () =
   expect(asked(fake, 'saveSettings')).toEqual([settings({ language: 'de' })]);
   expect(document.documentElement.lang).toBe('de');
   expect(screen.getByRole('heading', { name: 'Einstellungen' })).toBeTruthy();
-  // Also what was drawn before. What was typed is still there.
+  // Existing content is translated too, and the typed text survives.
   expect(screen.getByText('Ann hat die Gruppe gegründet')).toBeTruthy();
   expect(
     screen.getByText('Der Computer von Chiara leitet: Er nummeriert die Nachrichten.'),
@@ -1089,7 +1086,7 @@ test('the whole window speaks German as soon as somebody chooses it', async () =
   expect(field.value).toBe('Hallo');
 });
 
-test('the end is told with what to do', async () => {
+test('a fatal error is shown with its remedy', async () => {
   const error = { code: 'DISK', message: 'The disk is full. Make room.', fatal: true } as const;
   const fake = show({ snapshot: snapshot({ phase: { kind: 'ended', error }, status: null }) });
   expect((await screen.findByRole('alert')).textContent).toContain('Make room on its disk');
@@ -1099,7 +1096,7 @@ test('the end is told with what to do', async () => {
   expect(asked(fake, 'reopenGroup')).toEqual([{ group: 'here' }]);
 });
 
-test('a click on a notification shows its message, also in a group that is not on screen yet', async () => {
+test('a click on a notification jumps to its message, even in another group', async () => {
   const app = appView({ groups: [groupCard(), groupCard({ ref: 'b' })] });
   const fake = show({ app, snapshot: snapshot({ conversation: conversationOf(textRows(1, 12)) }) });
   await screen.findByText('message 12');
@@ -1129,7 +1126,7 @@ describe('searching', () => {
   };
   const hit = (place: number) => screen.getByRole('option', { name: new RegExp(`#${place}`) });
 
-  test('finds while one types, and Enter and the arrows go through what was found', async () => {
+  test('searches while typing; Enter and the arrow keys step through the hits', async () => {
     const fake = await open();
     const field = screen.getByRole('combobox', { name: 'Search the conversation' });
     expect(document.activeElement).toBe(field);
@@ -1156,7 +1153,7 @@ describe('searching', () => {
     expect(document.activeElement).toBe(screen.getByRole('textbox', { name: 'Message' }));
   });
 
-  test('a calendar leads to a day, also by the keyboard', async () => {
+  test('the calendar jumps to a day, and works by keyboard', async () => {
     const fake = await open();
     await userEvent.click(screen.getByRole('button', { name: 'Go to a day' }));
     const days = await screen.findByRole('grid');
@@ -1174,7 +1171,7 @@ describe('searching', () => {
     expect(screen.getByRole('search')).toBeDefined();
   });
 
-  test('older hits come when somebody gets near to the last', async () => {
+  test('older hits load near the end of the results', async () => {
     const many = Array.from({ length: 50 }, (_, i) => ({ row: textRow(100 - i), marks: [] }));
     const fake = await open();
     fake.answers.found = { hits: many, isComplete: true };
@@ -1189,7 +1186,7 @@ describe('searching', () => {
     ]);
   });
 
-  test('what comes while the search is open is found, and older hits stay', async () => {
+  test('messages that arrive during a search are found, and older hits stay', async () => {
     const many = Array.from({ length: 50 }, (_, i) => ({ row: textRow(60 - i), marks: [] }));
     const fake = await open();
     fake.answers.found = { hits: many, isComplete: true };
@@ -1203,7 +1200,7 @@ describe('searching', () => {
     const row = textRow(13, { id: news.id, seq: 61, text: 'a pelican' });
     act(() => fake.emit('rows-changed', changeTo(row)));
     expect(hit(61).textContent).toContain('a pelican');
-    // Only the next search knows of texts that were edited, and it finds the newest alone.
+    // Edits appear only when the search is repeated, which returns just the newest page.
     const edited = { row: textRow(60, { text: 'another pelican' }), marks: [] };
     const again = [{ row, marks: [] }, edited, ...many.slice(1, 49)];
     fake.answers.found = { hits: again, isComplete: true };
@@ -1212,7 +1209,7 @@ describe('searching', () => {
   });
 });
 
-describe('from everywhere', () => {
+describe('global navigation', () => {
   const groups = [
     groupCard(),
     groupCard({ ref: 'lab', name: 'Lab bench' }),
@@ -1227,7 +1224,7 @@ describe('from everywhere', () => {
   const selected = (fake: FakeBridge) =>
     asked(fake, 'selectGroup').map((args) => (args as { group: unknown }).group);
 
-  test('the palette leads to groups, to what people said, and to commands', async () => {
+  test('the palette finds groups, members’ messages and commands', async () => {
     const fake = await open();
     await userEvent.keyboard('{Control>}k{/Control}');
     const field = screen.getByRole('combobox', { name: 'Go to' });
@@ -1251,7 +1248,7 @@ describe('from everywhere', () => {
     expect(screen.getByRole('dialog', { name: 'Settings' })).toBeDefined();
   });
 
-  test('the palette leads to what one of two namesakes has said', async () => {
+  test('the palette distinguishes two members with the same name', async () => {
     const members = status().members.map((one) => ({ ...one, name: 'Tom' }));
     show({ snapshot: conversation({ members }) });
     await screen.findByText('and that');
@@ -1260,7 +1257,7 @@ describe('from everywhere', () => {
     expect((search as HTMLInputElement).value).toBe('from:"Tom (2)" ');
   });
 
-  test('shortcuts lead from group to group', async () => {
+  test('shortcuts switch between groups', async () => {
     const fake = await open();
     await userEvent.keyboard('{Alt>}{ArrowUp}{ArrowDown}{/Alt}');
     await userEvent.keyboard('{Alt>}{Shift>}{ArrowDown}{/Shift}{/Alt}');
@@ -1269,7 +1266,7 @@ describe('from everywhere', () => {
     expect(selected(fake)).toEqual(['loud', 'here', 'club', 'lab', null]);
   });
 
-  test('a question mark lists the shortcuts, unless somebody is writing', async () => {
+  test('a question mark lists the shortcuts, except in a text input', async () => {
     await open();
     await userEvent.keyboard('?');
     expect(screen.queryByRole('dialog')).toBeNull();

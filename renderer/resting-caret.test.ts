@@ -1,10 +1,10 @@
-/** When the caret blinks, on a clock that the test turns. */
+/** Tests of the caret's idle timeout, with fake timers. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { BLINKS_MS, restCaret } from './resting-caret.ts';
 
 afterEach(() => vi.useRealTimers());
 
-test('the caret rests when nobody has typed for a while, and blinks again with the next key', () => {
+test('the caret stops blinking when idle, and resumes on the next key', () => {
   vi.useFakeTimers();
   const root = document.createElement('div');
   const field = root.appendChild(document.createElement('textarea'));

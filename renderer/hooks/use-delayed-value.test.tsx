@@ -1,4 +1,4 @@
-/** What is shown at once, and what has to last first. */
+/** Tests of which values are shown at once and which are delayed. */
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useHeldBack } from './use-delayed-value.ts';
@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Negative numbers may pass; one that follows another is no news. */
+/** Negative numbers are transient, and so delayed, unless one is already shown. */
 function show(first: number) {
   return renderHook(
     ({ value }) => useHeldBack(value, (next, shown) => (next < 0 && shown >= 0 ? 300 : 0)),
@@ -24,17 +24,17 @@ function pass(ms: number): void {
   act(() => void vi.advanceTimersByTime(ms));
 }
 
-test('the first value is shown, whatever it is', () => {
+test('the initial value is always shown', () => {
   expect(show(-1).result.current).toBe(-1);
 });
 
-test('what does not pass is shown at once', () => {
+test('a non-transient value is shown at once', () => {
   const { result, rerender } = show(1);
   rerender({ value: 2 });
   expect(result.current).toBe(2);
 });
 
-test('what passes is never shown', () => {
+test('a value that ends within its delay is never shown', () => {
   const { result, rerender } = show(1);
   rerender({ value: -1 });
   pass(299);
@@ -45,7 +45,7 @@ test('what passes is never shown', () => {
   expect(result.current).toBe(2);
 });
 
-test('what lasts is shown, as it is by then, and then follows at once', () => {
+test('after the delay the latest value is shown, and later ones follow at once', () => {
   const { result, rerender } = show(1);
   rerender({ value: -1 });
   pass(200);
@@ -57,7 +57,7 @@ test('what lasts is shown, as it is by then, and then follows at once', () => {
   expect(result.current).toBe(-3);
 });
 
-test('a new moment has its own patience', () => {
+test('each new transient period restarts the delay', () => {
   const { result, rerender } = show(1);
   for (const value of [-1, 2, -1]) {
     rerender({ value });

@@ -1,4 +1,4 @@
-/** The store on the fake bridge: the race between snapshot and events, pages, drafts, marks. */
+/** Tests of the store on the fake bridge: races between snapshots and events, paging, drafts and read positions. */
 import { describe, expect, test, vi } from 'vitest';
 import type { Snapshot } from '../../shared/ipc/contract.ts';
 import type { Row } from '../../shared/view/row.ts';
@@ -20,7 +20,7 @@ import {
 import { createChatStore } from './chat-store.ts';
 import { finalRowAt } from './conversation/conversation.ts';
 
-/** An open group, of whose rows only the last is loaded. */
+/** An open group with only its last row loaded. */
 function endingWith(last: number): Snapshot {
   return snapshot({ conversation: conversationOf([textRow(last)]) });
 }
@@ -38,7 +38,7 @@ function asked(fake: FakeBridge, name: string): readonly unknown[] {
   return fake.requests.filter((request) => request.name === name).map((request) => request.args);
 }
 
-test('what happens while the snapshot is on its way is not lost', async () => {
+test('events that arrive while the snapshot is in flight are not lost', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   fake.emit('rows-changed', changeTo(textRow(2)));
@@ -53,7 +53,7 @@ test('what happens while the snapshot is on its way is not lost', async () => {
   }).toEqual({ phase: 'open', places: 2, waiting: 1 });
 });
 
-test('a group that opens asks for its snapshot, and so does another one that comes on screen', async () => {
+test('opening or selecting a group requests its snapshot', async () => {
   const opening = snapshot({ phase: { kind: 'opening' }, status: null });
   const fake = createFakeBridge({ snapshot: opening });
   const chat = createChatStore(fake.bridge);
@@ -71,7 +71,7 @@ test('a group that opens asks for its snapshot, and so does another one that com
   void chat.actions.selectGroup({ group: 'other' });
   fake.emit('status-changed', status({ commit: 2 }));
   await settle();
-  // Never the one with the conversation of the other.
+  // One group is never shown with another group's conversation.
   expect(new Set(seen.map(String))).toEqual(new Set(['other,2']));
   expect(asked(fake, 'getSnapshot')).toEqual([
     { group: 'here' },
@@ -80,7 +80,7 @@ test('a group that opens asks for its snapshot, and so does another one that com
   ]);
 });
 
-test('who deletes a message edits it no more', async () => {
+test('deleting a message cancels its edit', async () => {
   const fake = openFake(1);
   const { actions, store } = createChatStore(fake.bridge);
   await settle();
@@ -96,7 +96,7 @@ test('who deletes a message edits it no more', async () => {
   expect(asked(fake, 'deleteMessage')).toHaveLength(2);
 });
 
-test('what is pressed quickly counts each time, also before the app has answered', async () => {
+test('rapidly repeated commands each take effect, even before the main process answers', async () => {
   const groups = ['here', 'b', 'c'].map((ref) => groupCard({ ref }));
   const before = appView({ groups });
   const fake = createFakeBridge({ app: before, snapshot: endingWith(1) });
@@ -104,7 +104,7 @@ test('what is pressed quickly counts each time, also before the app has answered
   await settle();
   for (const command of ['larger-text', 'larger-text', 'mute', 'mute'] as const) {
     chat.actions.run(command);
-    // The app may have said this before it heard of the choice.
+    // The main process may have emitted this before it received the change.
     if (command === 'larger-text') fake.change({ ...before });
   }
   chat.actions.chooseSettings({ ...chat.store.getState().app.settings, spelling: false });
@@ -122,7 +122,7 @@ test('what is pressed quickly counts each time, also before the app has answered
   expect(asked(fake, 'selectGroup')).toEqual([{ group: 'b' }, { group: 'c' }]);
 });
 
-test('what is still on its way of a group that is no longer on screen is not applied', async () => {
+test('late events of a deselected group are ignored', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -134,7 +134,7 @@ test('what is still on its way of a group that is no longer on screen is not app
   expect(chat.store.getState()).toBe(before);
 });
 
-test('a main process that does not answer is said so, and can be asked again', async () => {
+test('an unreachable main process is reported, and can be retried', async () => {
   const fake = openFake(1);
   const failing = vi.fn(() => Promise.reject(new Error('gone')));
   const bridge = { ...fake.bridge, getSnapshot: failing };
@@ -149,7 +149,7 @@ test('a main process that does not answer is said so, and can be asked again', a
   expect(failing).toHaveBeenCalledTimes(2);
 });
 
-test('pages are asked for once, by what is missing near the reader', async () => {
+test('missing pages near the viewport are requested once', async () => {
   const fake = openFake(1000);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -166,7 +166,7 @@ test('pages are asked for once, by what is missing near the reader', async () =>
   expect(finalRowAt(conversation, 900)).toEqual(textRow(900));
 });
 
-test('rows that were asked for before the group was opened anew are asked for again', async () => {
+test('rows requested before the group was reopened are requested again', async () => {
   const fake = openFake(300);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -180,7 +180,7 @@ test('rows that were asked for before the group was opened anew are asked for ag
   expect(finalRowAt(chat.store.getState().conversation, 1)).toEqual(textRow(1));
 });
 
-describe('rows near the reader that are missing are asked for again', () => {
+describe('missing rows near the viewport are requested again', () => {
   const missing: readonly (readonly [string, () => Promise<readonly Row[]>])[] = [
     ['main did not answer', () => Promise.reject(new Error('gone'))],
     ['main had not read them yet', () => Promise.resolve([])],
@@ -209,9 +209,9 @@ describe('rows near the reader that are missing are asked for again', () => {
     expect(finalRowAt(chat.store.getState().conversation, 1)).toEqual(textRow(1));
   });
 
-  test('but not without end', async () => {
+  test('but not endlessly', async () => {
     const fake = openFake(300);
-    // Of each page main has the first row only.
+    // The main process has only the first row of each page.
     const loadRows = vi.fn(async ({ from }: { readonly from: number }) => {
       await settle();
       return [textRow(from)];
@@ -224,7 +224,7 @@ describe('rows near the reader that are missing are asked for again', () => {
   });
 });
 
-test('a page of a group that was left meanwhile is thrown away', async () => {
+test('a page of a group that was deselected meanwhile is discarded', async () => {
   const fake = openFake(1000);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -233,13 +233,13 @@ test('a page of a group that was left meanwhile is thrown away', async () => {
   void chat.actions.selectGroup({ group: 'other' });
   await settle();
   expect(chat.store.getState().conversation.pages.size).toBe(0);
-  // Its own pages are asked for, though they have the same numbers.
+  // The new group's pages are requested, although they have the same indexes.
   fake.emit('rows-changed', changeTo(textRow(1000)));
   chat.actions.showRange(1, 100);
   expect(asked(fake, 'loadRows').at(-1)).toEqual({ group: 'other', from: 1, limit: 100 });
 });
 
-test('the draft is saved after a moment, and at once when it is emptied or the window goes', async () => {
+test('the draft is saved after a delay, and at once when it is emptied or the store closes', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -261,7 +261,7 @@ test('the draft is saved after a moment, and at once when it is emptied or the w
   expect(asked(fake, 'saveDraft')).toContainEqual({ group: 'here', text: 'last words' });
 });
 
-test('how far somebody has read is told, while they look and something is new', async () => {
+test('the read position is reported when the user looks and sees something new', async () => {
   const fake = openFake(5);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -276,7 +276,7 @@ test('how far somebody has read is told, while they look and something is new', 
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
 });
 
-test('a group in which nothing was read yet is not told to be read to number 0', async () => {
+test('an empty conversation does not report read position 0', async () => {
   const fake = createFakeBridge();
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -285,14 +285,14 @@ test('a group in which nothing was read yet is not told to be read to number 0',
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 1 }]);
 });
 
-test('where places mean something else, another snapshot has them', async () => {
+test('a new row numbering triggers a new snapshot', async () => {
   const fake = openFake(500);
   const chat = createChatStore(fake.bridge);
   await settle();
   const conversation = conversationOf([textRow(9_000)], { numbering: 2 });
   fake.answers.snapshot = snapshot({ conversation });
   fake.emit('rows-changed', { ...changeTo(), ...conversation });
-  // Told before that, and heard after it.
+  // Emitted before the renumbering, but received after it.
   fake.emit('rows-changed', changeTo(textRow(501)));
   await settle();
   expect(asked(fake, 'getSnapshot')).toHaveLength(2);
@@ -300,7 +300,7 @@ test('where places mean something else, another snapshot has them', async () => 
   expect([places, pages.size]).toEqual([9_000, 1]);
 });
 
-test('a group that opens empty is not read until its conversation is there', async () => {
+test('an opening group is not marked read until its conversation has loaded', async () => {
   const opening = snapshot({ phase: { kind: 'opening' }, status: null });
   const fake = createFakeBridge({ snapshot: opening });
   const chat = createChatStore(fake.bridge);
@@ -308,7 +308,7 @@ test('a group that opens empty is not read until its conversation is there', asy
   const unread = { count: 2, first: 6, calls: 0 };
   fake.answers.snapshot = { ...endingWith(7), unread };
   fake.emit('phase-changed', openPhase());
-  // The window shows the end of nothing.
+  // The conversation still appears empty.
   chat.actions.setLooking(true);
   await settle();
   expect(chat.store.getState().attention).toMatchObject({ freshFrom: 6, unseen: 2 });
@@ -317,7 +317,7 @@ test('a group that opens empty is not read until its conversation is there', asy
   expect(asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: 7 });
 });
 
-test('a closed store hears nothing any more', async () => {
+test('a closed store ignores events', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   await settle();
@@ -331,14 +331,14 @@ test('a closed store hears nothing any more', async () => {
   expect(chat.store.getState().conversation.places).toBe(1);
 });
 
-test('a page that is hidden for good hands over what was typed last', async () => {
+test('pagehide saves the draft', async () => {
   const fake = openFake(1);
   const chat = createChatStore(fake.bridge);
   await settle();
   chat.actions.keepDraft('last words');
   window.dispatchEvent(new Event('pagehide'));
   expect(asked(fake, 'saveDraft')).toEqual([{ group: 'here', text: 'last words' }]);
-  // Nobody listens for the end of a page once its store is closed.
+  // A closed store no longer listens for `pagehide`.
   chat.close();
   chat.actions.keepDraft('more');
   window.dispatchEvent(new Event('pagehide'));
@@ -348,21 +348,18 @@ test('a page that is hidden for good hands over what was typed last', async () =
 test.each([
   ['after', [1, 0]],
   ['before', [0, 1]],
-])(
-  'a snapshot that was asked for again does not count, come it %s the newer one',
-  async (_when, order) => {
-    const fake = openFake(1);
-    const answers: ((given: Snapshot) => void)[] = [];
-    const getSnapshot = () => new Promise<Snapshot>((resolve) => answers.push(resolve));
-    const chat = createChatStore({ ...fake.bridge, getSnapshot });
-    chat.actions.retry();
+])('a superseded snapshot is ignored if it arrives %s the newer one', async (_when, order) => {
+  const fake = openFake(1);
+  const answers: ((given: Snapshot) => void)[] = [];
+  const getSnapshot = () => new Promise<Snapshot>((resolve) => answers.push(resolve));
+  const chat = createChatStore({ ...fake.bridge, getSnapshot });
+  chat.actions.retry();
+  await settle();
+  const shown: string[] = [];
+  chat.store.subscribe(({ draft }) => shown.push(draft));
+  for (const which of order) {
+    answers[which]?.(snapshot({ draft: which === 0 ? 'old' : 'new' }));
     await settle();
-    const shown: string[] = [];
-    chat.store.subscribe(({ draft }) => shown.push(draft));
-    for (const which of order) {
-      answers[which]?.(snapshot({ draft: which === 0 ? 'old' : 'new' }));
-      await settle();
-    }
-    expect(shown).toEqual(['new']);
-  },
-);
+  }
+  expect(shown).toEqual(['new']);
+});

@@ -1,4 +1,4 @@
-/** Every situation's words, exactly as the window shows them. */
+/** Tests of the exact text for each state of the group. */
 import { describe, expect, test } from 'vitest';
 import type { NodeStatus } from '../../shared/model.ts';
 import { keyOf, member, peer, status } from '../testing/samples.ts';
@@ -20,13 +20,13 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
     'You, Ann and Ben Okafor are online. Your computer leads: it numbers the messages.',
   ],
   [
-    // There is nobody yet to whom anything could have been sent.
+    // There is no other member yet.
     { leader: 1, role: 'leader', voters: [1], peers: [], members: [{ ...member(1), voter: true }] },
     'established',
     'Nobody else is here yet. People who join later can read what you write now.',
   ],
   [
-    // A quorum by itself, but the others have nothing yet of what is said now.
+    // This peer is a quorum by itself, but the others don't receive new messages.
     { leader: 1, role: 'leader', voters: [1], peers: [peer(2, gone), peer(3, gone)] },
     'alone',
     'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
@@ -52,7 +52,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
     'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
   [
-    // Somebody new whose way into the group has gone again.
+    // A new member whose only contact has gone offline.
     { ...unled, voters: [], peers: [peer(2, gone)] },
     'alone',
     'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
@@ -73,7 +73,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
     'You and Ben Okafor are online. The others catch up when one of you is online, too.',
   ],
   [
-    // Ann has come back with somebody new, and without Ben nothing can be decided.
+    // Ann is online with a new member, but there is no quorum without Ben.
     {
       established: false,
       leader: 3,
@@ -85,7 +85,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
     'You and Chiara are online. The others catch up when one of you is online, too.',
   ],
   [
-    // One of two is enough.
+    // Either of the two offline voters completes the quorum.
     {
       established: false,
       leader: 4,
@@ -96,7 +96,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
     'You and Dmitri are online. The others catch up when one of you is online, too.',
   ],
   [
-    // Dmitri completes the quorum that Ann knows. But Ben, Chiara and he may have dropped her vote.
+    // Dmitri completes the quorum that Ann knows, but he, Ben and Chiara may have removed her from the voter set.
     {
       established: false,
       leader: 5,
@@ -108,7 +108,7 @@ const cases: readonly (readonly [part: Partial<NodeStatus>, kind: string, senten
     'You and Edda are online. The others catch up when one of you is online, too.',
   ],
   [
-    // A newcomer, whom no list has, among two of five voters.
+    // A new member outside the voter set, with two of five voters online.
     { established: false, leader: 3, voters: [2, 3, 4, 5, 6], peers: [peer(2), peer(3)] },
     'few',
     'You, Ben Okafor and Chiara are online. The others catch up when one of you is online, too.',
@@ -187,7 +187,7 @@ test.each(cases)('case %#', (part, kind, sentence) => {
   expect({ kind: situation.kind, sentence: words }).toEqual({ kind, sentence });
 });
 
-describe('beside the sentence', () => {
+describe('labels and hints', () => {
   test.each([
     [{}, 'calm', '3 online', ''],
     [{ peers: [peer(2, gone), peer(3)] }, 'calm', '2 online, 1 away', ''],
@@ -220,7 +220,7 @@ describe('beside the sentence', () => {
     expect(describeSituation(status(part))).toMatchObject({ tone, label, composerHint });
   });
 
-  test('no word needs a course in distributed systems', () => {
+  test('no text uses protocol jargon', () => {
     for (const [part] of cases) {
       const { composerHint, detail, headline, label } = describeSituation(status(part));
       const words = [label, headline, detail, composerHint].join(' ');
@@ -229,7 +229,7 @@ describe('beside the sentence', () => {
   });
 });
 
-describe('how long a situation must last to be shown', () => {
+describe('the delay before a state is shown', () => {
   const calm = status();
   const passing = 300;
   const electing = status({ role: 'candidate', ...unled });

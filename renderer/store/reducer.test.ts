@@ -1,4 +1,4 @@
-/** The reducer: what each event changes, and what it leaves alone. */
+/** Tests of what each event changes in the state, and what it leaves alone. */
 import { describe, expect, test } from 'vitest';
 import {
   appView,
@@ -26,7 +26,7 @@ function after(...events: readonly ChatEvent[]): ChatState {
   return events.reduce(applyEvent, INITIAL_STATE);
 }
 
-/** A group of so many rows, of which this many were read. */
+/** A group with `last` rows, of which `read` were read. */
 function opened(last: number, read: number | null = null): ChatEvent {
   const first = read === null || read === last ? null : read + 1;
   const of = {
@@ -42,7 +42,7 @@ function final(place: number, part: Parameters<typeof textRow>[1] = {}): ChatEve
   return { kind: 'rows-changed', payload: changeTo(textRow(place, part)) };
 }
 
-/** The same, while this peer was catching up. */
+/** Rows that became final while this peer was catching up. */
 function missed(...places: readonly number[]): ChatEvent {
   const rows = places.map((place) => textRow(place));
   return { kind: 'rows-changed', payload: { ...changeTo(...rows), missedTo: places.at(-1) ?? 0 } };
@@ -58,7 +58,7 @@ function texts(state: ChatState): readonly string[] {
   });
 }
 
-test('a snapshot fills everything and replaces what was there', () => {
+test('a snapshot replaces the state', () => {
   const state = after(final(7), opened(2));
   expect(state).toMatchObject({
     phase: openPhase(),
@@ -68,7 +68,7 @@ test('a snapshot fills everything and replaces what was there', () => {
   });
 });
 
-test('a message of this user is pending, then provisional, then final, and stands once', () => {
+test('an own message is pending, then provisional, then final, and appears once', () => {
   const mine = waitingMessage('hello', { id: 'id' });
   const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
@@ -85,7 +85,7 @@ test('events that the snapshot already holds change nothing', () => {
   expect(state.attention.unseen).toBe(0);
 });
 
-test('older rows loaded while scrolling take their places', () => {
+test('older rows loaded while scrolling replace their placeholders', () => {
   const tail: ChatEvent = {
     kind: 'snapshot-loaded',
     app: appView(),
@@ -96,7 +96,7 @@ test('older rows loaded while scrolling take their places', () => {
   expect(texts(loaded)).toEqual(['final message 1', 'final message 2', 'final message 3']);
 });
 
-describe('new since you looked', () => {
+describe('the unread divider', () => {
   const cases: readonly (readonly [
     what: string,
     events: readonly ChatEvent[],
@@ -154,7 +154,7 @@ describe('new since you looked', () => {
     expect(after(opened(2, 2), ...events).attention).toMatchObject(expected);
   });
 
-  test('what came while the app was closed stands below the divider, and counts until it is seen', () => {
+  test('messages from while the app was closed are below the divider, and unread until seen', () => {
     expect(after(opened(9, 6)).attention).toMatchObject({ freshFrom: 7, unseen: 3, seen: 6 });
     expect(after(opened(9, 6), lookAt).attention).toMatchObject({ freshFrom: 7, seen: 9 });
     expect(after(opened(9, 9)).attention).toMatchObject({ freshFrom: null });
@@ -180,12 +180,17 @@ describe('new since you looked', () => {
       { seen: 10 },
     ],
     ['in two parts', [opened(9, 9), missed(10), lookAt, lookAway, missed(11)], { seen: 10 }],
-  ] as const)('what was missed and comes late is below the divider: %s', (_, events, expected) => {
-    expect(after(...events).attention).toMatchObject({ freshFrom: 10, ...expected });
-  });
+  ] as const)(
+    'missed messages that arrive late are below the divider: %s',
+    (_, events, expected) => {
+      expect(after(...events).attention).toMatchObject({ freshFrom: 10, ...expected });
+    },
+  );
 
-  describe('many that were missed', () => {
-    /** The view reads them piece by piece. Of the last piece it tells the newest rows, also some that it has counted. */
+  describe('many missed messages', () => {
+    /**
+     * The view reads them in batches. For the last batch it reports the newest rows, including some already counted.
+     */
     const pieces: readonly ChatEvent[] = [
       { ...changeTo(), seq: 3_000, places: 3_000, skipped: { count: 2_991, first: 10 } },
       { ...changeTo(), seq: 6_000, places: 6_000, skipped: { count: 3_000, first: 3_001 } },
@@ -201,7 +206,7 @@ describe('new since you looked', () => {
     const write: ChatEvent = { kind: 'message-accepted', payload: waitingMessage('x') };
     const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
 
-    test('are counted once each, and stand below one divider', () => {
+    test('are counted once each, below a single divider', () => {
       const attention = { freshFrom: 10, seen: 9, unseen: 6_041, returning: true };
       expect(after(opened(9, 9), lookAt, ...pieces).attention).toMatchObject(attention);
       expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unseen: 0 });
@@ -212,7 +217,7 @@ describe('new since you looked', () => {
     test.each([
       ['before they have seen any', [first, write, ...others]],
       ['at the end of what has come', [first, write, lookAt, write, ...others]],
-    ])('stay below it while somebody writes %s', (_, events) => {
+    ])('stay below the divider when the user writes %s', (_, events) => {
       const state = after(opened(9, 9), behind, lookAt, ...events);
       expect(state.attention.freshFrom).toBe(10);
       expect(after(opened(9, 9), behind, lookAt, ...events, lookAt, write).attention).toMatchObject(
@@ -221,7 +226,7 @@ describe('new since you looked', () => {
     });
   });
 
-  test('what comes after this user has joined is news, whatever the clock of its author says', () => {
+  test('messages after the user’s join are unread, whatever their author’s clock says', () => {
     const members = [{ ...member(1), voter: true, joined: 10 }];
     const joined: ChatEvent = { kind: 'status-changed', payload: status({ members }) };
     const events = [opened(9, null), joined, final(10), final(11)];
@@ -229,7 +234,7 @@ describe('new since you looked', () => {
     expect(after(...events, lookAt, final(12)).attention).toMatchObject({ unseen: 0 });
   });
 
-  test('behind what the snapshot held, the divider stays where it is', () => {
+  test('missed messages after a snapshot’s unread ones do not move the divider', () => {
     expect(after(opened(9, 6), lookAt, missed(10)).attention).toMatchObject({
       freshFrom: 7,
       seen: 9,
@@ -256,13 +261,13 @@ describe('new since you looked', () => {
         final(10, { id: 'y' }),
       ],
     ],
-  ] as const)('was not missed: %s', (_, events) => {
+  ] as const)('not counted as missed: %s', (_, events) => {
     expect(after(...events).attention).toMatchObject({ freshFrom: null, unseen: 0 });
   });
 });
 
 describe('phases', () => {
-  test('the first card empties the window', () => {
+  test('the start card clears the group’s state', () => {
     const first: ChatEvent = { kind: 'snapshot-loaded', app: firstView(), snapshot: null };
     expect(after(opened(3), first)).toMatchObject({
       app: { selected: null },
@@ -273,13 +278,13 @@ describe('phases', () => {
     });
   });
 
-  test('nobody has looked at the next group yet', () => {
+  test('a newly selected group starts without attention', () => {
     const app = appView({ selected: 'b' });
     const next: ChatEvent = { kind: 'snapshot-loaded', app, snapshot: snapshot() };
     expect(after(opened(3), lookAt, next).attention).toMatchObject({ looking: false });
   });
 
-  test('nobody else has what was written while nobody else is here', () => {
+  test('own pending messages are unsent while no other member is online', () => {
     const mine = waitingMessage('a', { id: 'mine' });
     const waiting = [mine, waitingMessage('b', { author: keyOf(2) })];
     const alone = status({ established: false, leader: 1, peers: [] });
@@ -289,7 +294,7 @@ describe('phases', () => {
     expect(after({ ...here, snapshot: snapshot({ waiting }) }).unsent.size).toBe(0);
   });
 
-  test('the same group again, or its end, keeps it', () => {
+  test('a repeated open phase or the ended phase keeps the conversation', () => {
     const again = after(opened(3), { kind: 'phase-changed', payload: openPhase() });
     expect(again.conversation.places).toBe(3);
     const ended = after(opened(3), {
@@ -300,7 +305,7 @@ describe('phases', () => {
   });
 });
 
-test('the small events', () => {
+test('simple events update their fields', () => {
   const error = { code: 'UNREACHABLE', message: 'no answer', fatal: false } as const;
   const chosen = settings({ theme: 'dark', previews: false });
   const state = after(
@@ -318,7 +323,7 @@ test('the small events', () => {
   });
 });
 
-test('parts of the app that say the same stay the same', () => {
+test('unchanged parts of the app state keep their identity', () => {
   const state = after(opened(1));
   const app = structuredClone(appView({ groups: [groupCard({ unread: 1 })] }));
   const next = applyEvent(state, { kind: 'app-changed', payload: app }).app;
@@ -330,7 +335,7 @@ test('parts of the app that say the same stay the same', () => {
   expect(next.groups).toEqual(app.groups);
 });
 
-test('an event that the contract does not know is a bug', () => {
+test('an unknown event throws', () => {
   expect(() => applyEvent(INITIAL_STATE, { kind: 'other' } as unknown as ChatEvent)).toThrow(
     /event/,
   );

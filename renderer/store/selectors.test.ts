@@ -1,4 +1,4 @@
-/** People, their names, and what is unread. */
+/** Tests of the selectors for members, names and unread counts. */
 import { describe, expect, test } from 'vitest';
 import type { PresenceView } from '../../shared/ipc/contract.ts';
 import type { NodeStatus } from '../../shared/model.ts';
@@ -7,34 +7,34 @@ import { INITIAL_STATE } from './reducer.ts';
 import { colourIn, describeWay, groupColours, lostVoters, nameOf, peopleOf } from './selectors.ts';
 import { titleOf } from './role.ts';
 
-test('a group has one colour for all members, whatever else they are in', () => {
+test('a group has the same colour for all members, whatever other groups they are in', () => {
   const lake = { group: 'c0ffee00c0ffee00', name: 'Lake weekend' };
   const [ann, ben] = ['a', 'b'].map((ref) => groupCard({ ...lake, ref }));
   const lab = groupCard({ ref: 'lab', group: '0123456789abcdef' });
   const colour = (ref: string, ...groups: Parameters<typeof groupColours>[0]) =>
     groupColours(groups).get(ref);
   expect(ann && colour('a', ann)).toBe(ben && colour('b', lab, ben));
-  // Two of which nothing is known yet are told apart.
+  // Two groups whose ids are not known yet get different colours.
   const joining = ['x', 'y'].map((ref) => groupCard({ ref, group: '' }));
   expect(new Set(groupColours(joining).values()).size).toBe(2);
 });
 
-test('somebody has the same colour in every group, and namesakes are told apart', () => {
+test('a person has the same colour in every group, and look-alike names get different ones', () => {
   const named = (id: number, name: string, since: number) => ({
     ...{ ...member(id), name, since, voter: true },
   });
   const colourOf = (id: number, ...members: NodeStatus['members']) =>
     colourIn(status({ members }), keyOf(id));
   const ben = colourOf(2, named(2, 'Ben', 5));
-  // Everybody has another key in each group.
+  // A person has a different key in each group.
   expect(colourOf(7, named(1, 'Ann', 1), named(7, 'Ben', 9))).toBe(ben);
   const [elder, younger] = [named(7, 'Ben', 9), named(3, 'Вen', 12)];
   expect(colourOf(7, younger, elder)).toBe(ben);
   expect(colourOf(3, younger, elder)).not.toBe(ben);
 });
 
-describe('people', () => {
-  test('say which way words take to them, once it is not the same for all', () => {
+describe('members', () => {
+  test('show their route, unless all are connected directly', () => {
     const waysOf = (farLinks: NodeStatus['farLinks']): readonly string[] => {
       const now = status({ farLinks });
       return peopleOf(now).here.map((person) => describeWay(now, person));
@@ -54,17 +54,17 @@ describe('people', () => {
   };
   const many = [1, 2, 3, 5, 7].map((id) => ({ ...member(id), voter: id < 4 }));
 
-  test('people who are here stand first, oneself above, and all others by name', () => {
+  test('are sorted online first, the user at the top, then by name', () => {
     expect(
       seen({ members: many, peers: [peer(2, { suspected: true }), peer(3), peer(7)], leader: 7 }),
     ).toEqual({ here: ['Ann', 'Chiara', 'Grete'], away: ['Ben Okafor', 'Edda'] });
   });
 
-  test('a leader that is heard through somebody else is here', () => {
+  test('a leader that is reachable only through another peer is online', () => {
     expect(seen({ peers: [peer(2), peer(3, { connected: false })] }).away).toEqual([]);
   });
 
-  test('two may have taken one id: the one who speaks under it is here', () => {
+  test('of two members with one id, the one connected under it is online', () => {
     const other = { ...member(4), id: 2, voter: false };
     const members = [...status().members, other];
     expect(seen({ members })).toEqual({
@@ -73,22 +73,22 @@ describe('people', () => {
     });
     const peers = [peer(2, { key: other.key }), peer(3)];
     expect(seen({ members, peers }).away).toEqual(['Ben Okafor']);
-    // One's own id may be taken as well.
+    // The user's own id may be duplicated too.
     expect(seen({ members: [{ ...other, id: 1 }, ...status().members] }).away).toEqual(['Dmitri']);
     expect(nameOf(status({ members }), 2)).toBe('Ben Okafor');
   });
 });
 
-describe('going on without others', () => {
+describe('forking without lost voters', () => {
   const day = 86_400_000;
   const now = 100 * day;
   const ben = keyOf(2);
   const chiara = keyOf(3);
-  /** Ann is alone, and was never told anything about the others. */
+  /** Ann is alone, and has no presence data on the others. */
   const alone = status({ established: false, leader: null, peers: [] });
   const longAgo = { at: 1, storedTo: 41 };
 
-  /** Whether it is offered, `days` after this app joined. */
+  /** Whether a fork is offered `days` after the user joined. */
   function isOffered(
     days: number,
     lastSeen: PresenceView['lastSeen'] = {},
@@ -100,7 +100,7 @@ describe('going on without others', () => {
     return lostVoters({ ...state, status: { ...alone, ...part } }, now).length > 0;
   }
 
-  test('is offered after a week without a sign of life, and not to a newcomer', () => {
+  test('is offered after a week without contact, and not to a new member', () => {
     expect([isOffered(0), isOffered(6.9), isOffered(7)]).toEqual([false, false, true]);
   });
 
@@ -113,7 +113,7 @@ describe('going on without others', () => {
     expect(isOffered(50, lastSeen)).toBe(offered);
   });
 
-  test('is not offered while a member hears one of them', () => {
+  test('is not offered while another member can reach one of them', () => {
     const five = [1, 2, 3, 4, 5];
     const members = (heard: boolean) =>
       five.map((id) => ({ ...member(id), voter: true, ...(heard && id === 5 && { heard }) }));
@@ -140,8 +140,11 @@ test.each([
     [groupCard({ ref: 'b', unread: 2 }), groupCard({ ref: 'c', unread: 9, announced: 'off' })],
     '(5) Lockstep',
   ],
-])('the title for %i unseen messages, and those of other groups', (unseen, others, title) => {
-  const app = appView({ groups: [groupCard({ unread: 99 }), ...others] });
-  const attention = { ...INITIAL_STATE.attention, unseen };
-  expect(titleOf({ ...INITIAL_STATE, app, attention })).toBe(title);
-});
+])(
+  'the window title for %i unread messages plus those of other groups',
+  (unseen, others, title) => {
+    const app = appView({ groups: [groupCard({ unread: 99 }), ...others] });
+    const attention = { ...INITIAL_STATE.attention, unseen };
+    expect(titleOf({ ...INITIAL_STATE, app, attention })).toBe(title);
+  },
+);

@@ -1,4 +1,4 @@
-/** Code gets colours, and nothing of it is lost or becomes something else. */
+/** Tests that syntax highlighting neither loses nor reinterprets text. */
 import { cleanup, render, waitFor } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { Code } from './code.tsx';
@@ -7,7 +7,7 @@ afterEach(cleanup);
 
 const TEXT = 'const a = "<img src=x>"; // b\n';
 
-test('code in a language that is known has colours, and stays as it was typed', async () => {
+test('code in a supported language is highlighted, and its text is unchanged', async () => {
   const { container } = render(<Code text={TEXT} language="ts strict" />);
   expect(container.textContent).toBe(TEXT);
   const words = () => container.querySelector('.hljs-keyword')?.textContent;

@@ -1,4 +1,4 @@
-/** Days and times in words; local time, whatever zone the tests run in. */
+/** Tests of date and time formatting, in local time for any time zone. */
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   dayAfter,
@@ -44,7 +44,7 @@ test.each([
   expect(formatBrief(at.getTime(), now)).toBe(words);
 });
 
-test('a computer that moves shows the time of where it is', () => {
+test('times follow a change of time zone', () => {
   const noon = Date.UTC(2026, 11, 23, 12);
   vi.stubEnv('TZ', 'Europe/Berlin');
   expect([formatTime(noon), formatFull(noon)]).toEqual([
@@ -64,7 +64,7 @@ test('days begin at local midnight', () => {
 });
 
 test.each([2 ** 53, 8.64e15 + 1, -8.64e15 - 1, Infinity, NaN, 8.64e15, -8.64e15])(
-  'the time %d has words like any other',
+  'the extreme or invalid timestamp %d is formatted without throwing',
   (at) => {
     const words = [
       formatDay(at, now),

@@ -1,4 +1,4 @@
-/** How long sounds and videos are, as players write it. */
+/** Tests of media duration formatting. */
 import { expect, test } from 'vitest';
 import { formatLength } from './duration.ts';
 

@@ -1,4 +1,4 @@
-/** The same shortcut on every keyboard. */
+/** Tests that shortcuts are independent of the keyboard layout. */
 import { expect, test } from 'vitest';
 import { chordOf, keysIn } from './keys.ts';
 
@@ -10,12 +10,12 @@ test.each([
   ['Mod+F', { ...ctrl, key: 'f', code: 'KeyF' }],
   ['Mod+Shift+M', { ...ctrl, shiftKey: true, key: 'M', code: 'KeyM' }],
   ['Alt+Shift+Down', { ...shift, altKey: true, key: 'ArrowDown', code: 'ArrowDown' }],
-  // American, and German.
+  // US and German layouts.
   ['Mod+Plus', { ...ctrl, key: '=', code: 'Equal' }],
   ['Mod+Plus', { ...ctrl, key: '+', code: 'BracketRight' }],
   ['?', { ...shift, key: '?', code: 'Slash' }],
   ['Mod+/', { ...ctrl, shiftKey: true, key: '/', code: 'Digit7' }],
-  // French, and Russian.
+  // French and Russian layouts.
   ['Mod+1', { ...ctrl, key: '&', code: 'Digit1' }],
   ['Mod+F', { ...ctrl, key: 'а', code: 'KeyF' }],
   ['Other+F', { ...none, metaKey: true, key: 'f', code: 'KeyF' }],
@@ -23,7 +23,7 @@ test.each([
   expect(chordOf(pressed, false)).toBe(chord);
 });
 
-test('are shown as they are written there', () => {
+test('chords follow the platform’s modifiers and key labels', () => {
   expect(chordOf({ ...none, metaKey: true, key: 'f', code: 'KeyF' }, true)).toBe('Mod+F');
   expect(keysIn('Mod+Shift+M', true)).toEqual(['⌘', '⇧', 'M']);
   expect(keysIn('Mod+Plus', false)).toEqual(['Ctrl', '+']);

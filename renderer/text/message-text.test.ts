@@ -1,10 +1,10 @@
-/** How much of a long text is shown at first. */
+/** Tests of collapsing long texts. */
 import { expect, test } from 'vitest';
 import { foldText } from './message-text.tsx';
 
 const lines = (count: number) => Array.from({ length: count }, (_, i) => `line ${i}`).join('\n');
 
-test('a text that fills half a window is folded at a line or between words, a shorter one is whole', () => {
+test('a long text is collapsed at a line or word boundary, and a shorter one is left whole', () => {
   expect(foldText(lines(20))).toBe(lines(20));
   expect(foldText(lines(21))).toBe(lines(12));
   const words = 'word '.repeat(400);

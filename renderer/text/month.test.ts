@@ -1,4 +1,4 @@
-/** What a calendar shows, and where its keys lead. */
+/** Tests of the calendar's date arithmetic. */
 import { afterEach, expect, test } from 'vitest';
 import { speak } from '../../shared/i18n/texts.ts';
 import { daysAfter, monthsAfter, typedDay, weeksAround } from './month.ts';
@@ -21,7 +21,7 @@ test.each([
   expect(all).toContain(day(12, 31));
 });
 
-test('a day or a month on is a day that there is', () => {
+test('adding days or months yields a valid date', () => {
   expect(daysAfter(day(12, 31), 1)).toBe(day(1, 1, 2027));
   expect(monthsAfter(day(3, 31), -1)).toBe(day(2, 28));
   expect(monthsAfter(day(12, 24), 1)).toBe(day(1, 24, 2027));

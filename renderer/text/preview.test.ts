@@ -1,4 +1,4 @@
-/** What is left of a message in one line. */
+/** Tests of one-line message previews. */
 import { expect, test } from 'vitest';
 import { previewOf, previewParts } from './preview.ts';
 
@@ -18,6 +18,6 @@ test.each([
   ['ראו https://a.example/x?y=1 (#12)', ['ראו ', 'https://a.example/x?y=1', ' (', '#12', ')']],
   ['@Ben, מתי?', ['@Ben', ', מתי?']],
   ['מתי?', ['מתי?']],
-])('%j has its code, its addresses and its names apart', (text, parts) => {
+])('%j has its code, URLs and mentions in separate segments', (text, parts) => {
   expect(previewParts(text).map((part) => part.text)).toEqual(parts);
 });

@@ -1,4 +1,4 @@
-/** Nobody may be told that an invitation works where it cannot. */
+/** Tests that an invite is never reported to work from where it cannot. */
 import { expect, test } from 'vitest';
 import { leadsElsewhere, reachOf } from './reach.ts';
 
@@ -25,7 +25,7 @@ test.each([
   [false, 'blocked', ['1:203.0.113.7:6001']],
   [true, 'blocked', ['1:203.0.113.7:6001', '2:203.0.113.8:6001']],
 ] as const)(
-  'people elsewhere get in: %j, while peer 1 is %s there, by %j',
+  'joining over the internet works: %j, with peer 1 %s in the DHT, through %j',
   (does, state, places) => {
     expect(leadsElsewhere(places, 1, state)).toBe(does);
   },

@@ -1,4 +1,4 @@
-/** What the message field offers to finish. */
+/** Tests of mention autocompletion. */
 import { expect, test } from 'vitest';
 import { status } from '../../testing/samples.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -15,14 +15,14 @@ test.each([
   ['请@小', '小明'],
   ['@luc', 'Łucja'],
   ['ถาม@สม', 'สมชาย'],
-])('after %s somebody is offered', (typed, name) => {
+])('%s suggests a member', (typed, name) => {
   const begun = begunIn(typed);
   expect(begun?.kind).toBe('name');
   const offered = begun && completionsFor({ status: status({ members }) } as ChatState, begun, []);
   expect(offered).toEqual([{ kind: 'name', name, who: name }]);
 });
 
-test('everybody is offered first, then people by name, and nobody who has gone', () => {
+test('suggests @all first, then members by name, and no removed members', () => {
   const [zoe, dana, , lucja, gone] = members;
   const left = [
     zoe,
@@ -37,6 +37,6 @@ test('everybody is offered first, then people by name, and nobody who has gone',
   ]);
 });
 
-test.each(['ada@zo', 'example.org/@zo'])('%s begins no name', (typed) => {
+test.each(['ada@zo', 'example.org/@zo'])('%s starts no mention', (typed) => {
   expect(begunIn(typed)).toBeNull();
 });

@@ -1,4 +1,4 @@
-/** What is typed is never lost, sent too early, or put in the wrong place. */
+/** Tests that the composer never loses, misplaces or prematurely sends typed text. */
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ function field(): Promise<HTMLTextAreaElement> {
   return screen.findByRole('textbox', { name: 'Message' });
 }
 
-test('Enter chooses a candidate while an input method composes, and sends afterwards', async () => {
+test('Enter does not send during IME composition, but does afterwards', async () => {
   const fake = createFakeBridge({ snapshot: conversation });
   renderApp(fake);
   const composer = await field();
@@ -30,7 +30,7 @@ test('Enter chooses a candidate while an input method composes, and sends afterw
   expect([sent(), composer.value]).toMatchObject([[{ text: '日本' }], '']);
 });
 
-test('refused texts return in the order of their writing, above what was typed since', async () => {
+test('refused texts are restored in order, above the text typed since', async () => {
   const refusals: (() => void)[] = [];
   const fake = createFakeBridge({ snapshot: conversation });
   const error = { code: 'NOT_READY', message: 'It was not sent.', fatal: false } as const;
@@ -45,7 +45,7 @@ test('refused texts return in the order of their writing, above what was typed s
   expect(composer.value).toBe('one\ntwo\nthree');
 });
 
-test('an emoji is put where the cursor is, and one goes on writing behind it', async () => {
+test('an emoji is inserted at the cursor, which moves after it', async () => {
   renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So good' } }));
   const composer = await field();
   composer.setSelectionRange(2, 2);
@@ -56,7 +56,7 @@ test('an emoji is put where the cursor is, and one goes on writing behind it', a
   await waitFor(() => expect(composer.selectionStart).toBe('So🎉'.length));
 });
 
-test('the letter after a chosen name stands behind it, however soon it comes', async () => {
+test('accepting a mention moves the cursor after it synchronously', async () => {
   renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So @be it is' } }));
   const composer = await field();
   composer.setSelectionRange(6, 6);
@@ -66,18 +66,18 @@ test('the letter after a chosen name stands behind it, however soon it comes', a
   expect(composer.selectionStart).toBe('So @Ben Okafor '.length);
 });
 
-test('an emoji is found by the code of other chats, and by its name; the second colon takes it', async () => {
+test('emoji complete by shortcode and by name, and a closing colon accepts', async () => {
   renderApp(createFakeBridge({ snapshot: conversation }));
   const composer = await field();
   await userEvent.type(composer, 'Done :tada');
-  // All their names have to be read first.
+  // The emoji data loads lazily.
   const offers = await screen.findByRole('listbox', { name: 'Emoji' });
   expect(within(offers).getAllByRole('option')[0]?.textContent).toBe('🎉party popper');
   await userEvent.type(composer, ': at 12:30 :sloth{Enter}');
   expect(composer.value).toBe('Done 🎉 at 12:30 🦥');
 });
 
-test('Enter sends a smiley or a time as it is; Tab takes what the list offers for it', async () => {
+test('Enter sends an emoticon or a time unchanged; Tab accepts the suggestion', async () => {
   const fake = createFakeBridge({ snapshot: conversation });
   renderApp(fake);
   const composer = await field();
@@ -93,7 +93,7 @@ test('Enter sends a smiley or a time as it is; Tab takes what the list offers fo
   expect(composer.value).toBe('well 😄');
 });
 
-test('cells of a spreadsheet leave no empty line', async () => {
+test('pasted spreadsheet cells add no trailing line break', async () => {
   renderApp(createFakeBridge({ snapshot: conversation }));
   const composer = await field();
   const paste = (text: string): void => {
@@ -105,7 +105,7 @@ test('cells of a spreadsheet leave no empty line', async () => {
   expect(composer.value).toBe('Ada\t12\nBen\t7');
 });
 
-test('a slash at the beginning offers commands; what is none is sent as it is', async () => {
+test('a leading slash suggests commands, and other text with one is sent unchanged', async () => {
   const fake = createFakeBridge({ snapshot: conversation });
   renderApp(fake);
   const composer = await field();
@@ -119,7 +119,7 @@ test('a slash at the beginning offers commands; what is none is sent as it is', 
   });
 });
 
-test('a draft that comes after the first key does not undo what was typed', async () => {
+test('a draft that loads late does not overwrite typed text', async () => {
   const opening = snapshot({ phase: { kind: 'opening' }, status: null });
   const fake = createFakeBridge({ snapshot: opening });
   let arrive: (late: Snapshot) => void = () => undefined;
@@ -140,8 +140,8 @@ test('a draft that comes after the first key does not undo what was typed', asyn
   expect(composer.value).toBe('new words');
 });
 
-describe('letters that are typed elsewhere', () => {
-  test('land in the message, the first one included', async () => {
+describe('keys typed outside the composer', () => {
+  test('go to the composer, including the first', async () => {
     renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So ' } }));
     const composer = await field();
     act(() => screen.getByRole('log', { name: 'Conversation' }).focus());
@@ -151,7 +151,7 @@ describe('letters that are typed elsewhere', () => {
     expect([composer.value, document.activeElement]).toEqual(['So it is!', composer]);
   });
 
-  test('leave shortcuts, other fields and what the keyboard has chosen alone', async () => {
+  test('are not redirected for shortcuts, focused buttons and dialogs', async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
     const invite = screen.getByRole('button', { name: 'Invite' });
@@ -169,7 +169,7 @@ describe('letters that are typed elsewhere', () => {
     expect(composer.value).toBe('');
   });
 
-  test('Enter takes the emoji that was typed, also before the search is loaded', async () => {
+  test('Enter picks the typed emoji even before the picker has loaded', async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
     await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
@@ -181,7 +181,7 @@ describe('letters that are typed elsewhere', () => {
     await waitFor(() => expect(composer.value).toBe('🦥'));
   });
 
-  test('look for an emoji while the choice of them is open', async () => {
+  test('search for an emoji while the emoji popover is open', async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
     await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
@@ -193,7 +193,7 @@ describe('letters that are typed elsewhere', () => {
     expect([search.value, composer.value]).toEqual(['sloth', '']);
   });
 
-  test('Enter takes the emoji that was typed, also before the list shows it', async () => {
+  test('Enter picks the typed emoji even before the list shows it', async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
     await userEvent.click(screen.getByRole('button', { name: 'Emoji' }));
@@ -206,7 +206,7 @@ describe('letters that are typed elsewhere', () => {
     expect(composer.value).toBe('🦥');
   });
 
-  test('a click on a button leaves the composer its place', async () => {
+  test('a click on a button leaves the focus in the composer', async () => {
     renderApp(createFakeBridge({ snapshot: conversation }));
     const composer = await field();
     await userEvent.click(screen.getByRole('button', { name: 'Invite' }));

@@ -1,4 +1,4 @@
-/** Whatever is dropped or pasted is taken, or somebody is told why not. */
+/** Tests that every drop or paste is either accepted or refused with a reason. */
 import { cleanup, createEvent, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
@@ -33,7 +33,7 @@ function transferOf(files: readonly File[], words: Record<string, string> = {}):
 
 const list = new File(['milk'], 'list.txt');
 
-/** What stands over the window meanwhile. */
+/** Returns the text of the drop overlay. */
 function drag(target: Element, transfer: object): string | undefined {
   fireEvent.dragOver(target, { dataTransfer: transfer });
   return document.querySelector('.drop-zone')?.textContent;
@@ -47,7 +47,7 @@ function line(name: string): HTMLElement {
   return screen.getByRole('button', { name: new RegExp(name) });
 }
 
-test('files that are dropped on a group in the list are for that group', async () => {
+test('files dropped on a group list entry are attached in that group', async () => {
   const fake = await open();
   expect(drag(document.body, transferOf([list]))).toMatch(/Lake weekend$/);
   expect(drag(line('Lab'), transferOf([list]))).toMatch(/to Lab$/);
@@ -56,14 +56,14 @@ test('files that are dropped on a group in the list are for that group', async (
   expect(await screen.findByRole('button', { name: 'Do not send list.txt' })).toBeTruthy();
 });
 
-test('whoever joins a group hears that files have to wait', async () => {
+test('a list entry of a group that is still joining refuses files, and says why', async () => {
   await open();
   expect(drag(line('Club'), transferOf([list]))).toMatch(/as soon as the group is open/);
   drop(line('Club'), transferOf([list]));
   expect(screen.queryByRole('button', { name: 'Do not send list.txt' })).toBeNull();
 });
 
-test('so does whoever looks at a group that is not open yet', async () => {
+test('a selected group that is still joining refuses files, and says why', async () => {
   const phase = { kind: 'joining', target: 'a:1', notice: null } as const;
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await screen.findByRole('main');
@@ -77,13 +77,13 @@ test.each([
     transferOf([], { 'text/html': '<img src="https://a.example/x.png">' }),
     /^Only the address of this picture/,
   ],
-])('%s can’t be sent, and somebody hears why', async (_, transfer, words) => {
+])('%s is refused with a reason', async (_, transfer, words) => {
   await open();
   drop(document.body, transfer);
   expect(await screen.findByText(words)).toBeTruthy();
 });
 
-test('a link from elsewhere is written wherever it is dropped, and a file can be pasted into the search', async () => {
+test('a link dropped anywhere goes to the composer, and a file pasted outside it is attached', async () => {
   await open();
   drop(document.body, transferOf([], { 'text/plain': 'https://a.example' }));
   const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Message' });

@@ -1,4 +1,4 @@
-/** A file that may keep its location is not sent before the sender has been told. */
+/** Tests that a file which may keep its location metadata is not sent before the user is warned. */
 import { cleanup, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, test, vi } from 'vitest';
 import { latin1Bytes } from '../../../shared/files/bytes.ts';
@@ -31,7 +31,7 @@ test('Enter before the warning holds a raw file back, and the next one sends it'
   await vi.waitFor(() => expect(isBegun()).toBe(true));
 });
 
-test('a file that is stripped has no warning, and can go unchanged after one', async () => {
+test('a stripped file has no warning, and choosing to send it unchanged shows one', async () => {
   await attach(tiff());
   const unchanged = await screen.findByRole('checkbox', { name: t.files.allUnchanged });
   expect(screen.queryByText(t.files.keepsPlace('scan.dat', 0))).toBeNull();

@@ -1,4 +1,4 @@
-/** Each topic has its own draft in the composer. */
+/** Tests that each topic has its own draft. */
 import { act, cleanup, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -38,7 +38,7 @@ function show(part: Partial<Snapshot> = {}): void {
   renderApp(fake);
 }
 
-/** As the main process does it: with a new numbering, and then a snapshot. */
+/** Switches topics as the main process does: a new row numbering, then a snapshot. */
 async function turnTo(topic: string | null, part: Partial<Snapshot> = {}): Promise<void> {
   const numbering = fake.answers.snapshot.conversation.numbering + 1;
   const conversation = { ...conversationOf([]), numbering, ...(topic !== null && { topic }) };
@@ -46,7 +46,7 @@ async function turnTo(topic: string | null, part: Partial<Snapshot> = {}): Promi
   await act(async () => fake.emit('rows-changed', { ...changeTo(), numbering }));
 }
 
-test('text and aim are saved for the topic in which they were typed, and do not follow', async () => {
+test('text and reply target are saved per topic, and do not carry over', async () => {
   show({ aim: { kind: 'reply', message: 'm1' } });
   await userEvent.type(await field(), 'Yes');
   await turnTo(TRIP, { draft: 'The tent' });
@@ -59,7 +59,7 @@ test('text and aim are saved for the topic in which they were typed, and do not 
   expect(asked('saveAim')).toEqual([]);
 });
 
-test('a file waits in its topic, which is marked, and is not sent from another one', async () => {
+test('an attachment stays in its topic, which is marked, and is not sent from another', async () => {
   show();
   await field();
   await turnTo(TRIP);
@@ -75,7 +75,7 @@ test('a file waits in its topic, which is marked, and is not sent from another o
   await expect.poll(() => asked('sendFile')).toMatchObject([{ name: 'list.txt', topic: TRIP }]);
 });
 
-test('the draft of a closed topic stays within reach', async () => {
+test('the draft of a closed topic stays accessible', async () => {
   show();
   await field();
   await turnTo(FOOD, { draft: 'A long recipe' });

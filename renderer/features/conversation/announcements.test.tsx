@@ -1,4 +1,4 @@
-/** What a screen reader is told of new messages, and what not. */
+/** Tests of screen reader announcements for new messages. */
 import { act, cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import type { Row } from '../../../shared/view/row.ts';
@@ -19,7 +19,7 @@ afterEach(cleanup);
 
 const before = snapshot({ conversation: conversationOf(textRows(1, 2)) });
 
-/** What is said aloud at the next occasion: the text of every live region that is not the list itself. */
+/** The text of all polite live regions, which excludes the list itself. */
 function said(): string {
   const regions = screen.getAllByRole('status');
   return regions
@@ -44,17 +44,17 @@ test.each<[string, readonly Row[], string]>([
   ['very many, and nobody who joined', [...textRows(3, 33), joinedRow(34, [3])], '31 new messages'],
   ['own words, not at all', [textRow(3, { author: keyOf(1) })], ''],
   ['somebody who joins, not at all', [joinedRow(3, [3])], ''],
-])('tells of %s', async (_what, news, words) => {
+])('announces %s', async (_what, news, words) => {
   const fake = createFakeBridge({ snapshot: before });
   renderApp(fake);
   const list = await screen.findByRole('log', { name: 'Conversation' });
-  // Rows that come and go while scrolling are no news, nor is the conversation as it was found.
+  // Neither rows mounted by scrolling nor the initial conversation are announced.
   expect([list.getAttribute('aria-live'), said()]).toEqual(['off', '']);
   act(() => fake.emit('rows-changed', changeTo(...news)));
   expect(said()).toBe(words);
 });
 
-test('tells of a message when it appears, not again when it is final', async () => {
+test('announces a message when it appears, and not again when it becomes final', async () => {
   const fake = createFakeBridge({ snapshot: before });
   renderApp(fake);
   await screen.findByRole('log', { name: 'Conversation' });

@@ -1,4 +1,4 @@
-/** Doing something with several messages at once. */
+/** Tests of selection mode and its bulk actions. */
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -61,18 +61,18 @@ function count(): string | null {
   );
 }
 
-test('a message’s menu begins it, clicks and keys choose, and Escape ends it', async () => {
+test('the message menu enters selection mode, clicks and keys select, and Escape leaves', async () => {
   await userEvent.pointer({ keys: '[MouseRight]', target: await screen.findByText('Thanks') });
   await userEvent.click(screen.getByRole('menuitem', { name: 'Select' }));
   expect(count()).toBe('1 selected');
   await waitFor(() => expect(document.activeElement).toBe(box('Thanks')));
   expect(screen.queryByRole('textbox', { name: 'Message' })).toBeNull();
   const boxes = screen.getAllByRole<HTMLInputElement>('checkbox');
-  // With Tab the keyboard comes to the newest first.
+  // The newest message is the only tab stop.
   expect(boxes.map(({ tabIndex }) => tabIndex)).toEqual([-1, -1, -1, 0]);
   await userEvent.keyboard('{ArrowUp}{ArrowUp} ');
   expect([box('Who drives').checked, count()]).toEqual([true, '2 selected']);
-  // Nobody opens a link by choosing its message.
+  // Selecting a message does not open its link.
   await userEvent.click(screen.getByRole('link', { name: 'https://a.example/x' }));
   expect([asked('openLink'), count()]).toEqual([[], '3 selected']);
   await userEvent.keyboard('{Escape}');
@@ -80,7 +80,7 @@ test('a message’s menu begins it, clicks and keys choose, and Escape ends it',
   expect(document.activeElement).toBe(screen.getByRole('textbox', { name: 'Message' }));
 });
 
-test('Shift chooses all between, and they are copied with names and times', async () => {
+test('Shift selects a range, which is copied with names and times', async () => {
   await begin();
   expect(count()).toBe('Select messages');
   const user = userEvent.setup();
@@ -101,7 +101,7 @@ test('Shift chooses all between, and they are copied with names and times', asyn
   await waitFor(() => expect(screen.queryByRole('checkbox')).toBeNull());
 });
 
-test('they are forwarded in their order, with whose words they are', async () => {
+test('selected messages are forwarded in order, with attribution', async () => {
   await begin();
   await userEvent.click(box('See'));
   await userEvent.click(box('Who drives'));
@@ -115,7 +115,7 @@ test('they are forwarded in their order, with whose words they are', async () =>
   await waitFor(() => expect(screen.queryByRole('checkbox')).toBeNull());
 });
 
-test('none is forwarded before all files are here, and none twice after a refusal', async () => {
+test('forwarding needs all files downloaded, and a retry sends nothing twice', async () => {
   cleanup();
   const file = {
     digest: 'd',
@@ -160,12 +160,12 @@ test('none is forwarded before all files are here, and none twice after a refusa
   expect([asked('forwardText').length, asked('forwardFile').length]).toEqual([1, 1]);
 });
 
-test('one question deletes what may be deleted, and says what stays', async () => {
+test('one confirmation deletes the deletable messages, and reports the rest', async () => {
   await begin();
   await userEvent.click(box('Thanks'));
   expect(screen.getByRole('button', { name: 'Delete…' })).toHaveProperty('disabled', true);
   for (const text of ['I do', 'See', 'Who drives']) await userEvent.click(box(text));
-  // One of them is gone before it is chosen to go.
+  // One of the messages is deleted while it is selected.
   act(() => fake.emit('rows-changed', changeTo({ ...rows[4], kind: 'erased' } as never)));
   expect(count()).toBe('3 selected');
   await press('Delete…');

@@ -1,9 +1,9 @@
-/** The element that holds the rows moves with them, and stays inside the list. */
+/** Tests that the rows' container follows its rows and stays inside the list. */
 import { renderHook } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { useShift } from './use-row-offset.ts';
 
-/** The shift after each of these steps: the first of three rows, where it starts, and the height of the list. */
+/** The offset after each step. A step is the first of three rows, its start, and the list's height. */
 function shiftsFor(...steps: readonly (readonly [number, number, number])[]): readonly number[] {
   const { rerender, result } = renderHook(
     ([first, start, height]) => {
@@ -18,13 +18,13 @@ function shiftsFor(...steps: readonly (readonly [number, number, number])[]): re
   });
 }
 
-test('the element stays while somebody scrolls, and follows when a row above grows', () => {
+test('the container stays put while scrolling, and follows when a row above grows', () => {
   expect(shiftsFor([20, 1_000, 2_000], [19, 950, 2_000], [19, 980, 2_030])).toEqual([
     1_000, 1_000, 1_030,
   ]);
 });
 
-test('the element moves back to the first row when it would lie below the end of the list', () => {
+test('the container resets to the first row when it would lie past the end of the list', () => {
   expect(shiftsFor([20, 1_000, 2_000], [19, 950, 2_000], [18, 900, 2_000], [17, 850, 990])).toEqual(
     [1_000, 1_000, 1_000, 850],
   );

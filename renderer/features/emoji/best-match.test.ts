@@ -1,4 +1,4 @@
-/** Somebody who types fast gets the emoji that they have typed. */
+/** Tests that a fast typist gets the emoji that matches the query. */
 import { expect, test } from 'vitest';
 import { meantEmoji } from './best-match.ts';
 
@@ -14,6 +14,6 @@ test.each([
   ['Sailboat ', '😀', '⛵'],
   ['sailboat', '🚤', '🚤'],
   ['zebra', '😀', null],
-])('“%s”, and %s is offered still', (typed, chosen, meant) => {
+])('query “%s” while %s is still highlighted', (typed, chosen, meant) => {
   expect(meantEmoji(typed, chosen, all)).toBe(meant);
 });

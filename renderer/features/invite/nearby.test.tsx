@@ -1,4 +1,4 @@
-/** People in the same network: who asks to join, who is asked, and what helps those who are not reached. */
+/** Tests of LAN discovery, join requests and connection diagnostics. */
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -31,7 +31,7 @@ async function press(name: string): Promise<void> {
   await userEvent.click(await screen.findByRole('button', { name }));
 }
 
-test('the first card has the groups nearby, and asks with the name that was typed', async () => {
+test('the start card lists nearby groups, and requests to join with the typed name', async () => {
   const nearby = { ...NOBODY_NEARBY, groups: [{ id: 'a1', name: 'Lake weekend' }] };
   const fake = show({ app: { ...firstView(), nearby } });
   const name = await screen.findByRole('textbox', { name: 'Your name' });
@@ -48,23 +48,26 @@ test('the first card has the groups nearby, and asks with the name that was type
 test.each([
   [['a1'], [{ id: 'a1', name: 'Cleo' }]],
   [['a1', 'b2'], []],
-])('Enter behind the name asks a group nearby if it is the only one: %j', async (ids, requests) => {
-  const nearby = { ...NOBODY_NEARBY, groups: ids.map((id) => ({ id, name: id })) };
-  const fake = show({ app: { ...firstView(), nearby } });
-  const name = await screen.findByRole('textbox', { name: 'Your name' });
-  await userEvent.clear(name);
-  await userEvent.type(name, 'Cleo{Enter}');
-  expect(asked(fake, 'askNearby')).toEqual(requests);
-});
+])(
+  'Enter in the name field requests to join only if one group is nearby: %j',
+  async (ids, requests) => {
+    const nearby = { ...NOBODY_NEARBY, groups: ids.map((id) => ({ id, name: id })) };
+    const fake = show({ app: { ...firstView(), nearby } });
+    const name = await screen.findByRole('textbox', { name: 'Your name' });
+    await userEvent.clear(name);
+    await userEvent.type(name, 'Cleo{Enter}');
+    expect(asked(fake, 'askNearby')).toEqual(requests);
+  },
+);
 
-test('where the system asks people first, a button looks for groups', async () => {
+test('if the OS needs permission for discovery, a button starts it', async () => {
   const nearby = { ...NOBODY_NEARBY, search: 'possible' } as const;
   const fake = show({ app: { ...firstView(), nearby } });
   await press('Look for groups in this network');
   expect(asked(fake, 'searchNearby')).toEqual([{}]);
 });
 
-test('somebody who asks is shown with the number that stands on their screen, and let in by a click', async () => {
+test('a join request shows its verification number, and a click admits the user', async () => {
   const asker = { id: 3, group: 'here', name: 'Cleo', number: '4711' };
   const fake = show({ app: appView({ nearby: { ...NOBODY_NEARBY, asker } }) });
   const words = await screen.findByText(/^Cleo would like to join/);
@@ -73,7 +76,7 @@ test('somebody who asks is shown with the number that stands on their screen, an
   expect(asked(fake, 'answerAsker')).toEqual([{ asker: 3, isWelcome: true }]);
 });
 
-test('somebody who asks stands in the open dialog, which then says that they have joined', async () => {
+test('a join request appears inside the open dialog, which then reports the join', async () => {
   const fake = show({ app: appView({ groups: [groupCard({ friends: 'here' })] }) });
   await press('Invite');
   const asker = { id: 3, group: 'here', name: 'Edda', number: '4711' };
@@ -87,7 +90,7 @@ test('somebody who asks stands in the open dialog, which then says that they hav
   await within(dialog).findByText('Edda has joined');
 });
 
-test('somebody who is alone sees that the invitation is open, and copies it again', async () => {
+test('a group’s only member is reminded of the open invite, and can copy it again', async () => {
   const alone = status({ members: [{ ...member(1), voter: true }], peers: [] });
   const invite = inviteView({ until: Date.UTC(2099, 11, 31, 12) });
   const fake = show({ snapshot: snapshot({ status: alone }), invites: [invite] });
@@ -101,7 +104,7 @@ test('somebody who is alone sees that the invitation is open, and copies it agai
   expect(screen.queryByText(/^Your invitation is open/)).toBeNull();
 });
 
-test('the test of the ways names what is in the way, with the button that helps', async () => {
+test('diagnostics name each problem and offer its remedy', async () => {
   const fake = show({
     app: appView({ groups: [groupCard({ friends: 'here' })] }),
     findings: [

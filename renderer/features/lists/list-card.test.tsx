@@ -1,4 +1,4 @@
-/** Lists and topics in the window. */
+/** UI tests of lists and topics. */
 import { act, cleanup, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -24,7 +24,7 @@ let fake: FakeBridge;
 
 afterEach(cleanup);
 
-/** Ann's window. */
+/** Renders the app as Ann. */
 function show(part: Partial<Snapshot>): void {
   fake = createFakeBridge({ snapshot: snapshot(part) });
   renderApp(fake);
@@ -48,7 +48,7 @@ function car(): Promise<HTMLElement> {
   return screen.findByRole('button', { name: /^Car/ });
 }
 
-test('a pick is called “so far” until it has its number, and a screen reader hears what has come of it', async () => {
+test('a pending pick is labelled “so far”, and its result is announced to screen readers', async () => {
   show({ conversation: conversationOf([carRow([])]) });
   await userEvent.click(await car());
   expect(asked('pick')).toEqual([{ group: 'here', message: 'list', option: 1, isOn: true }]);
@@ -65,7 +65,7 @@ test('a pick is called “so far” until it has its number, and a screen reader
   expect(asked('pick').at(-1)).toMatchObject({ isOn: false });
 });
 
-test('a thousand people on an option are twelve faces and a number', async () => {
+test('an option with a thousand picks shows twelve avatars and a count', async () => {
   const people = Array.from({ length: 1_000 }, (_, i) => i.toString(16).padStart(64, 'f'));
   show({ conversation: conversationOf([carRow(people, 0)]) });
   const option = await car();
@@ -73,7 +73,7 @@ test('a thousand people on an option are twelve faces and a number', async () =>
   expect(option.textContent).toMatch(/1,000 people.*\+988/);
 });
 
-test('/poll opens the form; Enter leads through the options, and sends in an empty one', async () => {
+test('/poll opens the form; Enter moves through the options, and submits in an empty one', async () => {
   show({});
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), '/poll{Enter}');
   await userEvent.type(
@@ -93,7 +93,7 @@ test('/poll opens the form; Enter leads through the options, and sends in an emp
   ]);
 });
 
-test('the pick of somebody else is not shown as settled before it has its number', async () => {
+test('another member’s pending pick is not shown as settled', async () => {
   const pick = waitingMessage('', {
     author: cleo,
     said: { kind: 'pick', message: 'list', option: 1, isOn: true },
@@ -104,7 +104,7 @@ test('the pick of somebody else is not shown as settled before it has its number
   expect(screen.queryByText('Not settled yet')).toBeNull();
 });
 
-test('a question behind /task goes into the form, and not to everybody', async () => {
+test('text after /task prefills the form instead of being sent', async () => {
   show({});
   await userEvent.type(
     await screen.findByRole('textbox', { name: 'Message' }),
@@ -118,7 +118,7 @@ function withTrip(isClosed = false): Partial<Snapshot> {
   return { status: status({ topics: [{ id: TRIP, name: 'Trip', by: ben, isClosed }] }) };
 }
 
-test('the composer writes into the topic on screen, which shows only its own waiting messages', async () => {
+test('the composer sends to the visible topic, which shows only its own pending messages', async () => {
   const waiting = [waitingMessage('In the topic', { topic: TRIP }), waitingMessage('Elsewhere')];
   show({ ...withTrip(), waiting, conversation: { ...conversationOf([]), topic: TRIP } });
   await screen.findByText('In the topic', { selector: '.text *' });
@@ -127,7 +127,7 @@ test('the composer writes into the topic on screen, which shows only its own wai
   expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Hi', re: null, topic: TRIP }]);
 });
 
-test('an answer goes into the topic of its message', async () => {
+test('a reply goes to the topic of its message', async () => {
   const rows = [textRow(1, { id: 'm1', topic: TRIP })];
   show({
     ...withTrip(),
@@ -138,7 +138,7 @@ test('an answer goes into the topic of its message', async () => {
   expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Yes', re: 'm1', topic: TRIP }]);
 });
 
-test('a closed topic says so in the place of the composer', async () => {
+test('a closed topic replaces the composer with a notice', async () => {
   show({ ...withTrip(true), conversation: { ...conversationOf([]), topic: TRIP } });
   await screen.findByText('This topic is closed. Its messages stay.');
   expect(screen.queryByRole('textbox', { name: 'Message' })).toBeNull();

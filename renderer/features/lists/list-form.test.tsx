@@ -1,4 +1,4 @@
-/** A half-filled form for a list survives a slip. */
+/** Tests that a list form's draft survives accidental dismissal. */
 import { cleanup, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -26,7 +26,7 @@ test.each([
   ['a click beside it', () => fireEvent.click(screen.getByRole('dialog')), ['Where?', 'Lake']],
   ['the button that cancels', () => press(t.words.cancel), ['', '']],
   ['sending', () => press(form.send), ['', '']],
-])('what the form for a poll holds after %s', async (_, leave, left) => {
+])('the poll form’s draft after %s', async (_, leave, left) => {
   renderApp(createFakeBridge());
   await openPoll();
   fireEvent.change(field(form.question), { target: { value: 'Where?' } });

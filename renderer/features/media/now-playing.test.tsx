@@ -1,4 +1,4 @@
-/** The sound that plays on while its row is out of sight. */
+/** Tests of the now-playing bar. */
 import { act, cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { end, usePlayer } from './audio/player.ts';
@@ -12,7 +12,7 @@ afterEach(() => {
   end();
 });
 
-test('a sound ends when its message is deleted, and with no other one', async () => {
+test('playback stops when its own message is deleted, but not another', async () => {
   const rows = [textRow(1), textRow(2)] as const;
   const fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
   renderApp(fake);

@@ -1,4 +1,4 @@
-/** Ticks and notes say only what is true: of files, of reading, and of messages that come late. */
+/** Tests that ticks and notes are accurate for file delivery, read receipts and late messages. */
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -34,7 +34,7 @@ const whole: FileState = {
   ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
   ...{ isWanted: false, isHeldBack: false, isHeard: true, isUndelivered: false },
 };
-/** Ann is this user, Ben (2) is away, and Chiara (3) is here. */
+/** The user is Ann; Ben (2) is offline and Chiara (3) is online. */
 const benIsAway = status({ peers: status().peers.filter(({ id }) => id !== 2) });
 
 function show(rows: readonly Row[], state: FileState, part: Partial<Snapshot> = {}) {
@@ -46,7 +46,7 @@ function show(rows: readonly Row[], state: FileState, part: Partial<Snapshot> = 
   return fake;
 }
 
-test('a message is ticked only once somebody else has its file, and its details say who', async () => {
+test('a message is ticked only once another member has its file, and its details list the holders', async () => {
   const fake = show([textRow(1, { author: keyOf(1), file })], { ...whole, isUndelivered: true });
   const line = await screen.findByRole('article');
   const tick = (): string | null | undefined =>
@@ -61,7 +61,7 @@ test('a message is ticked only once somebody else has its file, and its details 
   expect(holders?.textContent).toContain(t.and(['Chiara', t.words.you]));
 });
 
-test('a missing file names the member whose return it waits for', async () => {
+test('a missing file names the offline member who has it', async () => {
   const missing = { ...whole, here: 0, isWanted: true, holders: [keyOf(2)] };
   const fake = show([textRow(1, { file })], missing);
   await screen.findByText(t.delivery.waitsFor('Ben Okafor'));
@@ -69,7 +69,7 @@ test('a missing file names the member whose return it waits for', async () => {
   expect(screen.getByText(t.files.nobody)).toBeDefined();
 });
 
-test('a file that is here stays so when the conversation is loaded anew under its row', async () => {
+test('a downloaded file keeps its state when a new snapshot arrives', async () => {
   const rows = [textRow(1, { file })];
   const fake = show(rows, whole);
   await screen.findByRole('button', { name: t.files.save });
@@ -79,7 +79,7 @@ test('a file that is here stays so when the conversation is loaded anew under it
   await screen.findByRole('button', { name: t.files.save });
 });
 
-test('somebody who is away has not read everything while a message waits for them', async () => {
+test('an offline member has not read everything while a message is pending', async () => {
   const presence = { ...snapshot().presence, readTo: { [keyOf(2)]: 1 } };
   const fake = show([textRow(1)], whole, { presence });
   await screen.findByText(new RegExp(t.people.hasReadAll));
@@ -88,7 +88,7 @@ test('somebody who is away has not read everything while a message waits for the
   expect(screen.queryByText(new RegExp(t.people.hasReadAll))).toBe(null);
 });
 
-test('a message that has come late says when, also right behind one that came in time', async () => {
+test('a late message shows its arrival time, even directly after a punctual one', async () => {
   const arrivedAt = SAMPLE_NOW + 3_600_000;
   show([textRow(1), textRow(2, { arrivedAt })], whole);
   const [first, second] = (await screen.findAllByRole('article')) as [HTMLElement, HTMLElement];

@@ -1,4 +1,4 @@
-/** A preview of a link: only if somebody wants it, and only for what is sent. */
+/** Tests that link previews are opt-in, and attached only to the URL that is sent. */
 import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ afterEach(cleanup);
 const picture = new Uint8Array(0);
 const address = 'https://cabins.example/lake';
 
-/** A window in which previews are offered, or not. Sites answer when the test says so. */
+/** Renders the app with link previews on or off. The test decides when a site responds. */
 async function open(linkPreviews = true) {
   const fake = createFakeBridge({
     app: appView({ settings: settings({ linkPreviews }) }),
@@ -39,7 +39,7 @@ async function open(linkPreviews = true) {
 const offer = (): HTMLElement | null => screen.queryByRole('button', { name: 'Add a preview' });
 const card = (): HTMLElement | null => screen.queryByRole('group', { name: 'Preview to send' });
 
-test('it is offered for an https address, if the settings say so', async () => {
+test('a preview is offered for an https URL, if enabled in the settings', async () => {
   const { asked, write } = await open();
   for (const text of ['cabins.example', 'http://cabins.example', `\`${address}\``, 'https://']) {
     write(text);
@@ -53,7 +53,7 @@ test('it is offered for an https address, if the settings say so', async () => {
   expect(offer()).toBeNull();
 });
 
-test('it is shown before it is sent, and goes with the text', async () => {
+test('a preview is shown before sending, and is sent with the text', async () => {
   const { added, answer, asked, send, write } = await open();
   write(`See ${address}`);
   await userEvent.click(offer() as HTMLElement);
@@ -68,7 +68,7 @@ test('it is shown before it is sent, and goes with the text', async () => {
   expect(card()).toBeNull();
 });
 
-test('it is not sent if somebody takes it off, or writes another address', async () => {
+test('a preview is not sent if the user removes it or changes the URL', async () => {
   const { added, answer, send, write } = await open();
   const other = `${address}/map`;
   write(address);

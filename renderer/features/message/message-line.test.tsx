@@ -1,4 +1,4 @@
-/** What people do with messages: answer, react, edit, mention, refer. */
+/** Tests of replies, reactions, edits, mentions and references. */
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -59,14 +59,14 @@ function composer(): HTMLTextAreaElement {
   return screen.getByRole('textbox', { name: 'Message' });
 }
 
-test('the tick of one’s own message says who has read it so far', async () => {
+test('the tick of an own message lists its readers', async () => {
   act(() => fake.emit('presence-changed', { ...snapshot().presence, readTo: { [keyOf(3)]: 42 } }));
   const line = await lineOf('I do');
   await userEvent.hover(line);
   expect(within(line).getByTitle(/^Read by Chiara\./)).toBeDefined();
 });
 
-test('a message without a number has a tick if it is one’s own and others have it, and else no sign', async () => {
+test('only own pending messages have a tick, which shows whether others have them', async () => {
   cleanup();
   const waiting = [
     waitingMessage('Theirs', { n: 1, author: keyOf(2) }),
@@ -84,7 +84,7 @@ test('a message without a number has a tick if it is one’s own and others have
   expect(await signsOf('Just typed')).toEqual(['waits', 'sending']);
 });
 
-test('the signs beside messages are explained on somebody’s first day alone', async () => {
+test('the legend is shown only on the user’s first day', async () => {
   await lineOf('I do');
   const newest = { author: 'Ann', isSelf: true, text: 'I do', sentAt: 1 };
   const join = (joinedAt: number) =>
@@ -95,7 +95,7 @@ test('the signs beside messages are explained on somebody’s first day alone', 
   screen.getByText(/A message has the same number for everybody/);
 });
 
-test('a right click offers everything that can be done with a message', async () => {
+test('a right click opens the menu with all message actions', async () => {
   const line = await lineOf('I do');
   await userEvent.pointer({ keys: '[MouseRight]', target: line });
   const offered = screen.getAllByRole('menuitem').map((item) => item.textContent);
@@ -109,10 +109,10 @@ test('a right click offers everything that can be done with a message', async ()
 test.each([
   ['whom an admin has removed', { removed: true, removedBy: keyOf(2) } as const, false, 'final'],
   ['whose history differs', {}, true, 'doubtful'],
-])('somebody %s is promised nothing that needs the others', async (_, part, diverged, state) => {
+])('a user %s is offered no action that needs the group', async (_, part, diverged, state) => {
   cleanup();
   const members = status().members.map((one) => (one.id === 1 ? { ...one, ...part } : one));
-  // When Ben was heard last he had no message yet.
+  // At last contact, Ben had none of these messages.
   const presence = { ...snapshot().presence, lastSeen: { [keyOf(2)]: { at: 1, storedTo: 40 } } };
   fake = createFakeBridge({
     snapshot: snapshot({
@@ -136,7 +136,7 @@ test.each([
   expect(asked('react')).toEqual([]);
 });
 
-test('what is open for a message closes when its author deletes it', async () => {
+test('a message’s popup closes when its author deletes it', async () => {
   const line = await lineOf('Who drives?');
   await userEvent.hover(line);
   await press('More actions', line);
@@ -150,7 +150,7 @@ test('what is open for a message closes when its author deletes it', async () =>
   expect(screen.queryByRole('menu')).toBeNull();
 });
 
-test('an admin hides what somebody else has said, and hears who goes on seeing it', async () => {
+test('an admin hides another member’s message, and is told who can still see it', async () => {
   const members = status().members.map((one) => ({
     ...one,
     ...(one.id === 1 && { admin: true as const }),
@@ -172,7 +172,7 @@ test('an admin hides what somebody else has said, and hears who goes on seeing i
   expect(asked('hideMessage')[1]).toMatchObject({ isHidden: false });
 });
 
-test('what stands beside a message closes when the message is scrolled away', async () => {
+test('an anchored popup closes when its message scrolls out of view', async () => {
   const line = await lineOf('Who drives?');
   await userEvent.hover(line);
   await press('React', line);
@@ -185,7 +185,7 @@ test('what stands beside a message closes when the message is scrolled away', as
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 
-test('an answer quotes its message, wherever that is, and leads there', async () => {
+test('a reply quotes its message, loaded or not, and jumps to it', async () => {
   const line = await lineOf('Who drives?');
   await userEvent.hover(line);
   await press('Reply', line);
@@ -197,7 +197,7 @@ test('an answer quotes its message, wherever that is, and leads there', async ()
   expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'We walk', re: 'm41' }]);
   expect(within(form).queryByText('Who drives?')).toBeNull();
   expect((await lineOf('We walk')).querySelector('.quote')?.textContent).toContain('Who drives?');
-  // One that lies far up is asked for, once.
+  // A message outside the loaded rows is requested once.
   expect(asked('findMessages')).toEqual([{ group: 'here', messages: [ID] }]);
   await press('Answers Chiara Long ago');
   expect(asked('findPlace')).toEqual([{ group: 'here', seq: 3 }]);
@@ -207,7 +207,7 @@ test('an answer quotes its message, wherever that is, and leads there', async ()
   expect(screen.getAllByRole('button', { name: /Deleted message$/ })).not.toHaveLength(0);
 });
 
-test('a click on an emoji adds one’s own, and another one takes it back', async () => {
+test('a click on a reaction toggles the user’s own', async () => {
   await lineOf('Who drives?');
   const emoji = screen.getByRole('button', { name: '👍 2 from Ben Okafor and Chiara' });
   await userEvent.click(emoji);
@@ -224,7 +224,7 @@ test('a click on an emoji adds one’s own, and another one takes it back', asyn
   expect(asked('react')[2]).toMatchObject({ message: 'm42', emoji: '🎉', isOn: true });
 });
 
-test('the arrow in an empty composer edits the last own message, and the draft stays', async () => {
+test('Arrow Up in an empty composer edits the last own message, and leaves the draft alone', async () => {
   await lineOf('I do');
   await userEvent.type(composer(), '{ArrowUp}');
   expect(composer().value).toBe('I do');
@@ -240,7 +240,7 @@ test('the arrow in an empty composer edits the last own message, and the draft s
   expect(dialog.getByText(/^#42, for everybody/)).toBeDefined();
 });
 
-test('an answer that was begun before a restart is an answer after it, and so is an edit', async () => {
+test('an unfinished reply or edit survives a restart', async () => {
   const line = await lineOf('Who drives?');
   await userEvent.hover(line);
   await press('Reply', line);
@@ -260,7 +260,7 @@ test('an answer that was begun before a restart is an answer after it, and so is
   }
 });
 
-test('names are completed behind an @, and numbers lead to their messages', async () => {
+test('mentions are completed after @, and #numbers link to their messages', async () => {
   await lineOf(/^See/);
   await userEvent.type(composer(), 'Yes, @oka');
   const names = within(screen.getByRole('listbox', { name: 'Names' }));

@@ -1,4 +1,4 @@
-/** What the first card refuses by itself, and what it sends. */
+/** Tests of the start form's validation and of the requests that it builds. */
 import { describe, expect, test } from 'vitest';
 import type { FormField, StartView } from '../../../shared/ipc/contract.ts';
 import { startView } from '../../testing/samples.ts';
@@ -12,14 +12,14 @@ const form: TypedForm = {
 };
 const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
 
-test('the proposal can be sent as it is', () => {
+test('the default values are valid', () => {
   expect(readStart(proposedForm(startView(), false))).toEqual({
     ok: true,
     value: { ...identity, groupName: '' },
   });
 });
 
-describe('the first way', () => {
+describe('the initial mode', () => {
   const error = (field: FormField) => ({ error: { field, code: 'X', message: 'words' } });
   test.each<readonly [string, Partial<StartView>, Way | null]>([
     ['is not chosen yet where there is no group', {}, null],
@@ -31,7 +31,7 @@ describe('the first way', () => {
     expect(proposedForm(startView(start), false).way).toBe(way);
   });
 
-  test('is a new group for somebody who is in one', () => {
+  test('is creating a group, for a user who already has one', () => {
     expect(proposedForm(startView(), true).way).toBe('start');
     expect(proposedForm(startView({ invite: 'lockstep://join' }), true).way).toBe('invite');
   });
@@ -54,7 +54,7 @@ describe('identity', () => {
     expect(readStart({ ...form, ...part })).toMatchObject({ ok: false, error: { field } });
   });
 
-  test('trims what is around the words', () => {
+  test('trims surrounding whitespace', () => {
     const typed = { name: ' Ann ', id: ' 4711 ', host: ' 0.0.0.0 ', groupName: ' Lab ' };
     expect(readStart({ ...form, ...typed })).toEqual({
       ok: true,
@@ -77,7 +77,7 @@ describe('joining', () => {
     });
   });
 
-  test('takes an address as somebody types it who hears it', () => {
+  test('accepts an address with spaces around dots and colons', () => {
     const read = readJoin({ ...form, seed: ' 10. 0.0.1 : 6001 ' });
     expect(read).toMatchObject({ value: { seed: '10.0.0.1:6001' } });
   });
@@ -89,7 +89,7 @@ describe('joining', () => {
     },
   );
 
-  test('an invitation says the rest, and has to be there', () => {
+  test('joining by invite requires the link, and ignores seed and code', () => {
     const invited = { ...form, way: 'invite', code: 'k' } as const;
     expect(readJoin({ ...invited, invite: ' lockstep://x ' })).toEqual({
       ok: true,

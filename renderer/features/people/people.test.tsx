@@ -1,4 +1,4 @@
-/** A group of forty: whoever is looked for is found, and the right one of two with the same name is removed. */
+/** Tests of the member list in a group of forty: search, and removing one of two members with the same name. */
 import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -32,7 +32,7 @@ function names(): readonly (string | null)[] {
   return [...people().querySelectorAll('.person-name')].map(({ textContent }) => textContent);
 }
 
-test('a search finds people without their accents, opens them by keyboard, and says if there are none', async () => {
+test('member search ignores accents, works by keyboard, and reports no match', async () => {
   await openClub();
   expect(names().slice(0, 4)).toEqual(['Ann', 'Ben', 'Bo', 'Çağla']);
   const search = within(people()).getByRole('searchbox', { name: 'Search people' });
@@ -48,13 +48,13 @@ test('a search finds people without their accents, opens them by keyboard, and s
   expect(screen.getByRole('dialog', { name: 'Zoë' })).toBeTruthy();
 });
 
-test('a few people need no search', async () => {
+test('a small group has no search field', async () => {
   await openClub(status());
   expect(names()).toHaveLength(3);
   expect(within(people()).queryByRole('searchbox')).toBeNull();
 });
 
-test('whoever removes one of two namesakes sees which of them it is', async () => {
+test('the removal dialog identifies which of two members with the same name is removed', async () => {
   const fake = await openClub();
   await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
   await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));

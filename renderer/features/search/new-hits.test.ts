@@ -1,4 +1,4 @@
-/** Messages that the last search could not know are found like all others. */
+/** Tests of searching messages that the last full-text search did not cover. */
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, status, textRow, waitingMessage } from '../../testing/samples.ts';
 import { conversationIn } from '../../store/conversation/conversation.ts';
@@ -27,14 +27,14 @@ test.each([
   expect(ids).toEqual(found.map((index) => waiting[index]?.id));
 });
 
-test('what has become final since the last search is found, the newest first', () => {
+test('finds messages that became final since the last search, newest first', () => {
   const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: seq === 3 ? 'lake' : 'a pot' }));
   const conversation = conversationIn(conversationOf(rows), waiting.slice(0, 1));
   const found = findNew({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
   expect(found).toEqual([waiting[0]?.id, 'm4', 'm2']);
 });
 
-test('a hit goes as soon as its message is deleted or hidden, final or not', () => {
+test('a hit disappears once its message is deleted or hidden, even by a pending record', () => {
   const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: 'a pot', author: keyOf(1) }));
   const changes = [
     waitingMessage('', { said: { kind: 'deletion', message: 'm1' } }),

@@ -1,4 +1,4 @@
-/** Role and leader at a glance, the code for joining by address, and gaps in the numbers. */
+/** Tests of the role and leader display, the join code, and gaps in sequence numbers. */
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -24,7 +24,7 @@ const factsIn = (region) =>
     .getAllByRole('definition')
     .map((fact) => fact.textContent);
 
-test('the panel has my name, id, role, leader and address in every tab, and everybody’s id and state', async () => {
+test('every tab shows the own name, id, role, leader and address; members show id and state', async () => {
   const now = status({ peers: [peer(2, { connected: false }), peer(3)] });
   renderApp(createFakeBridge({ snapshot: snapshot({ status: now }) }));
   const facts = ['Ann (id 1)', 'Follower', 'Chiara (id 3)', '192.168.1.11:6001'];
@@ -42,18 +42,21 @@ test('the panel has my name, id, role, leader and address in every tab, and ever
 test.each([
   [{ id: 3, at: 60_000 }, /Chiara has a higher id, and takes the lead at \d\d?:\d\d/],
   [{ id: 1, at: null }, /You have a higher id, and take the lead after an hour in the group/],
-])('where a newcomer waits, the panel says who takes over and when', async (takeover, words) => {
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ takeover }) }) }));
-  expect((await panel()).textContent).toMatch(words);
-});
+])(
+  'while a new member waits to lead, the panel says who takes over and when',
+  async (takeover, words) => {
+    renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ takeover }) }) }));
+    expect((await panel()).textContent).toMatch(words);
+  },
+);
 
-test('a narrow window has my role and the leader in its head', async () => {
+test('a narrow window shows role and leader in the header', async () => {
   renderApp(createFakeBridge(), 400);
   const head = await screen.findByRole('banner');
   expect(await within(head).findByText('Follower · Chiara leads')).toBeDefined();
 });
 
-test('a narrow tile keeps the panel in sight, and its title follows the role', async () => {
+test('a narrow lab tile keeps the panel visible, and its title follows the role', async () => {
   const fake = createFakeBridge({ app: appView({ isTile: true }) });
   renderApp(fake, 500);
   await panel();
@@ -62,7 +65,7 @@ test('a narrow tile keeps the panel in sight, and its title follows the role', a
   await waitFor(() => expect(document.title).toBe('Ann · leader'));
 });
 
-test('“Invite” shows address and code at once; a used code says who came, and offers the next', async () => {
+test('“Invite” shows address and code at once; a used code names the new member, and offers another', async () => {
   const fake = createFakeBridge();
   renderApp(fake);
   await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
@@ -81,7 +84,7 @@ test('“Invite” shows address and code at once; a used code says who came, an
   await waitFor(() => expect(asked(fake, 'makeCode')).toHaveLength(2));
 });
 
-test('pointing at #14 after #9 says what took the numbers between', async () => {
+test('hovering over #14 after #9 explains the gap', async () => {
   const rows = [textRow(1, { seq: 9, text: 'before' }), textRow(2, { seq: 14, text: 'after' })];
   const fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
   renderApp(fake);

@@ -1,4 +1,4 @@
-/** Which pictures stand beside each other. */
+/** Tests of album layout. */
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, textRow } from '../../testing/samples.ts';
 import { tilesIn } from './albums.ts';
@@ -9,7 +9,7 @@ const file = {
   preview: new Uint8Array(0),
 } as const;
 
-/** `2 › 0` is the first of two in a line, and `2 0` the first of two that ends its line. */
+/** Notation: the line's length, `›` if more pictures follow in the line, and the column. */
 function tiles(...texts: readonly (string | null)[]): readonly string[] {
   const rows = texts.map((text, i) =>
     textRow(i + 1, { author: keyOf(2), text: text ?? '', ...(text !== 'words' && { file }) }),
@@ -21,7 +21,7 @@ function tiles(...texts: readonly (string | null)[]): readonly string[] {
   );
 }
 
-test('pictures in a row stand beside each other', () => {
+test('consecutive pictures are laid out side by side', () => {
   expect(tiles(null)).toEqual(['alone']);
   expect(tiles('words', 'our trip', null, 'words', null)).toEqual([
     ...['alone', '2 › 0', '2 1', 'alone', 'alone'],

@@ -1,4 +1,4 @@
-/** The part of the conversation that the page holds: any order, any repetition, bounded memory. */
+/** Tests of the conversation cache: any arrival order, idempotence and bounded memory. */
 import { describe, expect, test } from 'vitest';
 import {
   changeTo,
@@ -21,12 +21,12 @@ import {
   withWaiting,
 } from './conversation.ts';
 
-/** A conversation of so many rows, none of them loaded. */
+/** A conversation of `places` rows, none of them loaded. */
 function long(places: number) {
   return conversationIn(conversationOf([], { places, seq: places }), []);
 }
 
-test('rows come in any order and more than once, and the result is the same', () => {
+test('inserting rows is idempotent and independent of order', () => {
   const parts = [textRows(95, 105), textRows(1, 94), textRows(106, 106)];
   const once = parts.reduce(withRows, long(107));
   const again = [...parts, ...parts.toReversed()].reduce(withRows, long(107));
@@ -35,7 +35,7 @@ test('rows come in any order and more than once, and the result is the same', ()
   expect(finalRowAt(once, 107)).toBeUndefined();
 });
 
-test('a page is complete when every row of it up to the end is there', () => {
+test('a page is complete when all its rows up to the end are loaded', () => {
   const some = withRows(long(130), textRows(50, 130));
   expect([0, 1, 2].map((page) => isPageComplete(some, page))).toEqual([false, true, false]);
   expect(isPageComplete(withRows(some, textRows(1, 49)), 0)).toBe(true);
@@ -45,15 +45,15 @@ test.each([
   [1, 0],
   [PAGE_SIZE, 0],
   [PAGE_SIZE + 1, 1],
-])('place %i is on page %i', (place, page) => {
+])('position %i is on page %i', (place, page) => {
   expect(pageOf(place)).toBe(page);
 });
 
-describe('waiting messages', () => {
+describe('pending messages', () => {
   const a = waitingMessage('a', { id: 'a' });
   const b = waitingMessage('b', { id: 'b' });
 
-  test('keep the order in which they were accepted until they have a place', () => {
+  test('keep their acceptance order until they have a position', () => {
     const both = [a, b].reduce(withWaiting, EMPTY_CONVERSATION);
     expect(both.waiting).toEqual([a, b]);
     const ordered = withWaiting(both, { ...b, n: 1 });
@@ -65,12 +65,12 @@ describe('waiting messages', () => {
     ]);
   });
 
-  test('a late accepted event does not take the place away', () => {
+  test('a late accepted event does not erase the position', () => {
     const ordered = withWaiting(EMPTY_CONVERSATION, { ...a, n: 3 });
     expect(withWaiting(ordered, a).waiting).toEqual([{ ...a, n: 3 }]);
   });
 
-  test('leave when they are final, and do not come back', () => {
+  test('are removed once final, and do not return', () => {
     const waiting = [a, b].reduce(withWaiting, EMPTY_CONVERSATION);
     const final = withChange(waiting, changeTo(textRow(1, { id: 'a' })));
     expect(final.waiting).toEqual([b]);
@@ -78,7 +78,7 @@ describe('waiting messages', () => {
   });
 });
 
-test('pages far from the reader and from the end are let go', () => {
+test('pages far from the viewport and from the end are evicted', () => {
   let conversation = withViewport(long(200 * PAGE_SIZE), 50 * PAGE_SIZE);
   for (let page = 0; page < 200; page += 1) {
     conversation = withRows(conversation, textRows(page * PAGE_SIZE + 1, (page + 1) * PAGE_SIZE));

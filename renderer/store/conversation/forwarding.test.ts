@@ -1,4 +1,4 @@
-/** Forwarding a picture takes its album along. */
+/** Tests that a picture is forwarded with its album. */
 import { expect, test } from 'vitest';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { conversationOf, keyOf, snapshot, textRow } from '../../testing/samples.ts';
@@ -9,7 +9,7 @@ const preview = new Uint8Array(0);
 const size = { width: 4, height: 3, size: 1 };
 const file = { name: 'a.jpg', media: 'picture', digest: 'aa', preview, ...size } as const;
 
-/** Places 1 to 9 and 250 are texts. Ben's album fills 10 to 247, and his next one begins with a caption at 248. */
+/** Rows 1 to 9 and 250 are texts. Ben's album fills 10 to 247, and his next one starts with a caption at 248. */
 function row(place: number) {
   const part = { id: `m${place}`, author: keyOf(2), sentAt: 1_700_000_000_000 + place };
   if (place < 10 || place === 250) return textRow(place, part);
@@ -30,11 +30,11 @@ async function forwarded(place: number) {
   return dialog?.kind === 'forward' ? dialog.messages.map((message) => message.file) : null;
 }
 
-test('any picture takes all of its album in order, also rows that are not loaded', async () => {
+test('any picture forwards its whole album in order, including unloaded rows', async () => {
   expect(await forwarded(230)).toEqual(Array.from({ length: 238 }, (_, i) => `m${10 + i}`));
 });
 
-test('a caption begins another album, and a text goes alone', async () => {
+test('a caption starts a new album, and a text is forwarded alone', async () => {
   expect(await forwarded(249)).toEqual(['m248', 'm249']);
   expect(await forwarded(250)).toEqual([null]);
 });

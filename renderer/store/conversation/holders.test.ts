@@ -1,4 +1,4 @@
-/** What the details of a message say of the disks of others. */
+/** Tests of which members are reported to have stored or read a message. */
 import { expect, test } from 'vitest';
 import { keyOf, peer, snapshot, status } from '../../testing/samples.ts';
 import { holdersOf, isOnlyHere, isReadByAll } from './holders.ts';
@@ -6,7 +6,7 @@ import { holdersOf, isOnlyHere, isReadByAll } from './holders.ts';
 const [ann, ben, chiara] = [keyOf(1), keyOf(2), keyOf(3)];
 const { presence } = snapshot();
 
-test('after a restart, alone, only what was heard before is said of the others', () => {
+test('alone after a restart, only the last known state of other members is used', () => {
   const alone = status({ peers: [] });
   expect(holdersOf({ presence, status: alone }, { author: ann, seq: 7 })).toEqual({
     stored: [ann],
@@ -20,7 +20,7 @@ test('after a restart, alone, only what was heard before is said of the others',
   });
 });
 
-test('an author has a message that waits, and those who are here say what they have', () => {
+test('the author holds a pending message, and online members report what they have stored', () => {
   const now = { presence, status: status({ peers: [peer(2, { commit: 6 }), peer(3)] }) };
   expect(holdersOf(now, { author: ben, seq: null })).toEqual({ stored: [ben, ann], lacking: [] });
   expect(holdersOf(now, { author: ann, seq: 7 })).toEqual({
@@ -29,7 +29,7 @@ test('an author has a message that waits, and those who are here say what they h
   });
 });
 
-test('a message is only here until somebody comes or is known to have it', () => {
+test('a message is local only until a member connects or is known to have it', () => {
   const message = { author: ann, seq: 7 };
   const heard = (storedTo: number) => ({
     presence: { ...presence, lastSeen: { [ben]: { at: 1, storedTo } } },
@@ -40,7 +40,7 @@ test('a message is only here until somebody comes or is known to have it', () =>
   expect(isOnlyHere({ ...heard(6), status: status({ peers: [peer(2)] }) }, message)).toBe(false);
 });
 
-test('a message is read by all once everybody else has got there, and tells it', () => {
+test('a message is read by all once every other member’s read receipt covers it', () => {
   const reading = (readTo: Readonly<Record<string, number>>) => ({
     presence: { ...presence, readTo },
     status: status(),

@@ -1,11 +1,11 @@
-/** What of a message is said in another group. */
+/** Tests of the content of forwarded messages. */
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, status, textRow } from '../../testing/samples.ts';
 import { conversationIn } from './conversation.ts';
 import { forwardOf } from './references.ts';
 import { rowAt, type TextRow } from './rows.ts';
 
-test('somebody else’s words are forwarded as a quote with their name, one’s own as they are', () => {
+test('another member’s text is forwarded as an attributed quote, an own text unchanged', () => {
   const text = 'Who drives?\n\nI can’t.';
   const rows = conversationOf([textRow(1, { author: keyOf(2), text })]);
   const message = rowAt(conversationIn(rows, []), 1) as TextRow;

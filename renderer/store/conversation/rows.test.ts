@@ -1,4 +1,4 @@
-/** What components draw of the conversation: messages, quiet lines, groups of rows, days. */
+/** Tests of the displayed rows: messages, system notes, grouping and day boundaries. */
 import { describe, expect, test } from 'vitest';
 import type { Row } from '../../../shared/view/row.ts';
 import {
@@ -31,7 +31,7 @@ import {
   rowCount,
 } from './rows.ts';
 
-describe('quiet lines', () => {
+describe('system notes', () => {
   const { id, place, protocol, sentAt, seq } = textRow(1);
   const base = { id, place, protocol, sentAt, seq, author: keyOf(2) };
   const notes: readonly (readonly [Row, string])[] = [
@@ -46,7 +46,7 @@ describe('quiet lines', () => {
     [{ ...base, kind: 'member-name', name: 'Ben', was: 'Benjamin' }, 'Benjamin is now called Ben'],
     [{ ...base, kind: 'member-name', name: 'Ben', was: '' }, 'Somebody is now called Ben'],
   ];
-  test.each(notes)('say who it was (%#)', (row, words) => {
+  test.each(notes)('name the member (%#)', (row, words) => {
     expect(describeRow(status(), row as Note)).toBe(words);
   });
 
@@ -57,12 +57,12 @@ describe('quiet lines', () => {
       '6 elections · Chiara leads · epoch 4 · Ann is back · Ben Okafor and Chiara are away',
     ],
     [{ ...protocolRun(4, 4), elections: 0, leader: null }, /same people/],
-  ])('of the protocol say what came of it (%#)', (run, words) => {
+  ])('summarise protocol events (%#)', (run, words) => {
     expect(describeRun(status(), run)).toMatch(words);
   });
 });
 
-test('what waits stands below what is final, and its deletions count already', () => {
+test('pending messages follow final ones, and pending deletions already apply', () => {
   const waiting = [
     waitingMessage('a', { id: 'a', n: 1 }),
     waitingMessage('', { said: { kind: 'deletion', message: 'm2' }, author: keyOf(2) }),
@@ -107,7 +107,7 @@ describe('groups of rows', () => {
   });
 });
 
-describe('the newest time above rows', () => {
+describe('the latest timestamp above a row', () => {
   const at = (day: number) => ({ sentAt: SAMPLE_NOW + day * 86_400_000 });
   const rows = [textRow(1, at(1)), textRow(2, at(3)), textRow(501, at(2))];
   const waiting = [waitingMessage('a', { ...at(4), n: 1 }), waitingMessage('b', at(2))];
@@ -116,7 +116,7 @@ describe('the newest time above rows', () => {
   test.each([
     [1, [0, 1, 3]],
     [2, [1, 3]],
-    // What lies between is not loaded.
+    // The rows in between are not loaded.
     [501, [3, 3, 4]],
     [503, [4]],
   ])('from row %i', (from, days) => {
@@ -125,7 +125,7 @@ describe('the newest time above rows', () => {
     expect(newestAbove(conversation, range)).toEqual(times);
   });
 
-  test('is known also of pages that were let go', () => {
+  test('includes evicted pages', () => {
     const pages = Array.from({ length: PAGES_MAX + 5 }, (_, page) =>
       textRow(1_000 + page * PAGE_SIZE),
     );
@@ -135,7 +135,7 @@ describe('the newest time above rows', () => {
     expect(newestAbove(later, range)).toEqual([at(3).sentAt]);
   });
 
-  test.each([8.64e15, 2 ** 53])('is none that is still to come: %d', (sentAt) => {
+  test.each([8.64e15, 2 ** 53])('ignores future timestamps: %d', (sentAt) => {
     const ahead = withRows(conversation, [textRow(3, { sentAt })]);
     const until = at(4).sentAt;
     for (const from of [4, 500]) {
@@ -144,7 +144,7 @@ describe('the newest time above rows', () => {
   });
 });
 
-test('a row stays the same object while other pages come, so it is not drawn again', () => {
+test('a row keeps its identity when other pages load, so it is not re-rendered', () => {
   const before = { ...conversationIn(conversationOf(textRows(1, 2)), []), places: 900 };
   const after = withRows(before, textRows(500, 501));
   expect(rowAt(after, 500).kind).toBe('message');

@@ -1,4 +1,4 @@
-/** Choosing messages, also those that the window lets go of, that change, and that nobody has numbered yet. */
+/** Tests of message selection, including evicted, changed and pending messages. */
 import { beforeEach, expect, test } from 'vitest';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import {
@@ -21,7 +21,7 @@ const LAST = 20_000;
 let fake: FakeBridge;
 let chat: ChatStore;
 
-/** A long conversation, of which the window has the end. */
+/** A long conversation with only its end loaded. */
 beforeEach(async () => {
   fake = createFakeBridge({
     app: appView({ groups: [groupCard(), groupCard({ ref: 'lab' })] }),
@@ -33,7 +33,7 @@ beforeEach(async () => {
   return () => chat.close();
 });
 
-/** Everything that was asked is answered. */
+/** Waits until all requests are answered. */
 async function settled(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
@@ -47,7 +47,7 @@ function chosen(): readonly string[] {
   return chosenIn(chat.store.getState()).map(({ id }) => id);
 }
 
-test('messages are chosen in any order, and stand in that of the conversation', async () => {
+test('messages selected in any order are listed in conversation order', async () => {
   chat.actions.beginChoice(`m${LAST}`);
   await choose(LAST - 4);
   await choose(LAST - 2);
@@ -55,7 +55,7 @@ test('messages are chosen in any order, and stand in that of the conversation', 
   expect(chosen()).toEqual([`m${LAST - 4}`, `m${LAST}`]);
 });
 
-test('a range has all messages between, and no lines about who came', async () => {
+test('a range includes all messages in between, but no system notes', async () => {
   chat.actions.beginChoice(null);
   chat.actions.showRange(1, 200);
   await settled();
@@ -66,14 +66,14 @@ test('a range has all messages between, and no lines about who came', async () =
   expect(chosen()).toEqual(['m17', 'm18', 'm19', 'm21', 'm22']);
 });
 
-test('a range over rows that are not loaded loads them', async () => {
+test('a range over unloaded rows loads them', async () => {
   chat.actions.showRange(1, 100);
   await settled();
   chat.actions.beginChoice('m95');
   chat.actions.showRange(301, 400);
   await settled();
   await choose(301, true);
-  // That would be too many; somebody is told, and what was chosen stays.
+  // The range exceeds the limit: the user gets a notice, and the selection is unchanged.
   expect(chosen()).toEqual(['m95']);
   expect(chat.store.getState().notice?.message).toContain(String(CHOSEN_MAX));
   chat.actions.showRange(201, 300);
@@ -81,7 +81,7 @@ test('a range over rows that are not loaded loads them', async () => {
   expect(chosen()).toHaveLength(96);
 });
 
-test('a choice outlives the rows around it', async () => {
+test('a selection survives the eviction of its page', async () => {
   chat.actions.showRange(1, 100);
   await settled();
   chat.actions.beginChoice('m7');
@@ -100,7 +100,7 @@ test('a choice outlives the rows around it', async () => {
   expect(chosen()).toEqual([]);
 });
 
-test('a message that waits stays chosen when it gets its number, wherever that is', async () => {
+test('a pending message stays selected when it becomes final', async () => {
   const mine = waitingMessage('mine', { id: 'w' });
   fake.emit('message-accepted', mine);
   chat.actions.beginChoice('w');
@@ -110,7 +110,7 @@ test('a message that waits stays chosen when it gets its number, wherever that i
   expect(chosen()).toEqual([`m${LAST}`, 'w']);
 });
 
-test('another group ends the choice', async () => {
+test('switching groups ends selection mode', async () => {
   chat.actions.beginChoice(`m${LAST}`);
   await chat.actions.selectGroup({ group: 'lab' });
   await settled();

@@ -13,7 +13,7 @@ function copied(...rows: readonly Row[]): string {
   return transcriptOf(all, status(), SAMPLE_NOW + 24 * HOUR_MS);
 }
 
-test('several messages have names and times, and one is its text alone', () => {
+test('several messages get names and times; a single one is only its text', () => {
   const one = textRow(1, { text: 'one **two**', sentAt: SAMPLE_NOW });
   const code = textRow(2, { text: '```js\nf();\n```', sentAt: SAMPLE_NOW + HOUR_MS });
   expect(copied(one)).toBe('one two');

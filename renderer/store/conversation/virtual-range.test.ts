@@ -1,4 +1,4 @@
-/** The band: always around what is on screen, never longer than the browser can lay out. */
+/** Tests that the band always contains the viewport, and never exceeds what a browser can lay out. */
 import { describe, expect, test } from 'vitest';
 import {
   BAND_MARGIN,
@@ -18,12 +18,12 @@ test('short conversations are laid out whole', () => {
   expect([endBand(0), endBand(500), startBand(500)]).toEqual([whole, whole, whole]);
 });
 
-test('long ones begin at either end', () => {
+test('long conversations start with a band at either end', () => {
   expect(endBand(MILLION)).toEqual({ from: MILLION - BAND_SPAN + 1, to: null });
   expect(startBand(MILLION)).toEqual({ from: 1, to: BAND_SPAN });
 });
 
-test('a position in the middle has as much around it', () => {
+test('a band is centred on a position in the middle', () => {
   expect(bandAround(500_000, MILLION)).toEqual({ from: 495_000, to: 504_999 });
   expect(bandAround(20, 40)).toEqual({ from: 1, to: null });
 });
@@ -36,8 +36,8 @@ test('nothing moves while no edge is near', () => {
 describe.each([
   ['backward', -700],
   ['forward', 700],
-])('reading the whole %s', (_, step) => {
-  test('keeps the screen inside the band, away from edges that have more behind them', () => {
+])('scrolling %s through the whole conversation', (_, step) => {
+  test('keeps the viewport inside the band, away from edges with more rows beyond them', () => {
     let band: Band = step < 0 ? endBand(MILLION) : startBand(MILLION);
     let first = step < 0 ? MILLION - 20 : 1;
     while (first >= 1 && first <= MILLION - 20) {

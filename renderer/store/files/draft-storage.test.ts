@@ -1,4 +1,4 @@
-/** What the page stores of files that wait, and what it brings back. */
+/** Tests of persisting and restoring draft attachments. */
 import { afterEach, expect, test } from 'vitest';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
@@ -18,7 +18,7 @@ async function open(own: Partial<LockstepBridge> = {}) {
     fake.requests.filter((request) => request.name === name).map(({ args }) => args);
 }
 
-test('a file beyond the limit is stored by its name, and comes back as one to add again', async () => {
+test('a file over the limit is stored by name only, and restored as one to attach again', async () => {
   const video = new File(['frames'], 'trip.bin');
   Object.defineProperty(video, 'size', { value: DRAFT_BYTES_MAX + 1 });
   const before = await open();
@@ -36,7 +36,7 @@ test('a file beyond the limit is stored by its name, and comes back as one to ad
   expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
 });
 
-test('the caption of a file on its way returns to the draft when the app ends', async () => {
+test('the caption of an unfinished upload returns to the draft when the app quits', async () => {
   const asked = await open({ beginFile: () => new Promise(() => undefined) });
   chat.actions.attachFiles([new File(['pegs'], 'list.txt')]);
   void chat.actions.sendFiles({ text: 'For the tent', re: null });

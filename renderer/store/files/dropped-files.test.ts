@@ -1,4 +1,4 @@
-/** Whether a clipboard with a picture and a text means the picture or the text. */
+/** Tests whether the image or the text wins when the clipboard has both. */
 import { expect, test } from 'vitest';
 import { pastedFilesIn } from './dropped-files.ts';
 
@@ -19,7 +19,7 @@ test.each([
   ['data:image/png;base64,AAAA', ''],
   ['C:\\My Photos\\image.png', ''],
   ['An owl', '<meta charset="utf-8"><a href="/owl"><img src="owl.jpg" alt="An owl"></a>'],
-])('the picture counts beside %j', (text, html) => {
+])('the image wins over the text %j', (text, html) => {
   expect(isPicturePasted(text, html)).toBe(true);
 });
 
@@ -28,6 +28,6 @@ test.each([
   ['See https://example.org/', ''],
   ['https://example.org/', '<table><tr><td>https://example.org/</td></tr></table>'],
   ['An owl hunts at night.', '<p><img src="owl.jpg">An owl hunts at night.</p>'],
-])('the text counts if it is %j', (text, html) => {
+])('the text %j wins over the image', (text, html) => {
   expect(isPicturePasted(text, html)).toBe(false);
 });

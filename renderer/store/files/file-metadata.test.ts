@@ -8,7 +8,7 @@ test.each([
   ['an ordinary one', photoOf(4_000, 3_000)],
   ['one with 200 megapixels', photoOf(16_320, 12_240)],
   ['a portrait, with how far away everything was', photoOf(4_000, 3_000, 5)],
-])('no photo tells where it was taken: %s', async (_, bytes) => {
+])('location metadata is stripped from a photo: %s', async (_, bytes) => {
   const photo = new File([bytes], 'IMG_2041.jpg', { type: 'image/jpeg' });
   const body = await bodyOf(photo);
   const sent = new TextDecoder('latin1').decode(await body.arrayBuffer());
@@ -25,8 +25,11 @@ test.each([
   ['a HEIC photo that can’t be converted', heif(), 'stripped'],
   ['a raw file', tiff(50706), 'kept'],
   ['a text', PLACE, 'none'],
-])('content, not the name, says what becomes of the metadata: %s', async (_, content, metadata) => {
-  const file = new File([latin1Bytes(content) as BlobPart], 'IMG_2041.JPG');
-  expect(await factsOf(file)).toMatchObject({ media: 'file', name: file.name, metadata });
-  expect((await (await bodyOf(file)).text()).includes(PLACE)).toBe(metadata !== 'stripped');
-});
+])(
+  'the content, not the file name, decides how metadata is handled: %s',
+  async (_, content, metadata) => {
+    const file = new File([latin1Bytes(content) as BlobPart], 'IMG_2041.JPG');
+    expect(await factsOf(file)).toMatchObject({ media: 'file', name: file.name, metadata });
+    expect((await (await bodyOf(file)).text()).includes(PLACE)).toBe(metadata !== 'stripped');
+  },
+);

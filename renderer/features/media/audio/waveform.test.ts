@@ -1,4 +1,4 @@
-/** The bars of a voice message: each has the loudest moment of its share. */
+/** Tests that each waveform bar is the peak level of its segment. */
 import { expect, test } from 'vitest';
 import { barsOf } from './waveform.ts';
 
@@ -7,6 +7,6 @@ test.each([
   ['shorter than the picture', [0.5, 0.25], [1, 1, 0.5]],
   ['nearly silent', [0.0125, 0, 0.025], [0.25, 0, 0.5]],
   ['empty', [], [0, 0, 0]],
-])('of one that is %s', (_what, levels, bars) => {
+])('bars of a recording that is %s', (_what, levels, bars) => {
   expect(barsOf(levels, 3)).toEqual(bars);
 });
