@@ -55,9 +55,9 @@ function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSh
   const data = join(root, String(id));
   mkdirSync(data, { recursive: true });
   return new FileSharing({
-    ...{ core: { replica: { isNewcomer: () => false } }, links: () => links, life },
-    ...{ identity: { publicKey: keyOf(id) }, isSigned: () => ++signaturesChecked > 0 },
-    ...{ options: { data, room, log: { warn: () => undefined } }, tell: () => undefined },
+    ...{ isTrusted: () => true, connections: () => links, isOver: () => life.isOver },
+    ...{ self: keyOf(id), isSigned: () => ++signaturesChecked > 0 },
+    ...{ options: { data, room, log: { warn: () => undefined } }, emit: () => undefined },
   } as never);
 }
 

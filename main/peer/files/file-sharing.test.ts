@@ -66,10 +66,9 @@ function filesIn({ areNewcomers = false, isSigned = true, room }: Group): FileSh
     ping: () => Promise.resolve(null),
   };
   const files = new FileSharing({
-    ...{ core: { replica: { isNewcomer: () => areNewcomers } }, links: () => links },
-    life: { isOver: false },
-    ...{ identity: { publicKey: keyOf(self) }, isSigned: () => isSigned },
-    ...{ options: { data, room }, tell: () => undefined },
+    ...{ isTrusted: () => !areNewcomers, connections: () => links, isOver: () => false },
+    ...{ self: keyOf(self), isSigned: () => isSigned },
+    ...{ options: { data, room }, emit: () => undefined },
   } as unknown as ConstructorParameters<typeof FileSharing>[0]);
   return files;
 }

@@ -5,26 +5,27 @@
 import { join } from 'node:path';
 import { setImmediate as othersTurn } from 'node:timers/promises';
 import { KEEPERS, keepersBefore } from '../../../shared/files/replica-placement.ts';
-import type { FileState, MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { FileState, MessageId, NodeEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { deletedBy, FILE } from '../../../shared/record/record.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { t } from '../../../shared/i18n/texts.ts';
+import { deletedBy, FILE } from '../../../shared/record/record.ts';
+import { wallNow } from '../clock.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { Logger } from '../logger.ts';
+import type { Connections } from '../network/connections.ts';
+import { BlobStore, type BlobStoreListener } from './blob-store.ts';
+import { DEFAULT_QUOTA_BYTES, DiskQuota, type Old, type Tenant } from './disk-quota.ts';
+import { Wishes } from './download-preferences.ts';
 import { DownloadQueue } from './download-queue.ts';
-import { EmptyFiles } from './marker-files.ts';
 import { Exchange } from './exchange.ts';
-import { Heard } from './played-sounds.ts';
 import { Holders } from './holders.ts';
 import type { Intake } from './import.ts';
 import { KnownFile } from './known-file.ts';
+import { EmptyFiles } from './marker-files.ts';
+import { Heard } from './played-sounds.ts';
 import { Receipts } from './receipts.ts';
-import { type Old, DiskQuota, DEFAULT_QUOTA_BYTES, type Tenant } from './disk-quota.ts';
-import { BlobStore, type BlobStoreListener } from './blob-store.ts';
-import { Wishes } from './download-preferences.ts';
-import { sha256 } from '../keys/identity.ts';
-import { wallNow } from '../clock.ts';
-import type { Parts } from '../node/parts.ts';
 
 /** No ending that a search of the system looks into. */
 const FOLDER = 'files.noindex';
@@ -43,7 +44,27 @@ const RECORDS_AT_ONCE = 256;
 const BACKLOG_MAX = 10_000;
 const FIND_BYTES = 33;
 
-type Peer = Pick<Parts, 'core' | 'identity' | 'isSigned' | 'life' | 'links' | 'options' | 'tell'>;
+export interface FileSharingDeps {
+  /** This peer's public key. */
+  readonly self: PeerKey;
+  readonly options: FileSharingOptions;
+  readonly connections: () => Connections | null;
+  readonly emit: (event: NodeEvent) => void;
+  /** Whether the peer is closing, or its store has failed. */
+  readonly isOver: () => boolean;
+  readonly isSigned: (message: Message) => boolean;
+  /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
+  readonly isTrusted: (key: PeerKey) => boolean;
+}
+
+/** The part of `PeerOptions` that is about files. */
+export interface FileSharingOptions {
+  readonly data: string;
+  readonly room?: DiskQuota;
+  readonly keepFiles?: number | null;
+  readonly log: Logger;
+  readonly onHolders?: (file: FileState) => void;
+}
 
 /** What there is between the load and the close. */
 interface Loaded {
@@ -68,7 +89,7 @@ interface Noted {
 export class FileSharing implements Tenant {
   /** Resolves once the stored records and the folder are read, or the peer is closed. Until then no file is known. */
   readonly loaded: Promise<void>;
-  readonly #peer: Peer;
+  readonly #deps: FileSharingDeps;
   /** Digests of the files of living records. */
   readonly #named = new Map<MessageId, string>();
   readonly #known = new Map<string, KnownFile>();
@@ -82,9 +103,9 @@ export class FileSharing implements Tenant {
   #isClosed = false;
   #telling: NodeJS.Timeout | null = null;
 
-  constructor(peer: Peer) {
-    this.#peer = peer;
-    const { keepFiles = null, room } = peer.options;
+  constructor(deps: FileSharingDeps) {
+    this.#deps = deps;
+    const { keepFiles = null, room } = deps.options;
     this.#room = room ?? new DiskQuota(() => keepFiles ?? DEFAULT_QUOTA_BYTES);
     this.loaded = new Promise((resolve) => {
       this.#endLoad = resolve;
@@ -105,7 +126,7 @@ export class FileSharing implements Tenant {
     // A store that has failed or closed answers as if the log ended there, and the shelf removes what no record names.
     await othersTurn();
     if (this.#isOver) return;
-    const folder = join(this.#peer.options.data, FOLDER);
+    const folder = join(this.#deps.options.data, FOLDER);
     const sizesOf = (digest: string): readonly number[] => this.#known.get(digest)?.sizes ?? [];
     const shelf = await BlobStore.open(folder, sizesOf, this.#onShelfChange);
     const notes = await EmptyFiles.open(folder);
@@ -126,7 +147,7 @@ export class FileSharing implements Tenant {
   }
 
   get #isOver(): boolean {
-    return this.#isClosed || this.#peer.life.isOver;
+    return this.#isClosed || this.#deps.isOver();
   }
 
   async #inSlices<Item>(items: readonly Item[], work: (item: Item) => void): Promise<void> {
@@ -146,8 +167,8 @@ export class FileSharing implements Tenant {
     const exchange: Exchange = new Exchange({
       ...{ shelf, changed },
       begin: (digest, size, list) => downloads.begin(digest, size, list),
-      links: () => this.#peer.links(),
-      first: Number.parseInt(this.#peer.identity.publicKey.slice(0, 8), 16),
+      links: () => this.#deps.connections(),
+      first: Number.parseInt(this.#deps.self.slice(0, 8), 16),
       known: (digest) => this.#known.get(digest),
       heard: (digest, key, hasAll) => {
         if (!this.#known.has(digest)) return;
@@ -219,7 +240,7 @@ export class FileSharing implements Tenant {
   /** Null unless the message brings a file and is new here. */
   #noteRecord(message: Message): Noted | null {
     const deleted = deletedBy(message.body);
-    if (deleted !== null && this.#peer.isSigned(message)) this.#forget(deleted, message.author);
+    if (deleted !== null && this.#deps.isSigned(message)) this.#forget(deleted, message.author);
     if (message.body[0] !== FILE || this.#named.has(message.id)) return null;
     const said = payloadOf(message.body);
     if (said.kind !== 'text' || said.file === undefined) return null;
@@ -235,12 +256,12 @@ export class FileSharing implements Tenant {
   }
 
   #mayComeAlone({ message, size }: Noted): boolean {
-    const keepsAll = (this.#peer.options.keepFiles ?? null) !== null;
+    const keepsAll = (this.#deps.options.keepFiles ?? null) !== null;
     return keepsAll || (wallNow() - message.sentAt < NEW_MS && size <= AUTO_BYTES_MAX);
   }
 
   #letComeAlone({ known, message, size }: Noted): void {
-    if (!this.#named.has(message.id) || !this.#peer.isSigned(message)) return;
+    if (!this.#named.has(message.id) || !this.#deps.isSigned(message)) return;
     known.note(message.id, { author: message.author, size, comesAlone: true });
   }
 
@@ -311,7 +332,7 @@ export class FileSharing implements Tenant {
     if (known === undefined || !this.#isHere(digest)) return known?.comesAlone === true;
     const trusted = this.#trusted;
     const others = trusted.map(([, key]) => key);
-    const order = { authors: known.authors, others, self: this.#peer.identity.publicKey };
+    const order = { authors: known.authors, others, self: this.#deps.self };
     const before = new Set(keepersBefore(sha256, digest, order));
     const keepers = trusted.filter(([, key]) => before.has(key)).map(([id]) => id);
     return (await this.#parts?.exchange.areWith(keepers, KEEPERS, digest)) === true;
@@ -319,10 +340,7 @@ export class FileSharing implements Tenant {
 
   /** Who is here and is believed to have a file. Anybody with a link could come and say so. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
-    const { replica } = this.#peer.core;
-    return [...(this.#parts?.exchange.linked ?? [])].filter(
-      ([, key]) => replica?.isNewcomer(key) === false,
-    );
+    return [...(this.#parts?.exchange.linked ?? [])].filter(([, key]) => this.#deps.isTrusted(key));
   }
 
   /**
@@ -345,7 +363,7 @@ export class FileSharing implements Tenant {
   }
 
   #isOwn(digest: string): boolean {
-    return this.#known.get(digest)?.authors.has(this.#peer.identity.publicKey) === true;
+    return this.#known.get(digest)?.authors.has(this.#deps.self) === true;
   }
 
   /** Copies a file of this user into the group's folder; null while the group is not open. */
@@ -380,7 +398,7 @@ export class FileSharing implements Tenant {
       sources: parts?.exchange.sourcesOf(digest) ?? 0,
       isHeldBack: parts?.wishes.of(digest) === 'refused' || lacksRoom,
       isHeard: this.#isOwn(digest) || parts?.heard.has(digest) === true,
-      holders: holders.filter((key) => key !== this.#peer.identity.publicKey),
+      holders: holders.filter((key) => key !== this.#deps.self),
       isUndelivered: parts?.holders.undelivered.has(digest) === true,
       repairs: known?.repairs ?? 0,
     };
@@ -496,7 +514,7 @@ export class FileSharing implements Tenant {
     this.#afterLoad(({ downloads, exchange, wishes }) => {
       const known = this.#known.get(digest);
       if (why === 'damaged' && known !== undefined) {
-        this.#peer.options.log.warn('file-damaged', {});
+        this.#deps.options.log.warn('file-damaged', {});
         known.isDamaged = true;
         exchange.announce(digest);
         const isDue = !exchange.isWanted(digest) && wishes.of(digest) !== 'refused';
@@ -510,7 +528,7 @@ export class FileSharing implements Tenant {
     if (this.#parts === null) return;
     const { downloads, shelf } = this.#parts;
     if (failure !== null) {
-      this.#peer.options.log.warn('file-not-stored', { why: failure });
+      this.#deps.options.log.warn('file-not-stored', { why: failure });
       downloads.stop(digest);
     }
     if (this.#known.has(digest)) downloads.progress(digest);
@@ -529,8 +547,8 @@ export class FileSharing implements Tenant {
     this.#telling ??= setTimeout(() => {
       this.#telling = null;
       for (const [one, what] of this.#untold) {
-        if (what === 'bytes') this.#peer.tell({ kind: 'file', ...this.#stateOf(one) });
-        else this.#peer.options.onHolders?.(this.#stateOf(one));
+        if (what === 'bytes') this.#deps.emit({ kind: 'file', ...this.#stateOf(one) });
+        else this.#deps.options.onHolders?.(this.#stateOf(one));
       }
       this.#untold.clear();
     }, TELL_MS);

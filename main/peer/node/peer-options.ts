@@ -2,23 +2,36 @@
  * What a peer is opened with, checked: everything that can be wrong before a file or a socket is
  * touched is refused here with BAD_OPTION and words that name it.
  */
+import { runtime } from '#platform/runtime';
 import type { Features } from '../../../shared/features.ts';
-import type { FileState, NodeError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
-import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
-import { configFor, defaultConfig, type ProtocolConfig } from '../../../shared/protocol/config.ts';
-import { validateConfig } from '../../../shared/protocol/config.ts';
+import {
+  type FileState,
+  NAME_BYTES_MAX,
+  type NodeError,
+  PEER_ID_MAX,
+  type PeerId,
+  type PeerKey,
+  type Seq,
+} from '../../../shared/model.ts';
+import {
+  configFor,
+  defaultConfig,
+  type ProtocolConfig,
+  validateConfig,
+} from '../../../shared/protocol/config.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { DiskQuota } from '../files/disk-quota.ts';
-import type { Logger } from '../logger.ts';
 import type { Nearby } from '../../platform/mdns/discovery.ts';
-import type { StoreOpener } from '../storage/log-store.ts';
-import { parseAddress } from '../network/addresses.ts';
-import type { ForkRequest } from './membership/fork.ts';
-import { parseCode } from '../keys/join-code.ts';
-import { type Invitation, parseInvite } from '../keys/invite.ts';
+import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
+import { type Invitation, parseInvite } from '../keys/invite.ts';
+import { parseCode } from '../keys/join-code.ts';
+import type { Logger } from '../logger.ts';
+import { parseAddress } from '../network/addresses.ts';
+import type { StoreOpener } from '../storage/log-store.ts';
+import type { ForkRequest } from './membership/fork.ts';
 
 /** How to open a peer. */
 export interface PeerOptions {
@@ -151,8 +164,8 @@ function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): strin
 export function wrongName(name: string): string | null {
   if (name.trim() === '') return 'the name is empty';
   if (/\p{Cc}/u.test(name)) return 'the name has control characters';
-  if (Buffer.from(name).toString() !== name) return 'the name is not well-formed text';
-  if (Buffer.byteLength(name) <= NAME_BYTES_MAX) return null;
+  if (decodeUtf8(encodeUtf8(name)) !== name) return 'the name is not well-formed text';
+  if (runtime.utf8Length(name) <= NAME_BYTES_MAX) return null;
   return `the name is longer than ${NAME_BYTES_MAX} bytes`;
 }
 

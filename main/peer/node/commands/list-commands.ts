@@ -1,6 +1,11 @@
 /** What the user of a peer does with lists that are there, and their results for a peer that has no view. */
-import type { MessageId, PersonKey, SendOutcome, Seq } from '../../../../shared/model.ts';
-import { personOf } from '../../../../shared/model.ts';
+import {
+  type MessageId,
+  type PersonKey,
+  personOf,
+  type SendOutcome,
+  type Seq,
+} from '../../../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import {
   type Closing,
@@ -13,6 +18,7 @@ import {
   OPTIONS_MAX,
   wrongOption,
 } from '../../../../shared/record/list.ts';
+import { payloadOf, saidBy, waitingOf } from '../../../../shared/record/payload.ts';
 import {
   ADMIN_CLOSING,
   CLOSING,
@@ -24,15 +30,23 @@ import {
   PICK,
   REMOVAL,
 } from '../../../../shared/record/record.ts';
-import { saidBy, payloadOf, waitingOf } from '../../../../shared/record/payload.ts';
 import { foldWaiting, type MessageChange, whatAfter } from '../../../../shared/view/changes.ts';
 import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
 import type { Gone } from '../../../../shared/view/seats.ts';
-import { badCommand } from './outbox.ts';
-import type { Parts } from '../parts.ts';
+import type { History } from '../history.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { badCommand, type Outbox } from './outbox.ts';
+import type { OwnAdditions } from './own-additions.ts';
 
-type Needs = Pick<Parts, 'door' | 'history' | 'isAdmin' | 'isSelf' | 'own' | 'speech' | 'status'>;
+export interface ListCommandsDeps {
+  readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly outbox: Outbox;
+  readonly status: StatusReporter;
+}
 
 /** A list with its result. */
 export interface ListResult {
@@ -53,7 +67,7 @@ const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
 const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING]);
 
 export class ListCommands {
-  readonly #peer: Needs;
+  readonly #deps: ListCommandsDeps;
   /** The number of the option that this process has added last to a list. Its record may not be stored yet. */
   readonly #added = new Map<MessageId, number>();
   /** Such records by the message that they are about, so that no pick has to read earlier picks. Final ones are entries. */
@@ -61,8 +75,8 @@ export class ListCommands {
   /** Lists whose added options were read from the log. A start reads only acts, which closings are. */
   readonly #withOptions = new Set<MessageId>();
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: ListCommandsDeps) {
+    this.#deps = deps;
   }
 
   /** Takes every final message from this start on, and the acts before it. */
@@ -90,7 +104,7 @@ export class ListCommands {
 
   /** Puts this user on an option, or takes them off. Resolves once the disk has it, or with the reason why it was refused. */
   pick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
-    return this.#peer.own.act(PICK, encodePick(pick), ref);
+    return this.#deps.outbox.act(PICK, encodePick(pick), ref);
   }
 
   /** Like {@link pick}, for people who type numbers: refuses a pick that would have no effect, as far as this peer knows. */
@@ -111,43 +125,47 @@ export class ListCommands {
     const wrong = wrongOption(added);
     if (wrong !== null) return badCommand(wrong);
     const result = await this.outlineOf(message);
-    if (result === null || this.#peer.speech.hasDeleted(message)) return badCommand(NO_LIST);
-    if (!this.#peer.isSelf(result.author))
+    if (result === null || this.#deps.additions.hasDeleted(message)) return badCommand(NO_LIST);
+    if (!this.#deps.group.isSelf(result.author))
       return badCommand('only its author adds options to a list');
     if (result.list.isClosed) return badCommand(IS_CLOSED);
     const numbers = result.list.options.map(({ number }) => number);
     const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
     if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
     this.#added.set(message, option);
-    return this.#peer.own.act(OPTION, encodeOption({ ...added, option }), ref);
+    return this.#deps.outbox.act(OPTION, encodeOption({ ...added, option }), ref);
   }
 
   /** Closes a list for everybody; its author and admins can. Resolves like {@link pick}. */
   async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
-    const { history, isAdmin, isSelf, own } = this.#peer;
+    const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
     if (found?.body[0] !== LIST) return badCommand(NO_LIST);
-    const isOwn = isSelf(found.author);
-    if (!isOwn && !isAdmin()) return badCommand('only its author and admins can close a list');
-    return own.act(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
+    const isOwn = group.isSelf(found.author);
+    if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
+    return outbox.act(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
   }
 
   /** A list after all final entries. Null if this peer has no such list, and for one that is deleted or hidden. */
   async resultOf(message: MessageId): Promise<ListResult | null> {
     const list = await this.#find(message);
     if (list === null) return null;
-    const { commit } = this.#peer.status();
+    const { commit } = this.#deps.status.current();
     const changes = isFinal(list) ? this.#changesIn(await this.#stepsUpTo(list, commit), list) : [];
     return this.#after(list, changes, commit);
   }
 
   /** A list without its picks and edits, also after what waits for its number. Null as in {@link resultOf}. */
   async outlineOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
-    const { history, status } = this.#peer;
+    const { history, status } = this.#deps;
     const list = await this.#find(message);
     if (list === null) return null;
     if (isFinal(list) && !this.#withOptions.has(message)) {
-      const additions = await this.#read({ editsBy: list.author }, list.seq, status().commit);
+      const additions = await this.#read(
+        { editsBy: list.author },
+        list.seq,
+        status.current().commit,
+      );
       for (const entry of additions) if (targetOf(entry) === message) this.noteFinal(entry);
       this.#withOptions.add(message);
     }
@@ -157,21 +175,21 @@ export class ListCommands {
       isFinal(one) ? [] : waitingOf(one, null, history.hasEffect),
     );
     const waiting = foldWaiting(open).changes.get(message) ?? [];
-    return this.#after(list, [...final, ...waiting], status().commit);
+    return this.#after(list, [...final, ...waiting], status.current().commit);
   }
 
   /** The record of a list; its entry if it is final. */
   async #find(message: MessageId): Promise<Entry | Message | null> {
-    const { history, status } = this.#peer;
+    const { history, status } = this.#deps;
     const found = await history.find(message);
     if (found?.body[0] !== LIST || history.hiderOf(message) !== null) return null;
     const [entry] = await this.#read({ message }, 1, Infinity);
-    return entry !== undefined && entry.seq <= status().commit ? entry : messageOf(found);
+    return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 
   #after(list: Message, changes: readonly (MessageChange | Gone)[], seq: Seq): ListResult | null {
-    const [author, said] = [personOf(list.author), saidBy(list, this.#peer.history.isSigned)];
-    const now = said.kind === 'text' ? whatAfter(said, author, changes) : null;
+    const [author, payload] = [personOf(list.author), saidBy(list, this.#deps.history.isSigned)];
+    const now = payload.kind === 'text' ? whatAfter(payload, author, changes) : null;
     if (now?.kind !== 'text' || now.list === undefined) return null;
     return { author, text: now.text, list: now.list, seq };
   }
@@ -181,9 +199,9 @@ export class ListCommands {
     const kinds = ['acts', { editsBy: list.author }] as const;
     const read = await Promise.all(kinds.map((only) => this.#read(only, list.seq, to)));
     return read.flat().filter(({ body }) => {
-      const said = payloadOf(body);
-      return 'message' in said
-        ? said.message === list.id
+      const payload = payloadOf(body);
+      return 'message' in payload
+        ? payload.message === list.id
         : body[0] === DEPARTURE || body[0] === REMOVAL;
     });
   }
@@ -191,11 +209,11 @@ export class ListCommands {
   /** What these entries do to a list, as a view would fold them. */
   #changesIn(steps: readonly Entry[], list: Entry): readonly (MessageChange | Gone)[] {
     const entries = steps.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
-    const decided = this.#peer.door()?.roster.decisionsFrom(list.seq) ?? NOTHING_DECIDED;
+    const decided = this.#deps.group.roster?.decisionsFrom(list.seq) ?? NOTHING_DECIDED;
     const { changes } = foldEntries(
       viewAfter(list.seq),
       entries,
-      this.#peer.history.isSigned,
+      this.#deps.history.isSigned,
       decided,
     );
     return changes.flatMap((change): readonly (MessageChange | Gone)[] => {
@@ -205,13 +223,9 @@ export class ListCommands {
     });
   }
 
-  async #read(
-    only: Parameters<Needs['history']['all']>[0],
-    from: Seq,
-    to: Seq,
-  ): Promise<readonly Entry[]> {
+  async #read(only: Parameters<History['all']>[0], from: Seq, to: Seq): Promise<readonly Entry[]> {
     const found: (readonly Entry[])[] = [];
-    for await (const entries of this.#peer.history.all(only, to, from)) found.push(entries);
+    for await (const entries of this.#deps.history.all(only, to, from)) found.push(entries);
     return found.flat();
   }
 }
@@ -227,6 +241,6 @@ function isFinal(message: Entry | Message): message is Entry {
 
 /** The message that a record of {@link SHAPING} or {@link REMOVING} is about; null for other records. */
 function targetOf({ body }: Message): MessageId | null {
-  const said = SHAPING.has(body[0]) || REMOVING.has(body[0]) ? payloadOf(body) : null;
-  return said !== null && 'message' in said ? said.message : null;
+  const payload = SHAPING.has(body[0]) || REMOVING.has(body[0]) ? payloadOf(body) : null;
+  return payload !== null && 'message' in payload ? payload.message : null;
 }

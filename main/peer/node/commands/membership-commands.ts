@@ -1,14 +1,15 @@
 /** What a user can do about who belongs to the group: invites and codes, removals and admins, and comparing keys. */
-import type {
-  GroupCode,
-  InviteTerms,
-  InviteView,
-  JoinCode,
-  NodeError,
-  PeerKey,
-  SendOutcome,
+import {
+  belongs,
+  type GroupCode,
+  type InviteTerms,
+  type InviteView,
+  type JoinCode,
+  letsIn,
+  type NodeError,
+  type PeerKey,
+  type SendOutcome,
 } from '../../../../shared/model.ts';
-import { belongs, letsIn } from '../../../../shared/model.ts';
 import {
   encodeAppointment,
   encodeInvite,
@@ -16,11 +17,16 @@ import {
 } from '../../../../shared/record/membership.ts';
 import { APPOINTMENT, INVITE, REMOVAL, REVOCATION } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { groupCodeOf } from '../../keys/safety-number.ts';
-import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { wallNow } from '../../clock.ts';
-import { badCommand, NOT_READY } from './outbox.ts';
-import type { Parts } from '../parts.ts';
+import type { Identity } from '../../keys/identity.ts';
+import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
+import { groupCodeOf } from '../../keys/safety-number.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { ClockMonitor } from '../runtime/clock-monitor.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { PeerNetwork } from '../runtime/network.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { badCommand, NOT_READY, type Outbox } from './outbox.ts';
 
 const STILL_JOINING: NodeError = {
   code: 'NOT_READY',
@@ -32,10 +38,15 @@ const STILL_JOINING: NodeError = {
 const IS_ADMIN =
   'they were an admin before the group went on, and you only stand in: ask another admin';
 
-type Needs = Pick<
-  Parts,
-  'core' | 'door' | 'group' | 'identity' | 'listening' | 'own' | 'ownLinks' | 'status'
->;
+export interface MembershipCommandsDeps {
+  readonly clocks: Pick<ClockMonitor, 'check'>;
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  readonly identity: Identity;
+  readonly network: PeerNetwork;
+  readonly outbox: Outbox;
+  readonly status: StatusReporter;
+}
 
 interface Removing {
   readonly who: PeerKey;
@@ -43,32 +54,32 @@ interface Removing {
 }
 
 export class MembershipCommands {
-  readonly #peer: Needs;
+  readonly #deps: MembershipCommandsDeps;
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: MembershipCommandsDeps) {
+    this.#deps = deps;
   }
 
   /** Makes an invite, for everybody who has its link. Resolves once the disk has it, or with the reason why there is none. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, NodeError>> {
-    await this.#peer.ownLinks.openUp();
-    const made = createInvite(this.#peer.identity, terms);
-    if (!(await this.#peer.own.sayUnasked(INVITE, encodeInvite(made)))) return err(NOT_READY);
-    this.#peer.ownLinks.compareClocks();
+    await this.#deps.network.openUp();
+    const made = createInvite(this.#deps.identity, terms);
+    if (!(await this.#deps.outbox.sayUnasked(INVITE, encodeInvite(made)))) return err(NOT_READY);
+    this.#deps.clocks.check();
     const view = this.invites().find(({ key }) => key === made.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
   }
 
   /** A link with which this peer's user can join anew, as somebody new. The group hears of this invite when it is used. */
   rejoinLink(): string | null {
-    const { identity } = this.#peer;
+    const { identity } = this.#deps;
     return this.#linkWith(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
   }
 
   /** Everybody's invites, the oldest first. */
   invites(): InviteView[] {
-    const { door, identity } = this.#peer;
-    const invites = [...(door()?.roster.invites.values() ?? [])];
+    const { group, identity } = this.#deps;
+    const invites = [...(group.roster?.invites.values() ?? [])];
     return invites.map((invite) => {
       const { isRevoked, key, maker, mark, until, used, uses } = invite;
       const isOwn = maker === identity.publicKey && mark !== null;
@@ -79,20 +90,20 @@ export class MembershipCommands {
 
   /** Takes back an invite; only its maker and admins can. Resolves like {@link removeMember}. */
   revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
-    const invite = this.#peer.door()?.roster.invites.get(key);
+    const invite = this.#deps.group.roster?.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
-    if (invite.maker !== this.#peer.identity.publicKey && !this.#isAdmin) {
+    if (invite.maker !== this.#deps.identity.publicKey && !this.#deps.group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
-    return this.#peer.own.act(REVOCATION, encodeKey(key), ref);
+    return this.#deps.outbox.act(REVOCATION, encodeKey(key), ref);
   }
 
   /** Makes a code with which one person can join through this peer, as long as it runs. */
   async makeCode(): Promise<Result<JoinCode, NodeError>> {
-    await this.#peer.ownLinks.openUp();
-    const [door, listening] = [this.#peer.door(), this.#peer.listening()];
-    if (door === null || listening === null) return err(NOT_READY);
-    return ok({ ...(await door.makeCode(this.#peer.identity)), address: listening.address });
+    await this.#deps.network.openUp();
+    const [admission, listening] = [this.#deps.group.admission, this.#deps.network.listening];
+    if (admission === null || listening === null) return err(NOT_READY);
+    return ok({ ...(await admission.makeCode(this.#deps.identity)), address: listening.address });
   }
 
   /**
@@ -100,32 +111,32 @@ export class MembershipCommands {
    * Resolves once the disk has that, or with the reason why it was refused; the `accepted` event has the `ref`.
    */
   removeMember({ endsInvites = false, who }: Removing, ref?: unknown): Promise<SendOutcome> {
-    if (!this.#isAdmin) return badCommand('only admins can remove somebody');
-    if (who === this.#peer.identity.publicKey) {
+    if (!this.#deps.group.isAdmin) return badCommand('only admins can remove somebody');
+    if (who === this.#deps.identity.publicKey) {
       return badCommand('nobody can remove themselves: leave the group');
     }
     if (!this.#isMember(who)) return badCommand('there is no such member');
     if (!this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    if (this.#peer.core.replica?.canDecideWithout(who) !== true) {
+    if (this.#deps.core.replica?.canDecideWithout(who) !== true) {
       return badCommand(
         'without them nothing could become final: wait until an earlier removal is final, or go on without them',
       );
     }
-    this.#takeBackLinksOf(who, endsInvites);
-    return this.#peer.own.act(REMOVAL, encodeKey(who), ref);
+    this.#revokeInvitesOf(who, endsInvites);
+    return this.#deps.outbox.act(REMOVAL, encodeKey(who), ref);
   }
 
   /**
    * Somebody who is removed still has the link that they came with, and could come again under another key. A member may
    * have been sent any other link, too. Those that they have made themselves end with the removal.
    */
-  #takeBackLinksOf(who: PeerKey, all: boolean): void {
-    const roster = this.#peer.door()?.roster;
+  #revokeInvitesOf(who: PeerKey, all: boolean): void {
+    const roster = this.#deps.group.roster;
     const cameWith = roster?.entrants.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
       const mayHave = invite.key === cameWith || (all && invite.maker !== who);
       if (!mayHave || !letsIn(invite, wallNow())) continue;
-      void this.#peer.own.sayUnasked(REVOCATION, encodeKey(invite.key));
+      void this.#deps.outbox.sayUnasked(REVOCATION, encodeKey(invite.key));
     }
   }
 
@@ -134,44 +145,40 @@ export class MembershipCommands {
     { isAdmin, who }: { readonly who: PeerKey; readonly isAdmin: boolean },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    if (!this.#isAdmin) return badCommand('only admins can appoint admins');
+    if (!this.#deps.group.isAdmin) return badCommand('only admins can appoint admins');
     if (!this.#isMember(who)) return badCommand('there is no such member');
-    if (who === this.#peer.identity.publicKey) {
+    if (who === this.#deps.identity.publicKey) {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayDismiss(who)) return badCommand(IS_ADMIN);
-    return this.#peer.own.act(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
+    return this.#deps.outbox.act(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
   }
 
   /** What members compare to be sure of each other's keys. */
   groupCode(): GroupCode {
-    return groupCodeOf(this.#peer.status().members.filter(belongs));
-  }
-
-  get #isAdmin(): boolean {
-    return this.#peer.door()?.roster.admins.has(this.#peer.identity.publicKey) === true;
+    return groupCodeOf(this.#deps.status.current().members.filter(belongs));
   }
 
   #mayDismiss(who: PeerKey): boolean {
-    const { door, identity } = this.#peer;
-    return door()?.roster.mayDismiss(identity.publicKey, who) === true;
+    const { group, identity } = this.#deps;
+    return group.roster?.mayDismiss(identity.publicKey, who) === true;
   }
 
   #isMember(who: PeerKey): boolean {
-    return this.#peer.door()?.roster.isMember(who) === true;
+    return this.#deps.group.roster?.isMember(who) === true;
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
   #linkWith(ticket: Ticket): string | null {
-    const [group, listening] = [this.#peer.group(), this.#peer.listening()];
+    const [group, listening] = [this.#deps.group.current, this.#deps.network.listening];
     if (group === null || listening === null) return null;
-    const { groupName: name, id, members, peers } = this.#peer.status();
+    const { groupName: name, id, members, peers } = this.#deps.status.current();
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
       .filter((member) => member.id !== id && !member.departed && !member.removed)
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
-    const by = members.find(({ key }) => key === this.#peer.identity.publicKey)?.name ?? '';
+    const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     return formatInvite({ group: group.id, ticket, name, by, seeds: seedsFor(own, others) });
   }
 }

@@ -1,16 +1,18 @@
 /** Makes messages of what the user of a peer says: texts, lists, edits, previews of links, reactions, deletions, hidings and names. */
+import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
-import type {
-  Hiding,
-  MessageId,
-  NodeError,
-  Reaction,
-  SendOutcome,
-} from '../../../../shared/model.ts';
-import { BODY_BYTES_MAX, TEXT_BYTES_MAX } from '../../../../shared/model.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
+import {
+  BODY_BYTES_MAX,
+  type Hiding,
+  type MessageId,
+  type NodeError,
+  type Reaction,
+  type SendOutcome,
+  TEXT_BYTES_MAX,
+} from '../../../../shared/model.ts';
 import { mentionsIn } from '../../../../shared/names.ts';
-import type { Message } from '../../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { type Attachment, isPreview } from '../../../../shared/record/attachment.ts';
 import {
   encodeEdit,
@@ -24,21 +26,13 @@ import {
   isOneEmoji,
   type Text,
 } from '../../../../shared/record/contents.ts';
-import {
-  type AddedPreview,
-  hasAddress,
-  isLinkPreview,
-} from '../../../../shared/record/link-preview.ts';
+import { type AddedPreview, isLinkPreview } from '../../../../shared/record/link-preview.ts';
 import { type NewList, wrongList } from '../../../../shared/record/list.ts';
 import {
-  deletedBy,
-  DELETION,
-  deletionOf,
   EDIT,
   FILE,
   GROUP_NAME,
   HIDING,
-  isAddition,
   LINK_PREVIEW,
   LIST,
   MEMBER_NAME,
@@ -47,29 +41,32 @@ import {
   REFERRING_TEXT,
   TEXT,
 } from '../../../../shared/record/record.ts';
-import { payloadOf } from '../../../../shared/record/payload.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
+import type { FileSharing } from '../../files/file-sharing.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import { IS_CLOSED } from './list-commands.ts';
-import { badCommand, refused } from './outbox.ts';
-import type { TopicRef } from './topic-commands.ts';
-import type { Parts } from '../parts.ts';
+import type { MetadataStore } from '../folder-metadata.ts';
+import type { History } from '../history.ts';
+import type { GroupState } from '../membership/group-state.ts';
 import { wrongName } from '../peer-options.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { IS_CLOSED, type ListCommands } from './list-commands.ts';
+import { badCommand, type Outbox, refused } from './outbox.ts';
+import type { OwnAdditions } from './own-additions.ts';
+import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
-type Needs = Pick<
-  Parts,
-  | 'facts'
-  | 'files'
-  | 'isAdmin'
-  | 'isErased'
-  | 'isSelf'
-  | 'isSigned'
-  | 'lists'
-  | 'own'
-  | 'status'
-  | 'tell'
-  | 'topics'
->;
+export interface MessageCommandsDeps {
+  readonly additions: OwnAdditions;
+  readonly files: Pick<FileSharing, 'dropUnsent'>;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly lifecycle: Pick<Lifecycle, 'emit'>;
+  readonly lists: ListCommands;
+  readonly metadata: MetadataStore;
+  readonly outbox: Outbox;
+  readonly status: StatusReporter;
+  readonly topics: TopicCommands;
+}
 
 /** Where a new message stands. */
 export interface MessageContext {
@@ -78,8 +75,8 @@ export interface MessageContext {
   readonly topic?: TopicRef | undefined;
 }
 
-/** What is said with a file. */
-interface FileWords extends MessageContext {
+/** What is record with a file. */
+interface FileCaption extends MessageContext {
   readonly text: string;
   readonly callsNobody?: boolean;
 }
@@ -91,31 +88,24 @@ interface Named {
 }
 
 export class MessageCommands {
-  readonly #peer: Needs;
-  /**
-   * The user's edits, added options and previews by the message that they are about: they are deleted with it. A preview
-   * has its address here, because it also goes when that leaves the text.
-   */
-  readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
-  /** Messages that this user has deleted since the start, or before it with a deletion that is not final. */
-  readonly #deleted = new Set<MessageId>();
+  readonly #deps: MessageCommandsDeps;
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: MessageCommandsDeps) {
+    this.#deps = deps;
   }
 
   /**
    * Sends a message: answered by `accepted` with `ref`, or by an `error` with `ref`. Names behind an `@` mention those who bear them now.
    */
   send(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
-    const said = this.#filed(this.#saying(text, re), topic);
-    if (said.ok) this.#peer.own.say(said.value, { ref, settle: null });
-    else this.#peer.tell({ kind: 'error', error: said.error, ref });
+    const record = this.#inTopic(this.#encodeText(text, re), topic);
+    if (record.ok) this.#deps.outbox.say(record.value, { ref, settle: null });
+    else this.#deps.lifecycle.emit({ kind: 'error', error: record.error, ref });
   }
 
   /** The same; resolves once the disk has the message, or with the reason why it was refused. */
   sendMessage(text: string, { re, topic }: MessageContext = {}): Promise<SendOutcome> {
-    return this.#say(this.#filed(this.#saying(text, re), topic));
+    return this.#send(this.#inTopic(this.#encodeText(text, re), topic));
   }
 
   /** Sends a list; the text is its question. Resolves like {@link sendMessage}. */
@@ -123,51 +113,51 @@ export class MessageCommands {
     { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    return this.#say(this.#filed(this.#withList(text, list), topic), ref);
+    return this.#send(this.#inTopic(this.#withList(text, list), topic), ref);
   }
 
   #withList(text: string, list: NewList): Content {
-    const [said, wrong] = [this.#textAlone(text), wrongList(list)];
-    if (!said.ok) return said;
+    const [record, wrong] = [this.#textAlone(text), wrongList(list)];
+    if (!record.ok) return record;
     if (wrong !== null) return refused(wrong);
-    return fitting(LIST, encodeList(said.value, list), 'these options');
+    return fitting(LIST, encodeList(record.value, list), 'these options');
   }
 
   /** Says the record that puts a message into its topic, unless the message is refused. */
-  #filed(said: Content, topic: MessageContext['topic']): Content {
-    const filed = said.ok ? this.#peer.topics.file(topic) : said;
-    return filed.ok ? said : filed;
+  #inTopic(record: Content, topic: MessageContext['topic']): Content {
+    const filed = record.ok ? this.#deps.topics.file(topic) : record;
+    return filed.ok ? record : filed;
   }
 
-  #say(said: Content, ref?: unknown): Promise<SendOutcome> {
-    return said.ok
-      ? this.#peer.own.act(said.value.type, said.value.content, ref)
-      : Promise.resolve(said);
+  #send(record: Content, ref?: unknown): Promise<SendOutcome> {
+    return record.ok
+      ? this.#deps.outbox.act(record.value.type, record.value.content, ref)
+      : Promise.resolve(record);
   }
 
   /**
    * Sends a file that this peer has taken in, perhaps with a text. The names in one that comes from another group call nobody
    * here. Resolves like {@link sendMessage}.
    */
-  async sendFile(file: Attachment, words: FileWords, ref?: unknown): Promise<SendOutcome> {
-    const said = this.#filed(this.#withFile(file, words), words.topic);
-    if (!said.ok) await this.#peer.files.dropUnsent(file.digest);
-    return this.#say(said, ref);
+  async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
+    const record = this.#inTopic(this.#withFile(file, caption), caption.topic);
+    if (!record.ok) await this.#deps.files.dropUnsent(file.digest);
+    return this.#send(record, ref);
   }
 
-  #withFile(file: Attachment, { callsNobody = false, re, text }: FileWords): Content {
-    const said = this.#textIn(text, callsNobody);
-    if (!said.ok) return said;
+  #withFile(file: Attachment, { callsNobody = false, re, text }: FileCaption): Content {
+    const record = this.#textIn(text, callsNobody);
+    if (!record.ok) return record;
     if (!isFileName(file.name)) return refused('a file can’t have this name');
     if (!isPreview(file.preview)) return refused('a preview is a small WebP picture');
-    const content = encodeFile({ ...said.value, file, ...(re !== undefined && { re }) });
+    const content = encodeFile({ ...record.value, file, ...(re !== undefined && { re }) });
     return fitting(FILE, content, 'a file');
   }
 
   /** Sends a text from another group: names behind an `@` call nobody here. Resolves like {@link sendMessage}. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
-    const said = this.#textAlone(text);
-    return said.ok ? this.#peer.own.act(TEXT, Buffer.from(text)) : Promise.resolve(said);
+    const record = this.#textAlone(text);
+    return record.ok ? this.#deps.outbox.act(TEXT, encodeUtf8(text)) : Promise.resolve(record);
   }
 
   /**
@@ -178,18 +168,19 @@ export class MessageCommands {
     { message, text }: { readonly message: MessageId; readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const said = this.#textAlone(text);
-    if (!said.ok) return said;
+    const record = this.#textAlone(text);
+    if (!record.ok) return record;
     const [isErased, outline] = await Promise.all([
-      this.#peer.isErased(message),
-      this.#peer.lists.outlineOf(message),
+      this.#deps.history.isErased(message),
+      this.#deps.lists.outlineOf(message),
     ]);
-    if (isErased || this.#deleted.has(message)) return badCommand('that message is deleted');
+    if (isErased || this.#deps.additions.hasDeleted(message))
+      return badCommand('that message is deleted');
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A preview that was asked for a moment ago has an id only when it is written.
-    this.#peer.own.flush();
-    const edited = this.#peer.own.act(EDIT, encodeEdit({ message, ...said.value }), ref);
-    this.#deletePreviews(message, text);
+    this.#deps.outbox.flush();
+    const edited = this.#deps.outbox.act(EDIT, encodeEdit({ message, ...record.value }), ref);
+    this.#deps.additions.deleteOutdatedPreviews(message, text);
     return edited;
   }
 
@@ -199,14 +190,15 @@ export class MessageCommands {
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
-    const { established, members } = this.#peer.status();
+    const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
       return badCommand('not everybody can read previews until messages are final again');
     }
     const { message } = added;
-    const isErased = await this.#peer.isErased(message);
-    if (isErased || this.#deleted.has(message)) return badCommand('that message is deleted');
-    return this.#peer.own.act(LINK_PREVIEW, encodeLinkPreview(added), ref);
+    const isErased = await this.#deps.history.isErased(message);
+    if (isErased || this.#deps.additions.hasDeleted(message))
+      return badCommand('that message is deleted');
+    return this.#deps.outbox.act(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 
   /** Puts an emoji below a message, or takes it back. Resolves like {@link deleteMessage}. */
@@ -214,7 +206,7 @@ export class MessageCommands {
     // What an app of the first release has put there can be taken back.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
-    return this.#peer.own.act(REACTION, encodeReaction(reaction), ref);
+    return this.#deps.outbox.act(REACTION, encodeReaction(reaction), ref);
   }
 
   /**
@@ -226,13 +218,7 @@ export class MessageCommands {
     { message: id }: { readonly message: MessageId },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const { own } = this.#peer;
-    // An edit that was asked for a moment ago has an id only when it is written.
-    own.flush();
-    this.#deleted.add(id);
-    const deleted = own.act(DELETION, deletionOf(id), ref);
-    for (const addition of this.#takeAdditions(id)) void own.act(DELETION, deletionOf(addition));
-    return deleted;
+    return this.#deps.additions.deleteWithAdditions(id, ref);
   }
 
   /**
@@ -240,38 +226,16 @@ export class MessageCommands {
    * it. Resolves like {@link deleteMessage}.
    */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
-    const { isAdmin, own } = this.#peer;
-    if (!isAdmin()) return badCommand('only admins can hide what somebody has said');
-    return own.act(HIDING, encodeHiding({ isHidden, message }), ref);
-  }
-
-  /** Whether this user has deleted a message whose record may not be erased yet. */
-  hasDeleted(message: MessageId): boolean {
-    return this.#deleted.has(message);
-  }
-
-  /** Deletes the previews of a message whose addresses are not in its new text. */
-  #deletePreviews(message: MessageId, text: string): void {
-    for (const [id, address] of this.#additions.get(message) ?? []) {
-      if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
-      void this.#peer.own.act(DELETION, deletionOf(id));
-    }
-  }
-
-  /** The additions to a message that are not deleted yet. The caller deletes them. */
-  #takeAdditions(message: MessageId): readonly MessageId[] {
-    const ids = [...(this.#additions.get(message)?.keys() ?? [])];
-    const left = ids.filter((id) => !this.#deleted.has(id));
-    for (const id of left) this.#deleted.add(id);
-    this.#additions.delete(message);
-    return left;
+    const { group, outbox } = this.#deps;
+    if (!group.isAdmin) return badCommand('only admins can hide what somebody has record');
+    return outbox.act(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 
   /** Gives the group a name, for everybody. Resolves like {@link deleteMessage}. */
   nameGroup({ name }: Named, ref?: unknown): Promise<SendOutcome> {
     const wrong = wrongName(name);
     if (wrong !== null) return badCommand(wrong);
-    return this.#peer.own.act(GROUP_NAME, Buffer.from(name), ref);
+    return this.#deps.outbox.act(GROUP_NAME, encodeUtf8(name), ref);
   }
 
   /** Gives this peer's user another name, for everybody and for later starts. Resolves like {@link deleteMessage}. */
@@ -279,49 +243,18 @@ export class MessageCommands {
     const wrong = wrongName(name);
     if (wrong !== null) return badCommand(wrong);
     // First: if this process ends in between, the next one says the name.
-    void this.#peer.facts.keep({ name });
-    return this.#peer.own.act(MEMBER_NAME, Buffer.from(name), ref);
-  }
-
-  /** Takes a message of this user, and notes what it deletes or adds to. Returns the id of that; null for other messages. */
-  note({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
-    const deleted = deletedBy(body);
-    if (deleted !== null) this.#deleted.add(deleted);
-    const said = isAddition(body) ? payloadOf(body) : null;
-    if (said === null || !('message' in said)) return deleted;
-    const additions = this.#additions.get(said.message) ?? new Map<MessageId, string | null>();
-    additions.set(id, said.kind === 'link-preview' ? said.preview.address : null);
-    this.#additions.set(said.message, additions);
-    return said.message;
-  }
-
-  /**
-   * Takes any message from the log or the group. A restored data folder learns this way of edits that its user made with
-   * the newer one, perhaps only after deleting their message. Then they are deleted now.
-   */
-  hear(message: Message): void {
-    const { author, body } = message;
-    if (!this.#peer.isSelf(author)) return;
-    const isOwnAddition = isAddition(body) && this.#peer.isSigned(message);
-    const target = isOwnAddition ? this.note(message) : deletedBy(body);
-    if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
-  }
-
-  /** Asks the log, which erases a message only for a deletion that its author has signed. */
-  async #deleteLeftovers(message: MessageId): Promise<void> {
-    const { isErased, own } = this.#peer;
-    if (!(await isErased(message))) return;
-    for (const id of this.#takeAdditions(message)) void own.sayUnasked(DELETION, deletionOf(id));
+    void this.#deps.metadata.keep({ name });
+    return this.#deps.outbox.act(MEMBER_NAME, encodeUtf8(name), ref);
   }
 
   /** Type and content of a message. One that refers to nothing is a plain text, which takes less. */
-  #saying(text: string, re?: MessageId): Content {
-    const said = this.#textAlone(text);
-    if (!said.ok) return said;
-    if (re === undefined && said.value.mentions === undefined) {
-      return ok({ type: TEXT, content: Buffer.from(text) });
+  #encodeText(text: string, re?: MessageId): Content {
+    const record = this.#textAlone(text);
+    if (!record.ok) return record;
+    if (re === undefined && record.value.mentions === undefined) {
+      return ok({ type: TEXT, content: encodeUtf8(text) });
     }
-    const content = encodeText({ ...said.value, ...(re !== undefined && { re }) });
+    const content = encodeText({ ...record.value, ...(re !== undefined && { re }) });
     return ok({ type: REFERRING_TEXT, content });
   }
 
@@ -333,13 +266,15 @@ export class MessageCommands {
 
   /** A text with those whom it mentions, or why it can't be sent. */
   #textIn(text: string, callsNobody = false): Result<Omit<Text, 're'>, NodeError> {
-    const length = Buffer.byteLength(text);
+    const length = runtime.utf8Length(text);
     if (length > TEXT_BYTES_MAX) {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
       return err({ code: 'TOO_LONG', message, fatal: false });
     }
     const mentions =
-      text.includes('@') && !callsNobody ? mentionsIn(text, this.#peer.status().members) : [];
+      text.includes('@') && !callsNobody
+        ? mentionsIn(text, this.#deps.status.current().members)
+        : [];
     return ok(mentions.length === 0 ? { text } : { text, mentions });
   }
 }

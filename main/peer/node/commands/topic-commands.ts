@@ -1,11 +1,12 @@
 /** What the user of a peer does with topics: writes in them, opens, renames and closes them, and moves messages. */
-import {
-  type MessageId,
-  type NodeError,
-  type SendOutcome,
-  type TopicId,
-  type TopicView,
+import type {
+  MessageId,
+  NodeError,
+  SendOutcome,
+  TopicId,
+  TopicView,
 } from '../../../../shared/model.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { ADMIN_MOVE, FILING, MOVE, TOPIC } from '../../../../shared/record/record.ts';
 import {
   encodeFiling,
@@ -17,11 +18,18 @@ import {
 import { plainTopicName, topicCalled, TOPICS_MAX } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
-import { badCommand, refused } from './outbox.ts';
-import type { Parts } from '../parts.ts';
+import type { History } from '../history.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { Members } from '../membership/members.ts';
 import { wrongName } from '../peer-options.ts';
+import { badCommand, type Outbox, refused } from './outbox.ts';
 
-type Needs = Pick<Parts, 'history' | 'isAdmin' | 'isSelf' | 'own' | 'people'>;
+export interface TopicCommandsDeps {
+  readonly group: GroupState;
+  readonly history: History;
+  readonly members: Pick<Members, 'topics'>;
+  readonly outbox: Outbox;
+}
 
 /** A topic by its id, or by its name. A name that no topic has opens one. */
 export type TopicRef = TopicId | { readonly name: string };
@@ -29,26 +37,26 @@ export type TopicRef = TopicId | { readonly name: string };
 export const NO_TOPIC = 'the group has no such topic';
 
 export class TopicCommands {
-  readonly #peer: Needs;
+  readonly #deps: TopicCommandsDeps;
   /** Topics that this user opens, until the disk has their acts. */
   readonly #opening = new Map<TopicId, Promise<SendOutcome>>();
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: TopicCommandsDeps) {
+    this.#deps = deps;
   }
 
   /** The id of the topic with this name. If the group has none, this opens it. */
   #idFor(name: string): Result<TopicId, NodeError> {
     const wrong = wrongTopicName(name);
     if (wrong !== null) return refused(wrong);
-    const { topics } = this.#peer.people;
+    const { topics } = this.#deps.members;
     const known = topicCalled(topics, name);
     if (known !== undefined) return ok(known.id);
     if (topics.length + this.#opening.size >= TOPICS_MAX)
       return refused(`a group has at most ${TOPICS_MAX} topics`);
     const topic = this.#freeId(name);
     if (!this.#opening.has(topic)) {
-      const opened = this.#say({ topic, verb: 'open', name });
+      const opened = this.#send({ topic, verb: 'open', name });
       this.#opening.set(topic, opened);
       void opened.then(() => this.#opening.delete(topic));
     }
@@ -68,7 +76,7 @@ export class TopicCommands {
    */
   #freeId(name: string): TopicId {
     for (let attempt = 0; ; attempt++) {
-      const id = topicIdIn(sha256(Buffer.from(`${attempt} ${plainTopicName(name)}`)));
+      const id = topicIdIn(sha256(encodeUtf8(`${attempt} ${plainTopicName(name)}`)));
       if (this.#find(id) === undefined) return id;
     }
   }
@@ -77,7 +85,7 @@ export class TopicCommands {
   file(wanted: TopicRef | undefined): Result<unknown, NodeError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#target(wanted);
-    if (topic.ok) void this.#peer.own.act(FILING, encodeFiling({ topic: topic.value }));
+    if (topic.ok) void this.#deps.outbox.act(FILING, encodeFiling({ topic: topic.value }));
     return topic;
   }
 
@@ -86,10 +94,10 @@ export class TopicCommands {
     { name, topic }: { readonly topic: TopicId; readonly name: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const other = topicCalled(this.#peer.people.topics, name);
+    const other = topicCalled(this.#deps.members.topics, name);
     const taken = other !== undefined && other.id !== topic ? 'another topic has this name' : null;
     const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
-    return wrong === null ? this.#say({ topic, verb: 'rename', name }, ref) : badCommand(wrong);
+    return wrong === null ? this.#send({ topic, verb: 'rename', name }, ref) : badCommand(wrong);
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
@@ -99,7 +107,7 @@ export class TopicCommands {
   ): Promise<SendOutcome> {
     const wrong = this.#wrongChange(topic);
     return wrong === null
-      ? this.#say({ topic, verb: isClosed ? 'close' : 'reopen' }, ref)
+      ? this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, ref)
       : badCommand(wrong);
   }
 
@@ -108,14 +116,15 @@ export class TopicCommands {
     move: { readonly message: MessageId; readonly topic: TopicRef | null },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const { history, isAdmin, isSelf, own } = this.#peer;
+    const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
     if (message === null) return badCommand('this peer has no message with that id');
-    const isOwn = isSelf(message.author);
-    if (!isOwn && !isAdmin()) return badCommand('only its author and admins can move a message');
+    const isOwn = group.isSelf(message.author);
+    if (!isOwn && !group.isAdmin)
+      return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#target(move.topic);
     if (!topic.ok) return topic;
-    return own.act(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
+    return outbox.act(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
   }
 
   /** The id of a topic that a message can go into. */
@@ -130,16 +139,16 @@ export class TopicCommands {
   #wrongChange(topic: TopicId): string | null {
     const known = this.#find(topic);
     if (known === undefined) return NO_TOPIC;
-    const may = this.#peer.isSelf(known.by) || this.#peer.isAdmin();
+    const may = this.#deps.group.isSelf(known.by) || this.#deps.group.isAdmin;
     return may ? null : 'only admins and the member who has opened a topic can change it';
   }
 
   #find(topic: TopicId): TopicView | undefined {
-    return this.#peer.people.topics.find(({ id }) => id === topic);
+    return this.#deps.members.topics.find(({ id }) => id === topic);
   }
 
-  #say(act: TopicAct, ref?: unknown): Promise<SendOutcome> {
-    return this.#peer.own.act(TOPIC, encodeTopicAct(act), ref);
+  #send(act: TopicAct, ref?: unknown): Promise<SendOutcome> {
+    return this.#deps.outbox.act(TOPIC, encodeTopicAct(act), ref);
   }
 }
 

@@ -2,26 +2,28 @@
  * The door of a member: who belongs to the group, and who may come in. With a quorum the order of the log decides, so an
  * invite for one person lets in one. Without a quorum any member lets a newcomer in for now, and the log decides later.
  */
-import { compareBytes } from '../../bytes.ts';
+import type { Timer } from '#platform/runtime';
 import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
+import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
+import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
-import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
-import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import {
   type Admission,
   encodeAdmission,
   inviteBytes,
 } from '../../../../shared/record/membership.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import { ADMISSION } from '../../../../shared/record/record.ts';
 import { type EntryProblem, Roster } from '../../../../shared/record/roster.ts';
-import { payloadOf } from '../../../../shared/record/payload.ts';
-import { encodeClosing } from '../../keys/invite-closure.ts';
-import { createCode, keysOfCode, parseCode } from '../../keys/join-code.ts';
+import { compareBytes, concatBytes } from '../../bytes.ts';
+import { wallNow } from '../../clock.ts';
 import { branchesOf, encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
 import { type Identity, identityWith, verifySignature } from '../../keys/identity.ts';
+import { encodeClosing } from '../../keys/invite-closure.ts';
 import type { Ticket } from '../../keys/invite.ts';
+import { createCode, keysOfCode, parseCode } from '../../keys/join-code.ts';
 import {
   type Credentials,
   decodeCredentials,
@@ -29,7 +31,6 @@ import {
   leadsFrom,
 } from '../../network/connection/credentials.ts';
 import type { Arrival, Refusal, RefusalCode } from '../../network/connections.ts';
-import { wallNow } from '../../clock.ts';
 
 /** How long a code counts, milliseconds. */
 export const CODE_MS = 10 * 60_000;
@@ -183,7 +184,7 @@ export class AdmissionControl {
     const { roots } = this.#group;
     const shown = roots.branch === null ? null : this.credentialsOf(roots.branch.by);
     const parts = [encodeRoots(roots), ...(shown === null ? [] : [encodeCredentials(shown)])];
-    const evidence = Buffer.concat(parts);
+    const evidence = concatBytes(...parts);
     return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
   }
 
@@ -432,7 +433,7 @@ export class AdmissionControl {
   /** Resolves once the log has let somebody in, or not, or after {@link DECISION_MS}. */
   async #decision(who: PeerKey): Promise<void> {
     if (this.#roster.isFinalMember(who)) return;
-    let timer: NodeJS.Timeout | undefined;
+    let timer: Timer | undefined;
     await new Promise<void>((resolve) => {
       this.#decided.set(who, resolve);
       timer = setTimeout(resolve, DECISION_MS);

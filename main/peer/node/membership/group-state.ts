@@ -1,10 +1,10 @@
 /**
- * The group of one peer: none until the peer has founded, found or joined one. With the group come its door and the
- * signatures of its members. Here the peer also shows others that it belongs to the group, or may join it.
+ * The group that this peer belongs to: its id, its roster and signature checks, and this peer's credentials and rights in it.
+ * All of that is null until the peer has founded, resumed or joined a group.
  */
 import { must } from '../../../../shared/assert.ts';
-import type { GoneOn } from '../../../../shared/model.ts';
-import type { Entry } from '../../../../shared/protocol/types.ts';
+import { type GoneOn, type PeerKey, personOf } from '../../../../shared/model.ts';
+import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import {
   branchesOf,
   createGroup,
@@ -13,8 +13,10 @@ import {
   type Group,
   groupOf,
 } from '../../keys/group-id.ts';
+import type { Identity } from '../../keys/identity.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
+import type { Logger } from '../../logger.ts';
 import {
   type Credentials,
   decodeCredentials,
@@ -22,123 +24,161 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { Arrival, Refusal } from '../../network/connections.ts';
 import { Signatures } from '../../record/verification.ts';
+import type { LogStore } from '../../storage/log-store.ts';
+import type { Outbox } from '../commands/outbox.ts';
+import type { MetadataStore } from '../folder-metadata.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
 import { AdmissionControl } from './admission.ts';
-import type { Parts } from '../parts.ts';
-import { refusalFor } from '../runtime/refusals.ts';
+import { refusalFor } from './id-conflicts.ts';
+import type { InviteCredentials } from './invite-credentials.ts';
 
-type Needs = Pick<
-  Parts,
-  'core' | 'identity' | 'isSigned' | 'options' | 'own' | 'store' | 'tickets'
->;
+export interface GroupStateDeps {
+  readonly core: CoreRunner;
+  readonly identity: Identity;
+  /** Used until the group is known. */
+  readonly invite: InviteCredentials;
+  readonly inviteStore: InviteStore;
+  readonly log: Logger;
+  readonly metadata: MetadataStore;
+  readonly outbox: Outbox;
+  readonly store: LogStore;
+}
 
 export class GroupState {
-  readonly #peer: Needs;
-  readonly #inviteStore: InviteStore;
-  #group: Group | null = null;
-  #door: AdmissionControl | null = null;
+  /** This peer's public key. */
+  readonly self: PeerKey;
+  readonly #deps: GroupStateDeps;
+  #current: Group | null = null;
+  #admission: AdmissionControl | null = null;
   #signatures: Signatures | null = null;
   #secret: Uint8Array | null = null;
-  /** The credentials with which this peer joined; null for a founder. */
-  #cameWith: Credentials | null = null;
+  /** Null for a founder. */
+  #joinedWith: Credentials | null = null;
 
-  constructor(peer: Needs, inviteStore: InviteStore) {
-    this.#peer = peer;
-    this.#inviteStore = inviteStore;
-    const stored = peer.store.stored.group;
+  constructor(deps: GroupStateDeps) {
+    this.#deps = deps;
+    this.self = deps.identity.publicKey;
+    const stored = deps.store.stored.group;
     if (stored === null) return;
-    const cameWith = decodeCredentials(stored.credentials);
-    if (cameWith.ok) this.#cameWith = cameWith.value;
+    const joinedWith = decodeCredentials(stored.credentials);
+    if (joinedWith.ok) this.#joinedWith = joinedWith.value;
     this.enter(groupOf(must(decodeRoots(stored.roots), 'the store has checked the group')));
   }
 
-  get group(): Group | null {
-    return this.#group;
+  get current(): Group | null {
+    return this.#current;
   }
 
-  get door(): AdmissionControl | null {
-    return this.#door;
+  get admission(): AdmissionControl | null {
+    return this.#admission;
+  }
+
+  get roster(): AdmissionControl['roster'] | undefined {
+    return this.#admission?.roster;
   }
 
   get signatures(): Signatures | null {
     return this.#signatures;
   }
 
-  /** The hash of the first entry: only those who were let into the group know it. Null while this peer has no history. */
+  /** The hash of entry 1, which only admitted peers know. Null while this peer has no history. */
   get secret(): Uint8Array | null {
     return this.#secret;
   }
 
-  /** Where the group has gone on without some of its members, in the order of its log. */
-  get branches(): readonly GoneOn[] {
-    return this.#group === null ? [] : branchesOf(this.#group.roots);
+  /** The group's forks, in log order. */
+  get forks(): readonly GoneOn[] {
+    return this.#current === null ? [] : branchesOf(this.#current.roots);
   }
 
-  /** Makes a new group, which this peer founds. */
+  /** Whether this peer's user is an admin. Pending appointments count. */
+  get isAdmin(): boolean {
+    return this.roster?.admins.has(this.self) === true;
+  }
+
+  /** Whether a committed voter set has bound this peer's current id to its key. */
+  get isBound(): boolean {
+    return this.#deps.core.isBoundTo(this.self, this.#deps.metadata.now.selfId);
+  }
+
+  /** Whether `key` has never been a voter. Always false while this peer has not been one either: it can't know yet. */
+  readonly isNewcomer = (key: PeerKey): boolean => this.isBound && !this.#deps.core.isBound(key);
+
+  /** Whether `key` belongs to this peer's user. */
+  isSelf(key: PeerKey): boolean {
+    return personOf(key) === personOf(this.self);
+  }
+
+  /** Verifies the author's signature. */
+  readonly isSigned = (message: Message): boolean => this.#signatures?.isProven(message) === true;
+
+  /** Founds a new group. */
   async create(): Promise<void> {
-    const group = createGroup(this.#peer.identity.publicKey);
+    const group = createGroup(this.self);
     this.enter(group);
-    // Before anybody can hear of the group: a joiner that was waiting looks for an invite at once. If
-    // this start fails, it is an invite that nobody will ever use.
-    await this.keepInvite(group);
+    // Before this peer listens: a local peer that is already dialling looks for the invite at once. If the start fails,
+    // the invite is never used.
+    await this.saveLocalInvite(group);
   }
 
-  /** From now on this peer belongs to the group. */
   enter(group: Group): void {
-    const { core, isSigned, own } = this.#peer;
-    this.#group = group;
+    const { core, outbox } = this.#deps;
+    this.#current = group;
     this.#signatures = new Signatures(group.origin);
-    this.#door = new AdmissionControl(group, {
-      isProven: isSigned,
+    this.#admission = new AdmissionControl(group, {
+      isProven: this.isSigned,
       mark: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
       isRefused: (peer) => refusalFor(peer, core.known) !== null,
-      say: (type, content) => own.sayUnasked(type, content),
+      say: (type, content) => outbox.sayUnasked(type, content),
     });
   }
 
-  /** Stores the group, and its first entry if this peer founds it. */
+  /** Persists the group; `first` is entry 1 if this peer is the founder. */
   save({ origin, roots }: Group, first: Entry | null): Promise<void> {
-    const cameWith =
-      this.#cameWith === null ? new Uint8Array(0) : encodeCredentials(this.#cameWith);
-    const group = { id: origin, roots: encodeRoots(roots), credentials: cameWith };
-    return this.#peer.store.saveGroup(group, first);
+    const credentials =
+      this.#joinedWith === null ? new Uint8Array(0) : encodeCredentials(this.#joinedWith);
+    return this.#deps.store.saveGroup(
+      { id: origin, roots: encodeRoots(roots), credentials },
+      first,
+    );
   }
 
-  /** Keeps an invite for other peers of this user on this machine, which then need to be given none. */
-  async keepInvite({ id }: Group): Promise<void> {
-    const { identity, options } = this.#peer;
+  /** Stores an invite with which the same user's other peers on this machine join by a seed address alone. */
+  async saveLocalInvite({ id }: Group): Promise<void> {
+    const { identity, inviteStore, log } = this.#deps;
     const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
-    const kept = await this.#inviteStore.put({ group: id, ticket });
-    if (!kept.ok) options.log.warn('invite-not-kept', { why: kept.error });
+    const saved = await inviteStore.put({ group: id, ticket });
+    if (!saved.ok) log.warn('invite-not-kept', { why: saved.error });
   }
 
-  /** Takes a final entry. */
-  noteFinal({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
+  applyCommitted({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
     if (seq === 1) this.#secret = hash.slice();
   }
 
-  /** The keys with which this peer knocks, or lets others in. */
-  keys(): Promise<readonly Uint8Array[]> {
-    return this.#door === null ? this.#peer.tickets.keys() : Promise.resolve(this.#door.keys());
+  /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
+  knockKeys(): Promise<readonly Uint8Array[]> {
+    const admission = this.#admission;
+    return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.keys());
   }
 
-  /** The credentials of this peer. A member that has not read yet how it came shows those with which it joined. */
+  /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
-    if (this.#door === null) {
-      this.#cameWith = this.#peer.tickets.credentials(knock);
-      return this.#cameWith;
+    if (this.#admission === null) {
+      this.#joinedWith = this.#deps.invite.credentials(knock);
+      return this.#joinedWith;
     }
-    const shown = this.#door.credentialsOf(this.#peer.identity.publicKey) ?? this.#cameWith;
-    return must(shown, 'a member has founded the group, or has come with something');
+    const shown = this.#admission.credentialsOf(this.self) ?? this.#joinedWith;
+    return must(shown, 'a member has founded the group, or has joined with credentials');
   }
 
-  /** Whether somebody may have a link; null lets them in. */
-  judge(arrival: Arrival): Promise<Refusal | null> {
-    return this.#door?.judge(arrival) ?? Promise.resolve(this.#peer.tickets.judge(arrival));
+  /** Authorises an authenticated peer; null accepts the connection. */
+  authorise(arrival: Arrival): Promise<Refusal | null> {
+    return this.#admission?.judge(arrival) ?? Promise.resolve(this.#deps.invite.judge(arrival));
   }
 
   belongs(arrival: Arrival): boolean {
-    return (this.#door ?? this.#peer.tickets).belongs(arrival);
+    return (this.#admission ?? this.#deps.invite).belongs(arrival);
   }
 }

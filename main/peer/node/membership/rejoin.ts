@@ -3,7 +3,7 @@
  * lacks, so its vote can't count any more. It keeps its key, and with that its name, its rights and its messages. Under
  * another id it gets a new vote (S11).
  */
-import { type Epoch, compareEpochs } from '../../../../shared/protocol/types.ts';
+import { compareEpochs, type Epoch } from '../../../../shared/protocol/types.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import { newcomerId } from './ids.ts';
@@ -13,12 +13,12 @@ import { newcomerId } from './ids.ts';
  * apps compare promises whatever the id is.
  */
 export async function rejoinWithNewId(
-  { facts, store }: { readonly facts: MetadataStore; readonly store: LogStore },
+  { metadata, store }: { readonly metadata: MetadataStore; readonly store: LogStore },
   known: Epoch,
   heard: Epoch,
 ): Promise<void> {
   // First the id: the old vote must never speak with the new promise.
-  await facts.keep({ selfId: newcomerId() });
+  await metadata.keep({ selfId: newcomerId() });
   const epoch = compareEpochs(heard, known) > 0 ? heard : { ...known, number: known.number + 1 };
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

@@ -1,130 +1,147 @@
-/** What a peer tells its user: how it stands, and what has come of each turn of its core. */
+/** Applies committed entries and pending messages to all state that is derived from the log, live and at startup. */
 import { assertNever } from '../../../../shared/assert.ts';
-import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
-import type { CoreEvent, Ready } from '../../../../shared/protocol/ready.ts';
-import { hexOf } from '../../bytes.ts';
-import type { Parts } from '../parts.ts';
-import { fatal } from './refusals.ts';
+import type { CoreEvent, DurableState, Ready } from '../../../../shared/protocol/ready.ts';
+import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { waitingOf } from '../../../../shared/record/payload.ts';
-import { joiningStatus, unconnected } from './status.ts';
+import type { FileSharing } from '../../files/file-sharing.ts';
+import type { ListCommands } from '../commands/list-commands.ts';
+import type { Outbox } from '../commands/outbox.ts';
+import type { OwnAdditions } from '../commands/own-additions.ts';
+import { type History, uncommittedIn } from '../history.ts';
+import type { AccessEnforcer } from '../membership/access-enforcer.ts';
+import type { ForkOffers } from '../membership/fork-offers.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { Members } from '../membership/members.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import type { ClockMonitor } from './clock-monitor.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import { fatal } from './refusals.ts';
+import type { Shutdown } from './shutdown.ts';
+import type { StatusReporter } from './status-reporter.ts';
 
-type Needs = Pick<
-  Parts,
-  | 'core'
-  | 'facts'
-  | 'fail'
-  | 'files'
-  | 'identity'
-  | 'isBound'
-  | 'hasEffect'
-  | 'life'
-  | 'lists'
-  | 'options'
-  | 'own'
-  | 'ownGroup'
-  | 'ownLinks'
-  | 'people'
-  | 'speech'
-  | 'tell'
->;
+export interface CommitDispatcherDeps {
+  readonly access: AccessEnforcer;
+  readonly additions: OwnAdditions;
+  readonly clocks: ClockMonitor;
+  readonly files: Pick<FileSharing, 'note'>;
+  readonly forkOffers: ForkOffers;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly lifecycle: Lifecycle;
+  readonly lists: ListCommands;
+  readonly members: Members;
+  readonly outbox: Outbox;
+  readonly shutdown: Pick<Shutdown, 'left'>;
+  readonly status: StatusReporter;
+  readonly onFinal: PeerOptions['onFinal'];
+}
 
 export class CommitDispatcher {
-  readonly #peer: Needs;
-  /** The status may have changed since it was told last. */
-  #isStatusOld = false;
+  readonly #deps: CommitDispatcherDeps;
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: CommitDispatcherDeps) {
+    this.#deps = deps;
   }
 
-  /** The status that was told last is not true any more. */
-  changed(): void {
-    this.#isStatusOld = true;
-  }
-
-  /** How this peer stands now. */
-  status(): NodeStatus {
-    const { core, facts, identity, life } = this.#peer;
-    const status = core.replica?.status();
-    if (status !== undefined) return this.withNames(life.isRemoved ? unconnected(status) : status);
-    return joiningStatus({ id: facts.now.selfId, key: identity.publicKey });
-  }
-
-  /** Adds what the core does not know. */
-  withNames(status: ReplicaStatus): NodeStatus {
-    const { ownGroup, ownLinks, people } = this.#peer;
-    return {
-      ...status,
-      groupId: hexOf(ownGroup.group?.id ?? new Uint8Array(0)),
-      members: status.members.map((member) => people.describe(member, status.peers)),
-      groupName: people.groupName,
-      ...(people.topics.length > 0 && { topics: people.topics }),
-      anywhere: ownLinks.anywhere,
-      farLinks: ownLinks.links?.farLinks() ?? [],
-    };
-  }
-
-  /** Tells what has come of one turn of the core. */
-  tellTurn({ delivered, events, status: told }: Ready): void {
-    const { core, files, life, lists, options, ownGroup, ownLinks, people, speech, tell } =
-      this.#peer;
-    ownLinks.lookAtClock();
-    // An author hears that a message is accepted before it hears that it is final.
-    for (const event of events) this.#take(event);
-    for (const entry of delivered) {
-      ownGroup.noteFinal(entry);
-      if (people.noteFinal(entry)) this.#isStatusOld = true;
-      if (entry.kind !== 'message') continue;
-      files.note(entry);
-      lists.noteFinal(entry);
-      speech.hear(entry);
+  /** Applies the outcome of one turn of the replica. */
+  apply({ delivered, events, status: changed }: Ready): void {
+    const { access, clocks, forkOffers, lifecycle, members, onFinal, status } = this.#deps;
+    clocks.tick();
+    // Events first: an author sees `accepted` before `final`.
+    for (const event of events) this.#applyEvent(event);
+    for (const entry of delivered) this.#applyCommitted(entry, 'live');
+    if (status.isDirty) access.enforce();
+    access.disconnectImpostors();
+    if (changed !== null) {
+      members.noteQuorum(changed);
+      forkOffers.noteQuorum(changed.established);
     }
-    if (this.#isStatusOld) people.closeDoor();
-    people.endPretenders();
-    if (told !== null) people.noteQuorum(told);
-    people.expectVoters();
-    if (told?.established === true && told.progress === null) people.tellFeatures();
-    people.considerOffer();
-    if (delivered.length > 0 && !life.isOver) options.onFinal?.(delivered);
-    const status = told ?? (this.#isStatusOld ? core.replica?.status() : undefined);
-    this.#isStatusOld = false;
-    if (status !== undefined) tell({ kind: 'status', status: this.withNames(status) });
+    members.expectVoters();
+    if (changed?.established === true && changed.progress === null) members.announceFeatures();
+    forkOffers.consider();
+    if (delivered.length > 0 && !lifecycle.isOver) onFinal?.(delivered);
+    status.flush(changed);
   }
 
-  #take(event: CoreEvent): void {
-    const { fail, files, hasEffect, isBound, life, lists, own, people, speech, tell } = this.#peer;
+  /** The one place where a committed entry changes state. File sharing replays its own records, after the start. */
+  #applyCommitted(entry: Entry, source: 'live' | 'replay'): void {
+    const { access, additions, files, group, lists, members, status } = this.#deps;
+    group.applyCommitted(entry);
+    const change = members.applyCommitted(entry);
+    if (change === 'roster') access.checkAdmission(entry);
+    if (change !== null && source === 'live') status.invalidate();
+    if (entry.kind !== 'message') return;
+    if (source === 'live') files.note(entry);
+    lists.noteFinal(entry);
+    additions.apply(entry);
+  }
+
+  #applyPending(message: Message): void {
+    const { access, files, lists } = this.#deps;
+    access.applyPending(message);
+    files.note(message);
+    lists.noteWaiting(message);
+  }
+
+  /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
+  async replay(durable: DurableState): Promise<Entry | undefined> {
+    const { additions, group, history, lists, members } = this.#deps;
+    const { commitIndex } = durable;
+    const first = commitIndex === 0 ? undefined : await history.first();
+    if (first !== undefined) group.applyCommitted(first);
+    for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
+      for (const entry of entries) members.applyVoters(entry);
+    }
+    // Before the control records: a deletion among them may have left an edit behind.
+    for await (const edits of history.all({ editsBy: group.self }, commitIndex)) {
+      for (const edit of edits) additions.track(edit);
+    }
+    for (const kind of ['acts', 'voters'] as const) {
+      for await (const entries of history.all(kind, commitIndex)) {
+        for (const entry of entries) this.#applyCommitted(entry, 'replay');
+      }
+    }
+    const pending = uncommittedIn(durable);
+    for (const message of pending) {
+      members.applyPending(message);
+      lists.noteWaiting(message);
+    }
+    for (const message of pending) if (message.author === group.self) additions.track(message);
+    for (const message of pending) additions.apply(message);
+    return first;
+  }
+
+  #applyEvent(event: CoreEvent): void {
+    const { additions, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
       case 'accepted':
-        own.accepted(event.message);
-        people.hear(event.message);
-        files.note(event.message);
-        lists.noteWaiting(event.message);
+        outbox.accepted(event.message);
+        this.#applyPending(event.message);
         return;
       case 'provisional': {
-        people.hear(event.message);
-        files.note(event.message);
-        lists.noteWaiting(event.message);
-        speech.hear(event.message);
-        const message = waitingOf(event.message, event.n, hasEffect);
-        tell({ kind: 'provisional', message });
+        this.#applyPending(event.message);
+        additions.apply(event.message);
+        const message = waitingOf(event.message, event.n, history.hasEffect);
+        lifecycle.emit({ kind: 'provisional', message });
         return;
       }
       case 'progress':
-        tell({ kind: 'progress', at: event.at, target: event.target });
+        lifecycle.emit({ kind: 'progress', at: event.at, target: event.target });
         return;
       case 'listed':
         return;
       case 'join-refused':
-        if (!isBound()) fail(fatal(event.code, 'the leader refused to list this peer'));
+        if (!group.isBound)
+          lifecycle.fail(fatal(event.code, 'the leader refused to list this peer'));
         return;
       case 'diverged': {
         const who = event.stopped ? 'This peer has stopped' : `Peer ${event.peer} is left out`;
         const message = `The histories here and at peer ${event.peer} differ at ${event.seq}. ${who}.`;
-        tell({ kind: 'error', error: { code: 'DIVERGED', message, fatal: false } });
+        lifecycle.emit({ kind: 'error', error: { code: 'DIVERGED', message, fatal: false } });
         return;
       }
       case 'left':
-        life.left();
+        shutdown.left();
         return;
       default:
         assertNever(event, 'event');

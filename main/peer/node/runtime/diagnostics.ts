@@ -5,6 +5,8 @@
 import type { Answer, Finding } from '../../../../shared/diagnostics/findings.ts';
 import { belongs, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
+import { commandToLetIn } from '../../../platform/network/firewall.ts';
+import { probePort } from '../../../platform/network/port-probe.ts';
 import {
   type Address,
   dhtKeyOf,
@@ -14,9 +16,8 @@ import {
   isOwn,
   parseAddressList,
 } from '../../network/addresses.ts';
-import { probePort } from '../../../platform/network/port-probe.ts';
-import { commandToLetIn } from '../../../platform/network/firewall.ts';
-import type { Parts } from '../parts.ts';
+import type { PeerNetwork } from './network.ts';
+import type { StatusReporter } from './status-reporter.ts';
 
 /** People whose addresses one test tries at most: each address takes a few seconds. */
 const TRIED_MAX = 12;
@@ -31,7 +32,7 @@ const CALL_MS = 7_000;
 const CALLS_APART_MS = 3_000;
 
 /** The answer that says most about a computer comes first. */
-const TELLING: readonly Answer[] = [
+const BY_SIGNIFICANCE: readonly Answer[] = [
   'answers',
   'not-running',
   'other-program',
@@ -43,7 +44,11 @@ const TELLING: readonly Answer[] = [
   'for-itself',
 ];
 
-type Needs = Pick<Parts, 'checked' | 'listening' | 'ownLinks' | 'show' | 'status'>;
+export interface DiagnosticsDeps {
+  readonly network: PeerNetwork;
+  readonly seeds: readonly string[];
+  readonly status: StatusReporter;
+}
 
 /** Somebody who is not linked. */
 interface Missed {
@@ -72,23 +77,23 @@ export function computersOf(seeds: readonly string[]): readonly string[] {
 }
 
 export class Diagnostics {
-  readonly #peer: Needs;
+  readonly #deps: DiagnosticsDeps;
   /** When this peer last called a member that asked for it. */
   #calledAt = -Infinity;
   #called: ((isReached: boolean) => void) | null = null;
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: DiagnosticsDeps) {
+    this.#deps = deps;
   }
 
   /** Tests all ways. It takes a few seconds. */
   async test(): Promise<readonly Finding[]> {
-    await this.#peer.ownLinks.openUp();
-    const { anywhere, role } = this.#peer.status();
+    await this.#deps.network.openUp();
+    const { anywhere, role } = this.#deps.status.current();
     const missed = role === 'joining' ? this.#seeds() : this.#absent();
     const [inward, ...outward] = await Promise.all([
-      this.#inward(),
-      ...missed.slice(0, TRIED_MAX).map((each) => this.#outward(each)),
+      this.#probeInbound(),
+      ...missed.slice(0, TRIED_MAX).map((each) => this.#probeOutbound(each)),
     ]);
     const isFar = outward.some(
       (finding) =>
@@ -96,7 +101,7 @@ export class Diagnostics {
         (finding.answer === 'other-network' || finding.answer === 'behind-router'),
     );
     return [
-      ...(missed.length === 0 && role !== 'joining' ? [this.#company()] : outward),
+      ...(missed.length === 0 && role !== 'joining' ? [this.#noneMissing()] : outward),
       ...inward,
       ...(anywhere === 'blocked' ? [{ kind: 'no-udp' } as const] : []),
       ...(anywhere === 'off' && isFar ? [{ kind: 'elsewhere-off' } as const] : []),
@@ -105,25 +110,25 @@ export class Diagnostics {
 
   /** What members say to each other for this test; false for any other presence. */
   take(who: PeerKey, presence: Presence): boolean {
-    if (presence.kind === 'call-me') void this.#call(who);
+    if (presence.kind === 'call-me') void this.#callBack(who);
     else if (presence.kind === 'called') this.#called?.(presence.isReached);
     else return false;
     return true;
   }
 
   /** Nobody is missed. */
-  #company(): Finding {
-    const { id, members } = this.#peer.status();
+  #noneMissing(): Finding {
+    const { id, members } = this.#deps.status.current();
     const isAlone = members.every((member) => member.id === id || !belongs(member));
     return { kind: isAlone ? 'alone' : 'all-linked' };
   }
 
   #seeds(): readonly Missed[] {
-    return computersOf(this.#peer.checked.seeds).map((address) => ({ who: null, address }));
+    return computersOf(this.#deps.seeds).map((address) => ({ who: null, address }));
   }
 
   #absent(): readonly Missed[] {
-    const { id, members, peers } = this.#peer.status();
+    const { id, members, peers } = this.#deps.status.current();
     const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
       .filter((member) => member.id !== id && !linked.has(member.id) && member.departed !== true)
@@ -131,19 +136,21 @@ export class Diagnostics {
       .map(({ address, name }) => ({ who: name, address }));
   }
 
-  async #outward({ address, who }: Missed): Promise<Finding> {
+  async #probeOutbound({ address, who }: Missed): Promise<Finding> {
     const places = parseAddressList(address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(
       places.map(async (place) => ({
         place: formatAddress(place),
-        answer: await probeAddress(place, this.#peer.listening()),
+        answer: await probeAddress(place, this.#deps.network.listening),
       })),
     );
     const [best] = answers.toSorted(
-      (a, b) => TELLING.indexOf(a.answer) - TELLING.indexOf(b.answer),
+      (a, b) => BY_SIGNIFICANCE.indexOf(a.answer) - BY_SIGNIFICANCE.indexOf(b.answer),
     );
-    const isNear = best !== undefined && TELLING.indexOf(best.answer) <= TELLING.indexOf('silent');
-    const isSought = isElsewhere(address) && this.#peer.status().anywhere === 'on';
+    const isNear =
+      best !== undefined &&
+      BY_SIGNIFICANCE.indexOf(best.answer) <= BY_SIGNIFICANCE.indexOf('silent');
+    const isSought = isElsewhere(address) && this.#deps.status.current().anywhere === 'on';
     if (best === undefined || (isSought && !isNear)) {
       return { kind: 'not-found', who: who ?? address };
     }
@@ -152,43 +159,46 @@ export class Diagnostics {
   }
 
   /** Whether others reach this computer. */
-  async #inward(): Promise<readonly Finding[]> {
-    const listening = this.#peer.listening();
+  async #probeInbound(): Promise<readonly Finding[]> {
+    const listening = this.#deps.network.listening;
     if (listening === null) return [];
     const { address, port } = listening;
     if (parseAddressList(address).every(isForItself)) {
       return [{ kind: 'only-here' }];
     }
-    const { farLinks, peers } = this.#peer.status();
+    const { farLinks, peers } = this.#deps.status.current();
     const far = new Set(farLinks.map(({ to }) => to));
     // Somebody in another network calls in vain, however open this computer is.
-    const friend = peers.find(({ connected, id }) => connected && !far.has(id));
-    const isReached = friend === undefined ? null : await this.#letCall(friend.id);
+    const helper = peers.find(({ connected, id }) => connected && !far.has(id));
+    const isReached = helper === undefined ? null : await this.#requestCallback(helper.id);
     if (isReached === true) return [{ kind: 'called' }];
     const kind = isReached === null ? 'nobody-to-call' : 'not-called';
     return [{ kind, port, command: commandToLetIn(port) }];
   }
 
   /** Null if no answer comes. */
-  async #letCall(friend: PeerId): Promise<boolean | null> {
+  async #requestCallback(helper: PeerId): Promise<boolean | null> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => resolve(null), CALL_MS);
       this.#called = (isReached) => {
         clearTimeout(timer);
         resolve(isReached);
       };
-      this.#peer.show({ kind: 'call-me' }, friend);
+      this.#deps.network.sendPresence({ kind: 'call-me' }, helper);
     });
   }
 
   /** Calls a member at the places where it says that it listens, and at no others. */
-  async #call(who: PeerKey): Promise<void> {
-    const member = this.#peer.status().members.find(({ key }) => key === who);
+  async #callBack(who: PeerKey): Promise<void> {
+    const member = this.#deps.status.current().members.find(({ key }) => key === who);
     const now = performance.now();
     if (member === undefined || now - this.#calledAt < CALLS_APART_MS) return;
     this.#calledAt = now;
     const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(places.map((place) => probePort(place)));
-    this.#peer.show({ kind: 'called', isReached: answers.includes('answers') }, member.id);
+    this.#deps.network.sendPresence(
+      { kind: 'called', isReached: answers.includes('answers') },
+      member.id,
+    );
   }
 }

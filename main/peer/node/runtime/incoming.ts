@@ -1,43 +1,113 @@
-/** The checks on messages of other peers, before the core hears them. */
-import type { PeerId, PeerKey } from '../../../../shared/model.ts';
+/** Routes the events of a peer's connections to its components, and validates protocol messages before the replica sees them. */
+import { FEATURE } from '../../../../shared/features.ts';
+import type { MessageId, PeerId, PeerKey } from '../../../../shared/model.ts';
 import { messagesIn, type ProtocolMessage } from '../../../../shared/protocol/messages.ts';
-import type { Message, MessageId } from '../../../../shared/protocol/types.ts';
-import type { Parts } from '../parts.ts';
+import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
+import type { FileSharing } from '../../files/file-sharing.ts';
+import type { Group } from '../../keys/group-id.ts';
+import type { ConnectionRefused } from '../../network/connections.ts';
+import type { AccessEnforcer } from '../membership/access-enforcer.ts';
+import type { ForkOffers } from '../membership/fork-offers.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { Members } from '../membership/members.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import type { Startup } from '../start.ts';
+import type { ClockMonitor } from './clock-monitor.ts';
+import type { CoreRunner } from './core-runner.ts';
+import type { Diagnostics } from './diagnostics.ts';
+import type { PeerEvents, PeerNetwork } from './network.ts';
+import type { Refusals } from './refusals.ts';
+import type { StatusReporter } from './status-reporter.ts';
 
-/** While more than this waits for a peer, its requests for history and messages are dropped; it asks again. */
-const ANSWERS_WAITING_BYTES_MAX = 1024 * 1024;
+/** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
+const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
 
-type Needs = Pick<Parts, 'core' | 'door' | 'isNewcomer' | 'links' | 'people' | 'signatures'>;
-
-/**
- * Gives a message of another peer to the core, if its sender may say that. A record has to have its own id, or it would
- * take the place of another one. `key`: the identity key of the sender.
- */
-export function takeMessage(
-  peer: Needs,
-  { from, key, message }: { from: PeerId; key: PeerKey; message: ProtocolMessage },
-): void {
-  const { core, door, links, people, signatures } = peer;
-  if (asksTooMuch(peer, from, message)) return;
-  // The core knows no invites. A newcomer asks for a vote again and again, so it gets one as soon as the log has let it in.
-  if (message.kind === 'join' && door()?.roster.isFinalMember(key) !== true) return;
-  const isNewcomer = peer.isNewcomer(key);
-  if (isNewcomer && core.replica?.heeds(from, message) === false) return;
-  const heard = isNewcomer ? signatures()?.withoutForgeries(message, key) : message;
-  if (!heard) return;
-  const waiting = (id: MessageId): Message | undefined => core.replica?.waiting(id);
-  if (signatures()?.areTrue(heard, waiting) === false) {
-    const what = 'a message that is not as its author has written it';
-    links()?.disconnect(from, { code: 'BAD_FRAME', message: what });
-    return;
-  }
-  people.hearRemovals(messagesIn(heard));
-  if (heard.kind === 'heartbeat' && !isNewcomer) people.noteHeard(from, heard.hears);
-  core.input({ kind: 'message', from, message: heard });
+export interface IncomingDeps {
+  readonly access: AccessEnforcer;
+  readonly clocks: ClockMonitor;
+  readonly core: CoreRunner;
+  readonly diagnostics: Diagnostics;
+  readonly files: Pick<FileSharing, 'linkDown' | 'linkUp' | 'takeFrame'>;
+  readonly forkOffers: ForkOffers;
+  readonly group: GroupState;
+  readonly members: Members;
+  readonly network: PeerNetwork;
+  readonly presence: PeerOptions['presence'];
+  readonly refusals: Refusals;
+  readonly startup: Pick<Startup, 'join'>;
+  readonly status: StatusReporter;
 }
 
-/** An honest peer asks for more when it has read the last answer. Another one could fill the memory with answers. */
-function asksTooMuch({ links }: Needs, from: PeerId, { kind }: ProtocolMessage): boolean {
+export function routeIncoming(deps: IncomingDeps): PeerEvents {
+  const { clocks, core, files, forkOffers, members, network, startup, status } = deps;
+  return {
+    groupLearned: (group: Group) => void startup.join(group),
+    connected: (peer, features) => {
+      members.onConnected(peer, features);
+      files.linkUp(peer);
+      core.input({ kind: 'link-up', peer });
+      clocks.sendTime(peer.id);
+      const seq = deps.presence?.readTo() ?? 0;
+      if (seq > 0) network.sendPresence({ kind: 'has-read', seq }, peer.id);
+    },
+    disconnected: (peer, refused) => {
+      const key = members.onDisconnected(peer);
+      files.linkDown(peer);
+      if (key !== null) {
+        forkOffers.disconnected(key);
+        clocks.disconnected(key);
+      }
+      core.input({ kind: 'link-down', peer, refused });
+    },
+    bytes: (from) => core.input({ kind: 'bytes', from }),
+    message: (from, message, key) => onMessage(deps, from, key, message),
+    presence: (from, presence) => onPresence(deps, from, presence),
+    refused: (refused) => onRefused(deps, refused),
+    frames: new Map([[FEATURE.files, files.takeFrame]]),
+    changed: () => status.invalidate(),
+  };
+}
+
+/** A record whose id does not match its content could displace another record, so it ends the connection. */
+function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
+  const { access, core, group, members, network } = deps;
+  if (isOverloading(network, from, message)) return;
+  // The replica knows nothing of invites. A joining peer repeats its JOIN, so it gets its vote once its admission is committed.
+  if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
+  const isNewcomer = group.isNewcomer(key);
+  if (isNewcomer && core.replica?.heeds(from, message) === false) return;
+  const verified = isNewcomer ? group.signatures?.withoutForgeries(message, key) : message;
+  if (!verified) return;
+  const pending = (id: MessageId): Message | undefined => core.replica?.waiting(id);
+  if (group.signatures?.areTrue(verified, pending) === false) {
+    const what = 'a message that is not as its author has written it';
+    network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
+    return;
+  }
+  access.applyRemovals(messagesIn(verified));
+  if (verified.kind === 'heartbeat' && !isNewcomer) members.noteReachable(from, verified.hears);
+  core.input({ kind: 'message', from, message: verified });
+}
+
+/** An honest peer reads a reply before it asks again. A hostile one could fill this peer's memory with replies. */
+function isOverloading(network: PeerNetwork, from: PeerId, { kind }: ProtocolMessage): boolean {
   if (kind !== 'fetch' && kind !== 'want') return false;
-  return (links()?.waitingBytes(from) ?? 0) > ANSWERS_WAITING_BYTES_MAX;
+  return (network.connections?.waitingBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;
+}
+
+function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {
+  if (presence.kind === 'clock') deps.clocks.receiveTime(from, presence.at);
+  else if (!deps.diagnostics.take(from, presence)) deps.presence?.seen(from, presence);
+}
+
+function onRefused(
+  { access, forkOffers, refusals }: IncomingDeps,
+  refused: ConnectionRefused,
+): void {
+  const { code, evidence } = refused;
+  if (evidence !== undefined && code === 'GONE_ON') forkOffers.receive(evidence);
+  else if (evidence === undefined || code !== 'REMOVED' || !access.acceptRemoval(evidence)) {
+    refusals.take(refused);
+  }
 }

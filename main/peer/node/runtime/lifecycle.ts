@@ -1,209 +1,96 @@
 /**
- * The life of a peer, from its start to its end: it leaves its group, is closed, fails, or goes on for reading only after
- * an admin has removed it. Nothing is told of a peer that is closed.
+ * The lifecycle state of a peer and its event stream to the host. Any component may read the state, emit an event or report
+ * a fatal error here. shutdown.ts does the teardown that follows.
  */
 import type { NodeError, NodeEvent } from '../../../../shared/model.ts';
 import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
-import { DEPARTURE } from '../../../../shared/record/record.ts';
-import { err, type Result } from '../../../../shared/result.ts';
-import { NOT_READY } from '../commands/outbox.ts';
-import { rejoinWithNewId } from '../membership/rejoin.ts';
-import type { Parts } from '../parts.ts';
+import type { Logger } from '../../logger.ts';
 
-/** How long a leave may wait for the group, milliseconds; closing takes the rest of three seconds. */
-const LEAVE_MS = 2_300;
-
-const UNKNOWN: NodeError = {
-  code: 'NOT_READY',
-  message: 'This peer ended before it knew that the message was stored. It may still be sent.',
-  fatal: false,
-};
-
-/** Whether this peer will come back. */
-export type Leaving = 'for-now' | 'for-good';
-
-type Needs = Pick<
-  Parts,
-  | 'core'
-  | 'door'
-  | 'facts'
-  | 'files'
-  | 'identity'
-  | 'options'
-  | 'own'
-  | 'ownLinks'
-  | 'status'
-  | 'store'
->;
+export interface LifecycleHandlers {
+  readonly onEvent: (event: NodeEvent) => void;
+  /** A fatal error was emitted: the peer must close. */
+  readonly close: () => void;
+  /** An admin has removed this peer. */
+  readonly removed: () => void;
+}
 
 export class Lifecycle {
-  readonly #peer: Needs;
-  readonly #onEvent: (event: NodeEvent) => void;
-  #hasBegun = false;
-  #failedAtStart: NodeError | null = null;
-  #isRemoved = false;
-  #hasLeft: (() => void) | null = null;
-  #leaving: Promise<void> | null = null;
-  #closing: Promise<void> | null = null;
-  #isClosed = false;
-  /** Of the member who has refused this peer, because its data are an old copy. */
-  #heardPromise: Epoch | null = null;
+  readonly #handlers: LifecycleHandlers;
+  readonly #log: Logger;
+  #startError: NodeError | null = null;
+  #isReadOnly = false;
+  #isLeaving = false;
+  #isClosing = false;
+  #isMuted = false;
+  #rollbackPromise: Epoch | null = null;
 
-  constructor(peer: Needs, onEvent: (event: NodeEvent) => void) {
-    this.#peer = peer;
-    this.#onEvent = onEvent;
+  constructor(log: Logger, handlers: LifecycleHandlers) {
+    this.#log = log;
+    this.#handlers = handlers;
   }
 
-  /** An admin has removed this peer: it neither says nor hears anything any more, and stays open for reading. */
-  get isRemoved(): boolean {
-    return this.#isRemoved;
+  /** The peer was removed from its group, and stays open for reading only. */
+  get isReadOnly(): boolean {
+    return this.#isReadOnly;
   }
 
-  /** Its user can say nothing more. */
+  /** The peer accepts no new messages from its user. */
   get isEnding(): boolean {
-    return this.#leaving !== null || this.#closing !== null || this.#isRemoved;
+    return this.#isLeaving || this.#isClosing || this.#isReadOnly;
   }
 
-  /** It closes, or its store failed while it was starting. */
+  get isClosing(): boolean {
+    return this.#isClosing;
+  }
+
+  /** The peer is closing, or its store failed during startup. */
   get isOver(): boolean {
-    return this.#closing !== null || this.#failedAtStart !== null;
+    return this.#isClosing || this.#startError !== null;
   }
 
-  /** Takes what has come of the start. If that failed, closes this peer and tells nothing more. */
-  async begun(outcome: Result<null, NodeError>): Promise<Result<null, NodeError>> {
-    const failure = this.#failedAtStart ?? (outcome.ok ? null : outcome.error);
-    this.#hasBegun = true;
-    if (failure === null) return outcome;
-    this.#isClosed = true;
-    await this.close();
-    return err(failure);
+  get startError(): NodeError | null {
+    return this.#startError;
   }
 
-  /** The error that ends a peer is its last one: programs read it as the cause. */
-  tell(event: NodeEvent): void {
-    if (event.kind === 'error' && this.#closing !== null) return;
-    if (!this.#isClosed) this.#onEvent(event);
+  /** The promise of the member that detected a rollback of this peer's data; null without a rollback. */
+  get rollbackPromise(): Epoch | null {
+    return this.#rollbackPromise;
   }
 
-  /** Ends this peer with an error that its user sees. */
+  enter(state: 'read-only' | 'leaving' | 'closing' | 'muted'): void {
+    if (state === 'read-only') this.#isReadOnly = true;
+    else if (state === 'leaving') this.#isLeaving = true;
+    else if (state === 'closing') this.#isClosing = true;
+    else this.#isMuted = true;
+  }
+
+  /** Errors are dropped once the peer closes: programs read the last error as the cause. */
+  readonly emit = (event: NodeEvent): void => {
+    if (event.kind === 'error' && this.#isClosing) return;
+    if (!this.#isMuted) this.#handlers.onEvent(event);
+  };
+
+  /** Emits a fatal error and closes the peer. */
   fail(error: NodeError): void {
-    if (this.#closing !== null) return;
-    this.#peer.options.log.error('peer-failed', { code: error.code, why: error.message });
-    this.tell({ kind: 'error', error });
-    void this.close();
+    if (this.#isClosing) return;
+    this.#log.error('peer-failed', { code: error.code, why: error.message });
+    this.emit({ kind: 'error', error });
+    this.#handlers.close();
   }
 
-  /**
-   * The data are an old copy. This peer closes, and its host opens it again: then it has another id, and gets a new vote.
-   * `heard`: the promise of the member who says so.
-   */
-  losesVote(error: NodeError, heard: Epoch | null): void {
-    if (this.#closing !== null) return;
-    this.#heardPromise = heard ?? EPOCH_ZERO;
-    this.tell({ kind: 'error', error });
-    void this.close();
+  failStart(error: NodeError): void {
+    this.#startError ??= error;
   }
 
-  /**
-   * The store has given up. What it said before is heard first: a message that it has made durable is accepted, not
-   * refused. While the peer begins, this makes that fail.
-   */
-  storeFailed(error: NodeError): void {
-    if (!this.#hasBegun) {
-      this.#failedAtStart ??= error;
-      return;
-    }
-    this.#peer.core.drain();
-    this.fail(error);
+  /** A member has seen newer data of this peer. The peer closes, and its host reopens it under a new id (rejoin.ts). */
+  rolledBack(error: NodeError, theirPromise: Epoch | null): void {
+    if (this.#isClosing) return;
+    this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
+    this.emit({ kind: 'error', error });
+    this.#handlers.close();
   }
 
-  /** An admin has removed this peer. What it has stays readable. */
-  endRemoved(): void {
-    const { door, identity, options, status } = this.#peer;
-    if (options.readsOn === true) {
-      this.#readOn();
-      return;
-    }
-    const removal = door()?.roster.removed.get(identity.publicKey);
-    const by = status().members.find(({ key }) => key === removal?.author)?.name ?? null;
-    const message = `${by ?? 'An admin'} has removed you from this group. You can still read what is here.`;
-    this.fail({ code: 'REMOVED', message, fatal: true, ...(by !== null && { about: by }) });
-  }
-
-  #readOn(): void {
-    if (this.#isRemoved) return;
-    this.#isRemoved = true;
-    const { core, own, ownLinks, status } = this.#peer;
-    core.stop();
-    void ownLinks.links?.close();
-    own.refuseHeld(NOT_READY);
-    this.tell({ kind: 'status', status: status() });
-  }
-
-  /** See `Peer.leave`. */
-  leave(how: Leaving): Promise<void> {
-    if (how === 'for-good') void this.#peer.own.act(DEPARTURE, new Uint8Array(0));
-    this.#leaving ??= this.#isRemoved ? this.close() : this.#leave();
-    return this.#leaving;
-  }
-
-  async #leave(): Promise<void> {
-    this.#peer.core.drain();
-    this.#peer.own.refuseHeld(NOT_READY);
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, LEAVE_MS);
-    });
-    await Promise.race([this.#leaveGroup(), late]);
-    clearTimeout(timer);
-    await this.close();
-  }
-
-  /** Leaves once the disk has this user's messages: an accepted one is never lost. */
-  async #leaveGroup(): Promise<void> {
-    const { core, own } = this.#peer;
-    await own.settled();
-    if (core.replica === null || this.#closing !== null) return;
-    await new Promise<void>((resolve) => {
-      this.#hasLeft = resolve;
-      core.input({ kind: 'leave' });
-    });
-  }
-
-  /** The group knows that this peer leaves. */
-  left(): void {
-    this.#hasLeft?.();
-  }
-
-  /** See `Peer.close`. */
-  close(): Promise<void> {
-    if (this.#closing === null) {
-      this.#closing = this.#close();
-      this.#peer.core.answerInbox();
-    }
-    return this.#closing;
-  }
-
-  async #close(): Promise<void> {
-    const { core, files, own, ownLinks, store } = this.#peer;
-    core.stop();
-    await files.close();
-    await ownLinks.close();
-    if (this.#heardPromise !== null) {
-      await rejoinWithNewId(this.#peer, ownLinks.promised, this.#heardPromise);
-    }
-    await store.close();
-    own.refuseAll(UNKNOWN);
-    this.tell({ kind: 'closed' });
-    this.#isClosed = true;
-  }
-
-  /** See `Peer.abandon`. */
-  abandon(): Promise<void> {
-    const gone = this.#peer.store.abandon();
-    // Questions to the store end without an answer: nothing may be made of that.
-    this.#peer.core.stop();
-    this.#closing ??= gone;
-    return gone;
+  removed(): void {
+    this.#handlers.removed();
   }
 }

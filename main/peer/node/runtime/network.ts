@@ -1,315 +1,260 @@
-/** The links of one peer: where it listens, how it answers their questions, and what it does with their news. */
-import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
-import {
-  letsIn,
-  type NodeError,
-  type PeerKey,
-  type Reachability,
-} from '../../../../shared/model.ts';
-import type { Presence } from '../../../../shared/protocol/presence.ts';
-import type { Clocks } from '../../../../shared/view/written-at.ts';
-import { type Epoch, EPOCH_ZERO, type Member } from '../../../../shared/protocol/types.ts';
+/** The network side of one peer: its listening address, its transport, and the connections to the other members. */
 import { must } from '../../../../shared/assert.ts';
+import { OWN_FEATURES } from '../../../../shared/features.ts';
+import type { NodeError, PeerId, Reachability } from '../../../../shared/model.ts';
+import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { Ready } from '../../../../shared/protocol/ready.ts';
+import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import type { Group } from '../../keys/group-id.ts';
-import type { Transport, Listening } from '../../network/transport.ts';
 import { createDhtTransport } from '../../../platform/network/dht-transport.ts';
-import { combineTransports } from '../../network/combined-transport.ts';
-import { createConnections } from '../../network/connection-manager.ts';
-import type { ConnectionHandlers, Connections } from '../../network/connections.ts';
 import { createTlsTransport } from '../../../platform/network/tls-transport.ts';
 import { incomplete } from '../../../platform/sqlite/addon-error.ts';
-import { ClockSkew, inviteIsOverFor, wrongClock } from './clock-skew.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
-import { takeMessage } from './incoming.ts';
-import type { Parts } from '../parts.ts';
-import { DEFAULT_HOST } from '../peer-options.ts';
-import { refusalFor, unreachable } from './refusals.ts';
-import { join } from '../start.ts';
+import type { Identity } from '../../keys/identity.ts';
+import { combineTransports } from '../../network/combined-transport.ts';
+import { createConnections } from '../../network/connection-manager.ts';
+import type {
+  ConnectionHandlers,
+  Connections,
+  ConnectionsOptions,
+} from '../../network/connections.ts';
+import type { Listening, Transport } from '../../network/transport.ts';
+import type { MetadataStore } from '../folder-metadata.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import { refusalFor } from '../membership/id-conflicts.ts';
+import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
+import type { CoreRunner } from './core-runner.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import { unreachable } from './refusals.ts';
 
-/** How often it is asked who is no newcomer any more, milliseconds. There may be many. */
-const COUNT_MS = 5_000;
+/** The network handles the other events of its connections itself. */
+export type PeerEvents = Omit<
+  ConnectionHandlers,
+  'found' | 'hostMissing' | 'moved' | 'seedUnreachable'
+> & {
+  readonly frames: ConnectionsOptions['frames'];
+  /** The address or the reachability in the status has changed. */
+  readonly changed: () => void;
+};
+
+export interface PeerNetworkDeps {
+  readonly checked: CheckedOptions;
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  readonly identity: Identity;
+  readonly lifecycle: Lifecycle;
+  readonly metadata: MetadataStore;
+  /** Distinguishes this process from others with the same identity. */
+  readonly nonce: number;
+  readonly options: PeerOptions;
+  /** The host on which the data folder's peer listened last. */
+  readonly previousHost: string | null;
+  readonly events: () => PeerEvents;
+}
 
 export class PeerNetwork {
-  readonly #peer: Parts;
-  readonly #clocks = new ClockSkew();
-  #countedAt = 0;
-  /** This user's invites that were reported as expired by another member's clock. */
-  readonly #reportedInvites = new Set<PeerKey>();
-  #links: Connections | null = null;
+  readonly #deps: PeerNetworkDeps;
+  #connections: Connections | null = null;
   #listening: Listening | null = null;
-  #anywhere: Reachability;
-  /** Nobody has been invited yet, and other computers are kept out: `opensLate` in the options. */
-  #isShut = false;
+  #reachability: Reachability;
+  /** The peer listens on loopback until its first invite: `PeerOptions.opensLate`. */
+  #isLoopbackOnly = false;
   #opening: Promise<void> = Promise.resolve();
-  #stopAnnouncing = (): void => undefined;
+  #stopDiscovery = (): void => undefined;
 
-  constructor(peer: Parts) {
-    this.#peer = peer;
-    this.#anywhere = peer.facts.now.anywhere ? 'seeking' : 'off';
+  constructor(deps: PeerNetworkDeps) {
+    this.#deps = deps;
+    this.#reachability = deps.metadata.now.anywhere ? 'seeking' : 'off';
   }
 
   /** Null until this peer listens. */
-  get links(): Connections | null {
-    return this.#links;
+  get connections(): Connections | null {
+    return this.#connections;
   }
 
   get listening(): Listening | null {
     return this.#listening;
   }
 
-  /** Whether people elsewhere can reach this peer. */
-  get anywhere(): Reachability {
-    return this.#anywhere;
+  /** Whether peers in other networks can reach this one through the DHT. */
+  get reachability(): Reachability {
+    return this.#reachability;
   }
 
-  /** This peer as others see it in lists of voters. */
+  /** This peer as it appears in a voter set. */
   get member(): Member {
-    const { facts, identity } = this.#peer;
-    const { name, selfId } = facts.now;
+    const { identity, metadata } = this.#deps;
+    const { name, selfId } = metadata.now;
     return { id: selfId, key: identity.publicKey, name, address: this.#listening?.address ?? '' };
   }
 
-  /** What is known of the clocks of others, and of this one. */
-  get clocks(): Clocks {
-    return this.#clocks.all(this.#peer.identity.publicKey, wallNow());
-  }
-
-  /** Tells others the time again if somebody has set this computer's clock, and compares it with those of new members. */
-  lookAtClock(): void {
-    if (this.#clocks.hasJumped(wallNow(), monotonicNow())) {
-      this.#links?.sendPresence({ kind: 'clock', at: wallNow() });
+  /** Carries out the network part of a `Ready`. */
+  send({ addresses, disconnects, sends }: Ready): void {
+    const connections = this.#connections;
+    if (connections === null) return;
+    for (const { to, message } of sends) connections.send(to, message);
+    for (const { peer, reason } of disconnects) {
+      const message = `refused by peer ${this.#deps.metadata.now.selfId}`;
+      connections.disconnect(peer, { code: reason, message });
     }
-    if (monotonicNow() - this.#countedAt >= COUNT_MS) this.compareClocks();
+    if (addresses !== null) connections.setAddresses(addresses);
   }
 
-  /** Warns if this computer's clock looks wrong, or spoils an invite of this user. */
-  compareClocks(): void {
-    this.#countedAt = monotonicNow();
-    this.#tellWrongClock(this.#clocks.count(this.#peer.isNewcomer));
+  /** To one connected peer, or to all. Presence is never stored. */
+  sendPresence(presence: Presence, to?: PeerId): void {
+    this.#connections?.sendPresence(presence, to);
   }
 
-  #tellWrongClock(behindMs: number | null): void {
-    if (behindMs !== null) this.#peer.tell({ kind: 'error', error: wrongClock(behindMs) });
-    this.#tellExpiredInvites();
-  }
-
-  /** Members judge an invite by their own clocks. Each invite is reported once. */
-  #tellExpiredInvites(): void {
-    const fastest = this.#clocks.fastest();
-    if (fastest === null) return;
-    const { door, isSelf, status, tell } = this.#peer;
-    const [now, { aheadMs, who }] = [wallNow(), fastest];
-    const expired = [...(door()?.roster.invites.values() ?? [])].filter(
-      (one) => isSelf(one.maker) && letsIn(one, now) && !letsIn(one, now + aheadMs),
-    );
-    if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
-    const member = status().members.find(({ key }) => key === who);
-    if (member === undefined || member.removed === true) return;
-    for (const { key } of expired) this.#reportedInvites.add(key);
-    tell({ kind: 'error', error: inviteIsOverFor(member.name, aheadMs) });
-  }
-
-  /** Listens; on a free port if one was asked for and the folder's is taken. */
+  /** With port 0 in the options, falls back to a free port if the folder's is taken. */
   async listen(): Promise<Result<null, NodeError>> {
-    const { door, facts, options } = this.#peer;
-    const { entrants, invites } = door()?.roster ?? {};
+    const { group, metadata, options } = this.#deps;
+    const { entrants, invites } = group.roster ?? {};
     const isAlone = entrants?.size === 1 && invites?.size === 0;
-    this.#isShut = options.opensLate === true && isAlone && !facts.now.anywhere;
-    return this.#listenOnFree(options.port === 0);
+    this.#isLoopbackOnly = options.opensLate === true && isAlone && !metadata.now.anywhere;
+    return this.#listenWithFallback(options.port === 0);
   }
 
-  /** Lets other computers in, if this peer has waited with that. */
+  /** Moves from loopback to the configured interface, if the peer has deferred that. */
   async openUp(): Promise<void> {
-    if (this.#isShut) {
-      this.#isShut = false;
-      this.#opening = this.#open();
+    if (this.#isLoopbackOnly) {
+      this.#isLoopbackOnly = false;
+      this.#opening = this.#relisten();
     }
     await this.#opening;
   }
 
-  /** Listens anew. Nobody has an invite that names the port, so any other one does if it is taken. */
-  async #open(): Promise<void> {
-    const { facts, fail, group } = this.#peer;
-    const shut = this.#links;
-    this.#links = null;
-    await shut?.close();
-    const listening = await this.#listenOnFree(true);
+  /** No invite names the port yet, so any free port will do. */
+  async #relisten(): Promise<void> {
+    const { group, lifecycle, metadata } = this.#deps;
+    const previous = this.#connections;
+    this.#connections = null;
+    await previous?.close();
+    const listening = await this.#listenWithFallback(true);
     if (!listening.ok) {
-      fail(listening.error);
+      lifecycle.fail(listening.error);
       return;
     }
     const { address, port } = must(this.#listening, 'it listens');
-    await facts.keep({ port });
+    await metadata.keep({ port });
     this.#onMoved(address);
-    this.seekNearby(must(group(), 'only a member invites').id, port);
+    this.discover(must(group.current, 'only a member invites').id, port);
   }
 
-  async #listenOnFree(isAnyPort: boolean): Promise<Result<null, NodeError>> {
-    const { port } = this.#peer.facts.now;
+  async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, NodeError>> {
+    const { port } = this.#deps.metadata.now;
     const listening = await this.#listenOn(port);
-    const isAnother = isAnyPort && port !== 0;
-    if (listening.ok || !isAnother || listening.error.code !== 'PORT_IN_USE') return listening;
+    const mayFallBack = isAnyPort && port !== 0;
+    if (listening.ok || !mayFallBack || listening.error.code !== 'PORT_IN_USE') return listening;
     return this.#listenOn(0);
   }
 
   async #listenOn(port: number): Promise<Result<null, NodeError>> {
-    const links = this.#makeLinks(port);
-    const listening = await links.listen();
+    const connections = this.#createConnections(port);
+    const listening = await connections.listen();
     if (!listening.ok) return listening;
-    this.#links = links;
-    // The folder keeps where this peer listens when others are invited.
-    this.#listening = { ...listening.value, host: this.#peer.facts.now.host };
+    this.#connections = connections;
+    // The configured host, also while this peer is on loopback only.
+    this.#listening = { ...listening.value, host: this.#deps.metadata.now.host };
     return ok(null);
   }
 
-  /** Looks for members in the same network. They hear of this peer, unless `port` is null. */
-  seekNearby(group: Uint8Array, port: number | null): void {
-    this.#stopAnnouncing();
-    if (this.#isShut) return;
-    const { nearby } = this.#peer.options;
-    const found = (place: string): void => this.#links?.addSeed(place);
-    this.#stopAnnouncing = nearby?.seek({ group, port, found }) ?? ((): void => undefined);
+  /** Looks for members in the local network by mDNS, and announces this peer unless `port` is null. */
+  discover(group: Uint8Array, port: number | null): void {
+    this.#stopDiscovery();
+    if (this.#isLoopbackOnly) return;
+    const { nearby } = this.#deps.options;
+    const found = (address: string): void => this.#connections?.addSeed(address);
+    this.#stopDiscovery = nearby?.seek({ group, port, found }) ?? ((): void => undefined);
   }
 
   async close(): Promise<void> {
-    this.#stopAnnouncing();
-    await this.#links?.close();
+    this.#stopDiscovery();
+    await this.#connections?.close();
   }
 
-  #makeLinks(port: number): Connections {
-    const {
-      checked,
-      core,
-      door,
-      facts,
-      files,
-      identity,
-      isNewcomer,
-      nonce,
-      options,
-      ownGroup,
-      status,
-    } = this.#peer;
-    const { name, selfId } = facts.now;
-    const host = this.#isShut ? DEFAULT_HOST : facts.now.host;
-    const links = createConnections(
+  #createConnections(port: number): Connections {
+    const { checked, core, group, identity, metadata, nonce, options } = this.#deps;
+    const { host, name, selfId } = metadata.now;
+    const connections = createConnections(
       {
         self: { id: selfId, name, identity },
         nonce,
-        group: ownGroup.group,
-        keys: () => ownGroup.keys(),
-        credentials: (knock) => ownGroup.credentials(knock),
-        secret: () => ownGroup.secret,
-        goneOnFrom: (group) => door()?.goneOnFrom(group) ?? null,
-        judge: (arrival) => ownGroup.judge(arrival),
-        belongs: (arrival) => ownGroup.belongs(arrival),
-        promised: () => this.promised,
+        group: group.current,
+        keys: () => group.knockKeys(),
+        credentials: (knock) => group.credentials(knock),
+        secret: () => group.secret,
+        goneOnFrom: (theirs) => group.admission?.goneOnFrom(theirs) ?? null,
+        judge: (arrival) => group.authorise(arrival),
+        belongs: (arrival) => group.belongs(arrival),
+        promised: () => core.durablePromise,
         admit: (peer) => refusalFor(peer, core.known),
-        hasVote: (who) => status().members.some(({ key, voter }) => voter && key === who),
-        isNewcomer,
+        hasVote: (who) =>
+          core.replica?.status().members.some(({ key, voter }) => voter && key === who) === true,
+        isNewcomer: group.isNewcomer,
         mayReach: (member, to) => core.replica?.mayHear(member, to) !== false,
-        host,
+        host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
         port,
         dialOverrides: checked.dial,
         handlers: this.#handlers(),
         features: options.features ?? OWN_FEATURES,
-        frames: new Map([[FEATURE.files, files.takeFrame]]),
+        frames: this.#deps.events().frames,
         log: options.log,
       },
-      this.#makeCarrier(),
+      this.#createTransport(),
     );
-    for (const seed of checked.seeds) links.addSeed(seed);
-    return links;
+    for (const seed of checked.seeds) connections.addSeed(seed);
+    return connections;
   }
 
-  #makeCarrier(): Transport {
+  #createTransport(): Transport {
     const near = createTlsTransport();
-    const { checked, facts, group, identity, options } = this.#peer;
-    if (!facts.now.anywhere) return near;
+    const { checked, group, identity, metadata, options } = this.#deps;
+    if (!metadata.now.anywhere) return near;
     const { bootstrap = null } = options;
-    const sought = (): Uint8Array | null => group()?.id ?? checked.invite?.group ?? null;
+    const sought = (): Uint8Array | null => group.current?.id ?? checked.invite?.group ?? null;
     const { privateKey } = identity;
     return combineTransports(near, createDhtTransport({ privateKey, bootstrap, group: sought }));
   }
 
-  /** What this peer has promised for good. */
-  get promised(): Epoch {
-    const { core, store } = this.#peer;
-    const stored = store.stored.durable?.promised ?? EPOCH_ZERO;
-    return core.replica?.inspect().durablePromised ?? stored;
-  }
-
   #handlers(): ConnectionHandlers {
-    const { core, facts, files, options, people, refusals, store, tell } = this.#peer;
+    const { events, lifecycle, metadata, previousHost } = this.#deps;
     return {
-      groupLearned: (group: Group) => void join(this.#peer, group),
-      connected: (peer, features) => {
-        people.linkUp(peer, features);
-        files.linkUp(peer);
-        core.input({ kind: 'link-up', peer });
-        this.#links?.sendPresence({ kind: 'clock', at: wallNow() }, peer.id);
-        const seq = options.presence?.readTo() ?? 0;
-        if (seq > 0) this.#links?.sendPresence({ kind: 'has-read', seq }, peer.id);
-      },
-      disconnected: (peer, refused) => {
-        const who = people.linkDown(peer);
-        files.linkDown(peer);
-        if (who !== null) this.#clocks.forget(who);
-        core.input({ kind: 'link-down', peer, refused });
-      },
-      bytes: (from) => core.input({ kind: 'bytes', from }),
-      message: (from, message, key) => takeMessage(this.#peer, { from, message, key }),
-      presence: (who, presence) => this.#takePresence(who, presence),
-      refused: (refused) => {
-        if (!people.hearRefusal(refused)) refusals.take(refused);
-      },
-      found: (isFound, missing) => this.#onFound(isFound, missing),
+      ...events(),
+      found: (isFound, missing) => this.#onReachability(isFound, missing),
       moved: (address) => this.#onMoved(address),
-      // An address at which this peer has listened before comes back; a new one may be a typing error.
-      hostMissing:
-        facts.now.host === store.stored.metadata?.host ? () => this.#onHostMissing() : undefined,
+      // An address that has worked before may come back, whereas a new one may be a typo.
+      hostMissing: metadata.now.host === previousHost ? () => this.#onHostMissing() : undefined,
       seedUnreachable: (address, deadEnd, why) => {
-        tell({ kind: 'error', error: unreachable(address, deadEnd, why) });
+        lifecycle.emit({ kind: 'error', error: unreachable(address, deadEnd, why) });
       },
     };
   }
 
-  #takePresence(who: PeerKey, presence: Presence): void {
-    const { isNewcomer, options, ways } = this.#peer;
-    if (presence.kind === 'clock') {
-      this.#tellWrongClock(this.#clocks.note(who, presence.at, wallNow(), !isNewcomer(who)));
-    } else if (!ways.take(who, presence)) {
-      options.presence?.seen(who, presence);
-    }
-  }
-
-  /** Others hear of it at once, and links that lead here say so from now on. */
   #onMoved(address: string): void {
     if (this.#listening === null) return;
     this.#listening = { ...this.#listening, address };
-    this.#peer.changed();
-    this.#peer.core.input({ kind: 'moved', address });
+    this.#deps.events().changed();
+    this.#deps.core.input({ kind: 'moved', address });
   }
 
   #onHostMissing(): void {
-    const { host } = this.#peer.facts.now;
+    const { host } = this.#deps.metadata.now;
     const message = `Others do not reach this peer yet: this computer does not have the address ${host}. Still waiting for it.`;
     const error = { code: 'NO_ADDRESS', message, fatal: false, about: host } as const;
-    this.#peer.tell({ kind: 'error', error });
+    this.#deps.lifecycle.emit({ kind: 'error', error });
   }
 
-  #onFound(isFound: boolean, missing?: string): void {
-    this.#anywhere = isFound ? 'on' : 'blocked';
-    this.#peer.changed();
-    this.#peer.core.schedule();
+  #onReachability(isFound: boolean, missing?: string): void {
+    const { core, events, lifecycle } = this.#deps;
+    this.#reachability = isFound ? 'on' : 'blocked';
+    events().changed();
+    core.schedule();
     if (isFound) return;
     if (missing !== undefined) {
-      this.#peer.tell({ kind: 'error', error: incomplete(missing) });
+      lifecycle.emit({ kind: 'error', error: incomplete(missing) });
       return;
     }
     const message =
       'People elsewhere are out of reach: this computer is offline, or its network blocks UDP. Still trying.';
-    this.#peer.tell({ kind: 'error', error: { code: 'BLOCKED', message, fatal: false } });
+    lifecycle.emit({ kind: 'error', error: { code: 'BLOCKED', message, fatal: false } });
   }
 }

@@ -1,17 +1,17 @@
 /** Who can stop a peer, and who is not let in. */
 import { describe, expect, test } from 'vitest';
-import { keyOf, memberOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { NodeError } from '../../../../shared/model.ts';
-import type { KnownPeer, ConnectedPeer } from '../../../../shared/protocol/ready.ts';
+import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
+import { keyOf, memberOf } from '../../../../shared/protocol/testing/entries.ts';
+import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
+import { refusalFor } from '../membership/id-conflicts.ts';
 import {
   fatalErrorFor,
-  type RefusalContext,
   isTrustedToRefuse,
-  refusalFor,
   type JoinStage,
+  type RefusalContext,
   versionError,
 } from './refusals.ts';
-import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
 
 /** All members who answer say so, and their word counts. */
 const sure: RefusalContext = { counts: true, isOver: false, allSayNo: true };

@@ -3,16 +3,19 @@
  * somebody who has proven to belong to the group, or with a reason that this peer can check by itself. Whatever others say
  * means no more than that the next address has to be tried, and is never shown.
  */
-import { assertNever } from '../../../../shared/assert.ts';
 import type { DeadEnd, FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
-import { objectionTo } from '../../../../shared/protocol/membership/connections.ts';
-import type { KnownPeer, ConnectedPeer } from '../../../../shared/protocol/ready.ts';
-import type { ConnectionRefused, Refusal, RefusalCode } from '../../network/connections.ts';
+import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
-import type { Parts } from '../parts.ts';
+import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { InviteCredentials } from '../membership/invite-credentials.ts';
+import type { CheckedOptions } from '../peer-options.ts';
+import type { CoreRunner } from './core-runner.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import type { StatusReporter } from './status-reporter.ts';
 
 /** So many peers are named whose program, or this one, needs an update. */
-const APART_TOLD_MAX = 10;
+const VERSION_REPORTS_MAX = 10;
 
 const WORDS: Readonly<Partial<Record<RefusalCode, string>>> = {
   ID_TAKEN: 'This id belongs to someone else in the group. Join with another id.',
@@ -89,22 +92,22 @@ export interface RefusalContext {
 /** The error that ends this peer because of a refusal; null when it goes on. */
 export function fatalErrorFor(
   refused: ConnectionRefused,
-  standing: JoinStage,
+  stage: JoinStage,
   { allSayNo, counts, isOver }: RefusalContext,
 ): NodeError | null {
   const { code, by, proven, seed } = refused;
-  const joining = standing === 'joining';
+  const joining = stage === 'joining';
   const trusted = by === 'them' && proven && (counts || (joining && seed));
   if (code === 'ID_IN_USE' && trusted) return fatal(code);
   if (code === 'ROLLED_BACK' && trusted) return OLD_COPY;
   // Where nobody knows whose the id is, a list may decide for this peer yet.
-  const losesId = (code === 'ID_TAKEN' && standing !== 'bound') || (code === 'ID_CLASH' && joining);
+  const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
   if (losesId && trusted) return fatal('ID_TAKEN');
   // A newcomer that is not in the group yet can do nothing else than ask there.
   const isSure = trusted && (allSayNo || !UNSURE.has(code));
   if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatal(code as FatalCode);
-  const apart = joining && seed ? versionError(refused) : null;
-  return apart === null ? null : { ...apart, fatal: true };
+  const mismatch = joining && seed ? versionError(refused) : null;
+  return mismatch === null ? null : { ...mismatch, fatal: true };
 }
 
 /** Which of two members' programs needs an update, in words; null if that is not why the link was refused. */
@@ -152,56 +155,53 @@ export function unreachable(address: string, deadEnd: DeadEnd, why: string): Nod
   return { code: 'UNREACHABLE', message, fatal: false, about: address, deadEnd };
 }
 
-type Needs = Pick<
-  Parts,
-  | 'checked'
-  | 'core'
-  | 'fail'
-  | 'group'
-  | 'identity'
-  | 'isBound'
-  | 'life'
-  | 'status'
-  | 'tell'
-  | 'tickets'
->;
+export interface RefusalsDeps {
+  readonly checked: CheckedOptions;
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  readonly invite: InviteCredentials;
+  readonly lifecycle: Lifecycle;
+  readonly status: StatusReporter;
+}
 
 /** Draws the conclusions of one peer. */
 export class Refusals {
-  readonly #peer: Needs;
+  readonly #deps: RefusalsDeps;
   /** Places where others answer than those whom this peer looks for. */
-  readonly #astray = new Set<string>();
+  readonly #wrongSeeds = new Set<string>();
   /** What was told of peers whose programs cannot talk with this one. */
-  readonly #apart = new Set<string>();
+  readonly #reportedVersions = new Set<string>();
   /** Since when every member who answers refuses this newcomer; null while none has, or one says that it has to wait. */
   #refusedSince: number | null = null;
 
-  constructor(peer: Needs) {
-    this.#peer = peer;
+  constructor(deps: RefusalsDeps) {
+    this.#deps = deps;
   }
 
   take(refused: ConnectionRefused): void {
     if (refused.code === 'WAIT') this.#refusedSince = null;
     else if (refused.proven) this.#refusedSince ??= monotonicNow();
-    const ending = this.#leadsNowhere(refused) ? fatal('NOT_INVITED') : this.#endingOf(refused);
-    const apart = versionError(refused);
-    if (ending?.code === 'ROLLED_BACK') this.#peer.life.losesVote(ending, refused.promised);
-    else if (ending !== null) this.#peer.fail(ending);
-    else if (apart !== null) this.#tellApart(apart);
+    const ending = this.#isEverySeedWrong(refused)
+      ? fatal('NOT_INVITED')
+      : this.#fatalErrorFor(refused);
+    const mismatch = versionError(refused);
+    if (ending?.code === 'ROLLED_BACK') this.#deps.lifecycle.rolledBack(ending, refused.promised);
+    else if (ending !== null) this.#deps.lifecycle.fail(ending);
+    else if (mismatch !== null) this.#reportVersion(mismatch);
     else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.proven) {
       if (refused.peer !== null)
-        this.#peer.core.input({ kind: 'refused-as-diverged', by: refused.peer });
+        this.#deps.core.input({ kind: 'refused-as-diverged', by: refused.peer });
     }
   }
 
-  #endingOf(refused: ConnectionRefused): NodeError | null {
-    const { core, identity, tickets } = this.#peer;
-    const counts = isTrustedToRefuse(refused.key, identity.publicKey, core.known);
-    const isOver = tickets.isOver(refused, wallNow());
+  #fatalErrorFor(refused: ConnectionRefused): NodeError | null {
+    const { core, group, invite } = this.#deps;
+    const counts = isTrustedToRefuse(refused.key, group.self, core.known);
+    const isOver = invite.isOver(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const allSayNo = monotonicNow() - since >= ALL_SAY_NO_MS;
-    const ending = fatalErrorFor(refused, this.#standing(), { counts, isOver, allSayNo });
-    const until = this.#peer.checked.invite?.ticket.invite.until;
+    const ending = fatalErrorFor(refused, this.#joinStage(), { counts, isOver, allSayNo });
+    const until = this.#deps.checked.invite?.ticket.invite.until;
     if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
     // An end that lies before the day on which the invite was sent shows that a clock is wrong.
     const about = new Date(until).toISOString();
@@ -213,44 +213,30 @@ export class Refusals {
    * code are wrong. An invite link is right whoever answers at its addresses. Homes have the same ones, and its maker may
    * come back. So with a link this peer goes on looking.
    */
-  #leadsNowhere({ address, code, proven, seed }: ConnectionRefused): boolean {
-    const { checked, group } = this.#peer;
+  #isEverySeedWrong({ address, code, proven, seed }: ConnectionRefused): boolean {
+    const { checked, group } = this.#deps;
     const { invite, seeds } = checked;
-    if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group() !== null) {
+    if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group.current !== null) {
       return false;
     }
-    this.#astray.add(address);
-    return this.#astray.size >= seeds.length;
+    this.#wrongSeeds.add(address);
+    return this.#wrongSeeds.size >= seeds.length;
   }
 
-  #standing(): JoinStage {
-    if (this.#peer.isBound()) return 'bound';
-    const { key, members } = this.#peer.status();
+  #joinStage(): JoinStage {
+    if (this.#deps.group.isBound) return 'bound';
+    const { key, members } = this.#deps.status.current();
     return members.find((member) => member.key === key)?.voter === true ? 'listed' : 'joining';
   }
 
   /** Once for each peer, and of a few only: anybody with an invite can come under any number of names. */
-  #tellApart(error: NodeError): void {
-    if (this.#apart.has(error.message) || this.#apart.size === APART_TOLD_MAX) return;
-    this.#apart.add(error.message);
-    this.#peer.tell({ kind: 'error', error });
-  }
-}
-
-/** Why a peer that proved who it is is not let in, by what is known of others; null lets it in. */
-export function refusalFor(
-  peer: ConnectedPeer,
-  known: ReadonlyMap<PeerKey, KnownPeer>,
-): Refusal | null {
-  const code = objectionTo(peer, known);
-  switch (code) {
-    case null:
-      return null;
-    case 'ID_TAKEN':
-      return { code, message: `id ${peer.id} belongs to someone else` };
-    case 'ROLLED_BACK':
-      return { code, message: `peer ${peer.id} promised more before than its data says now` };
-    default:
-      return assertNever(code, 'objection');
+  #reportVersion(error: NodeError): void {
+    if (
+      this.#reportedVersions.has(error.message) ||
+      this.#reportedVersions.size === VERSION_REPORTS_MAX
+    )
+      return;
+    this.#reportedVersions.add(error.message);
+    this.#deps.lifecycle.emit({ kind: 'error', error });
   }
 }

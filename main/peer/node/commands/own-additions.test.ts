@@ -2,7 +2,7 @@
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import type { MessageId } from '../../../../shared/model.ts';
-import { MessageCommands } from './message-commands.ts';
+import { OwnAdditions } from './own-additions.ts';
 import { finalAt, joinPeer, startPeer, temporaryFolder, until, valueOf } from '../testing/peers.ts';
 
 /** A member has edited three messages after a backup of its folder, and is gone. */
@@ -36,7 +36,7 @@ test('a restored folder deletes the edits that it catches up with, after the del
 
 test('a start deletes the edits that an earlier run has left behind', async () => {
   const { backup, erasedAtLeader, lastEdit, messages } = await editedAfterBackup();
-  const deaf = vi.spyOn(MessageCommands.prototype, 'hear').mockReturnValue();
+  const deaf = vi.spyOn(OwnAdditions.prototype, 'apply').mockReturnValue();
   const { peer } = await startPeer(1, { data: backup });
   await finalAt(peer, lastEdit);
   await finalAt(peer, peer.messages.deleteMessage({ message: messages[1] }));

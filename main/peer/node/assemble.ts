@@ -1,0 +1,255 @@
+/**
+ * The composition root of one peer. Components are created in dependency order, and each calls only those above it. What flows
+ * back goes through handlers, which are not called before the assembly is complete.
+ */
+import { OWN_FEATURES } from '../../../shared/features.ts';
+import type { NodeEvent } from '../../../shared/model.ts';
+import { FileSharing } from '../files/file-sharing.ts';
+import { createNonce, identityWith } from '../keys/identity.ts';
+import { openInviteStore } from '../keys/invite-store.ts';
+import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
+import { ListCommands } from './commands/list-commands.ts';
+import { MembershipCommands } from './commands/membership-commands.ts';
+import { MessageCommands } from './commands/message-commands.ts';
+import { NOT_READY, Outbox } from './commands/outbox.ts';
+import { OwnAdditions } from './commands/own-additions.ts';
+import { TopicCommands } from './commands/topic-commands.ts';
+import { MetadataStore } from './folder-metadata.ts';
+import { History } from './history.ts';
+import { AccessEnforcer } from './membership/access-enforcer.ts';
+import { ForkOffers } from './membership/fork-offers.ts';
+import { GroupState } from './membership/group-state.ts';
+import { InviteCredentials } from './membership/invite-credentials.ts';
+import { Members } from './membership/members.ts';
+import type { CheckedOptions, PeerOptions } from './peer-options.ts';
+import { ClockMonitor } from './runtime/clock-monitor.ts';
+import { CommitDispatcher } from './runtime/commit-dispatcher.ts';
+import { CoreRunner } from './runtime/core-runner.ts';
+import { Diagnostics } from './runtime/diagnostics.ts';
+import { routeIncoming } from './runtime/incoming.ts';
+import { Lifecycle } from './runtime/lifecycle.ts';
+import { PeerNetwork } from './runtime/network.ts';
+import { Refusals } from './runtime/refusals.ts';
+import { Shutdown } from './runtime/shutdown.ts';
+import { StatusReporter } from './runtime/status-reporter.ts';
+import { Startup } from './start.ts';
+
+export interface PeerInputs {
+  readonly options: PeerOptions;
+  readonly checked: CheckedOptions;
+  readonly metadata: FolderMetadata;
+  /** Open; the peer closes it. */
+  readonly store: LogStore;
+  readonly onEvent: (event: NodeEvent) => void;
+}
+
+/** The components that `Peer` exposes or calls. */
+export interface AssembledPeer {
+  readonly clocks: ClockMonitor;
+  readonly core: CoreRunner;
+  readonly diagnostics: Diagnostics;
+  readonly files: FileSharing;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly lists: ListCommands;
+  readonly membership: MembershipCommands;
+  readonly messages: MessageCommands;
+  readonly network: PeerNetwork;
+  readonly outbox: Outbox;
+  readonly shutdown: Shutdown;
+  readonly startup: Startup;
+  readonly status: StatusReporter;
+  readonly topics: TopicCommands;
+}
+
+// oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
+export function assemble(inputs: PeerInputs): AssembledPeer {
+  const { checked, onEvent, options, store } = inputs;
+  const { log, onFinal, presence } = options;
+  const identity = identityWith(inputs.metadata.privateKey);
+  const nonce = createNonce();
+  const metadata = new MetadataStore(inputs.metadata, store);
+  const inviteStore = options.inviteStore ?? openInviteStore();
+  const invite = new InviteCredentials(identity, checked, inviteStore);
+
+  // The replica and its surroundings
+  const lifecycle: Lifecycle = new Lifecycle(log, {
+    onEvent,
+    close: () => void shutdown.close(),
+    removed: () => shutdown.removed(),
+  });
+  const core: CoreRunner = new CoreRunner(store, metadata, {
+    beforeTurn: () => outbox.flush(),
+    send: (ready) => network.send(ready),
+    apply: (ready) => dispatcher.apply(ready),
+    accepted: (message) => outbox.accepted(message),
+    dropped: (id) => outbox.refuse(id, NOT_READY),
+  });
+  const outbox: Outbox = new Outbox({
+    isEnding: () => lifecycle.isEnding,
+    added: () => core.schedule(),
+    submit: (submission) => {
+      additions.track(submission);
+      access.applyRemovals([{ ...submission, author: identity.publicKey }]);
+      core.queue(submission);
+    },
+    accepted: (message, ref) => lifecycle.emit({ kind: 'accepted', message, ref }),
+    refused: (error, ref) => lifecycle.emit({ kind: 'error', error, ref }),
+  });
+  const group = new GroupState({
+    core,
+    identity,
+    invite,
+    inviteStore,
+    log,
+    metadata,
+    outbox,
+    store,
+  });
+  const history = new History({ core, group, store });
+  const network: PeerNetwork = new PeerNetwork({
+    checked,
+    core,
+    group,
+    identity,
+    lifecycle,
+    metadata,
+    nonce,
+    options,
+    previousHost: store.stored.metadata?.host ?? null,
+    events: () => incoming,
+  });
+
+  // State that is derived from the log and the connections
+  const members = new Members({
+    group,
+    network,
+    outbox,
+    features: options.features ?? OWN_FEATURES,
+  });
+  const status = new StatusReporter({ core, group, lifecycle, members, network });
+  const access = new AccessEnforcer({ core, group, lifecycle, members, network, status });
+  const forkOffers = new ForkOffers({ group, lifecycle, status });
+  const clocks = new ClockMonitor({ group, lifecycle, network, status });
+  const refusals = new Refusals({ checked, core, group, invite, lifecycle, status });
+  const diagnostics = new Diagnostics({ network, seeds: checked.seeds, status });
+  const files = new FileSharing({
+    self: identity.publicKey,
+    options,
+    connections: () => network.connections,
+    emit: lifecycle.emit,
+    isOver: () => lifecycle.isOver,
+    isSigned: group.isSigned,
+    isTrusted: (key) => core.replica?.isNewcomer(key) === false,
+  });
+
+  // The user's commands
+  const additions = new OwnAdditions({ group, history, outbox });
+  const lists = new ListCommands({ additions, group, history, outbox, status });
+  const topics = new TopicCommands({ group, history, members, outbox });
+  const messages = new MessageCommands({
+    additions,
+    files,
+    group,
+    history,
+    lifecycle,
+    lists,
+    metadata,
+    outbox,
+    status,
+    topics,
+  });
+  const membership = new MembershipCommands({
+    clocks,
+    core,
+    group,
+    identity,
+    network,
+    outbox,
+    status,
+  });
+
+  // Coordinators
+  const readsOn = options.readsOn === true;
+  const shutdown = new Shutdown({
+    core,
+    files,
+    group,
+    lifecycle,
+    metadata,
+    network,
+    outbox,
+    readsOn,
+    status,
+    store,
+  });
+  const dispatcher = new CommitDispatcher({
+    access,
+    additions,
+    clocks,
+    files,
+    forkOffers,
+    group,
+    history,
+    lifecycle,
+    lists,
+    members,
+    onFinal,
+    outbox,
+    shutdown,
+    status,
+  });
+  const startup = new Startup({
+    access,
+    checked,
+    core,
+    dispatcher,
+    files,
+    group,
+    history,
+    identity,
+    lifecycle,
+    members,
+    messages,
+    metadata,
+    network,
+    nonce,
+    options,
+    outbox,
+    status,
+    store,
+  });
+  const incoming = routeIncoming({
+    access,
+    clocks,
+    core,
+    diagnostics,
+    files,
+    forkOffers,
+    group,
+    members,
+    network,
+    presence,
+    refusals,
+    startup,
+    status,
+  });
+
+  return {
+    clocks,
+    core,
+    diagnostics,
+    files,
+    group,
+    history,
+    lists,
+    membership,
+    messages,
+    network,
+    outbox,
+    shutdown,
+    startup,
+    status,
+    topics,
+  };
+}

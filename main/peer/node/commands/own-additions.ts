@@ -1,0 +1,94 @@
+/**
+ * Cascading deletion. Tracks the user's additions (edits, link previews and added list options) by the message that they
+ * belong to, and deletes them with it: each is a record of its own, whose text would otherwise stay on every disk.
+ */
+import type { MessageId, SendOutcome } from '../../../../shared/model.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
+import { hasAddress } from '../../../../shared/record/link-preview.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
+import { deletedBy, DELETION, deletionOf, isAddition } from '../../../../shared/record/record.ts';
+import type { History } from '../history.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { Outbox } from './outbox.ts';
+
+export interface OwnAdditionsDeps {
+  readonly group: GroupState;
+  readonly history: History;
+  readonly outbox: Outbox;
+}
+
+export class OwnAdditions {
+  readonly #deps: OwnAdditionsDeps;
+  /** By message, then by addition. The value is a link preview's URL, and null for other additions. */
+  readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
+  /** Messages that the user has deleted since the start, or before it with a deletion that is still pending. */
+  readonly #deleted = new Set<MessageId>();
+
+  constructor(deps: OwnAdditionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** True also while the message's record is not erased yet. */
+  hasDeleted(message: MessageId): boolean {
+    return this.#deleted.has(message);
+  }
+
+  deleteWithAdditions(message: MessageId, ref?: unknown): Promise<SendOutcome> {
+    const { outbox } = this.#deps;
+    // A queued edit has no id until it is flushed.
+    outbox.flush();
+    this.#deleted.add(message);
+    const deleted = outbox.act(DELETION, deletionOf(message), ref);
+    for (const addition of this.#take(message)) void outbox.act(DELETION, deletionOf(addition));
+    return deleted;
+  }
+
+  /** Deletes the link previews whose URLs are missing from the message's new text. */
+  deleteOutdatedPreviews(message: MessageId, text: string): void {
+    for (const [id, address] of this.#additions.get(message) ?? []) {
+      if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
+      void this.#deps.outbox.act(DELETION, deletionOf(id));
+    }
+  }
+
+  /** Takes one of the user's records. Returns the message that it deletes or adds to; null for other records. */
+  track({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
+    const deleted = deletedBy(body);
+    if (deleted !== null) this.#deleted.add(deleted);
+    const payload = isAddition(body) ? payloadOf(body) : null;
+    if (payload === null || !('message' in payload)) return deleted;
+    const additions = this.#additions.get(payload.message) ?? new Map<MessageId, string | null>();
+    additions.set(id, payload.kind === 'link-preview' ? payload.preview.address : null);
+    this.#additions.set(payload.message, additions);
+    return payload.message;
+  }
+
+  /**
+   * Takes any member's message. A restored data folder learns this way of edits that its user made after the backup, perhaps
+   * only after it has deleted their message. Such edits are deleted now.
+   */
+  apply(message: Message): void {
+    const { author, body } = message;
+    const { group } = this.#deps;
+    if (!group.isSelf(author)) return;
+    const isOwnAddition = isAddition(body) && group.isSigned(message);
+    const target = isOwnAddition ? this.track(message) : deletedBy(body);
+    if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
+  }
+
+  /** Asks the log, which erases a message only for a deletion that its author has signed. */
+  async #deleteLeftovers(message: MessageId): Promise<void> {
+    const { history, outbox } = this.#deps;
+    if (!(await history.isErased(message))) return;
+    for (const id of this.#take(message)) void outbox.sayUnasked(DELETION, deletionOf(id));
+  }
+
+  /** Returns the additions that are not deleted yet. The caller must delete them. */
+  #take(message: MessageId): readonly MessageId[] {
+    const ids = [...(this.#additions.get(message)?.keys() ?? [])];
+    const left = ids.filter((id) => !this.#deleted.has(id));
+    for (const id of left) this.#deleted.add(id);
+    this.#additions.delete(message);
+    return left;
+  }
+}

@@ -1,0 +1,123 @@
+/** Enforces the roster: disconnects removed members and peers whose admission failed, and ends this peer if it is one of them. */
+import type { FatalCode, PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import { monotonicNow } from '../../clock.ts';
+import type { Refusal } from '../../network/connections.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
+import type { PeerNetwork } from '../runtime/network.ts';
+import { fatal } from '../runtime/refusals.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { decodeEvidence, WAIT } from './admission.ts';
+import type { GroupState } from './group-state.ts';
+import type { Members } from './members.ts';
+
+export interface AccessEnforcerDeps {
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  readonly lifecycle: Lifecycle;
+  readonly members: Members;
+  readonly network: Pick<PeerNetwork, 'connections'>;
+  readonly status: Pick<StatusReporter, 'invalidate'>;
+}
+
+export class AccessEnforcer {
+  readonly #deps: AccessEnforcerDeps;
+  /** The departed and removed members that the replica knows of. */
+  #former: ReadonlySet<PeerKey> = new Set();
+
+  constructor(deps: AccessEnforcerDeps) {
+    this.#deps = deps;
+  }
+
+  /** Applies a pending message to the directory. If that returns true, call {@link enforce}, once per turn. */
+  applyPending(message: Message): boolean {
+    if (!this.#deps.members.applyPending(message)) return false;
+    this.#persistOwnRemoval(message, 'back');
+    this.#deps.status.invalidate();
+    return true;
+  }
+
+  /**
+   * An admin's removal takes effect as soon as it is seen, so the removed member has no part in committing it. Removals
+   * without effect are ignored here: any peer can send any number of them.
+   */
+  applyRemovals(messages: readonly Message[]): void {
+    const { roster } = this.#deps.group;
+    // Entries that are no records never begin with the type byte of a removal.
+    let isChanged = false;
+    for (const message of messages) {
+      if (roster?.wouldRemove(message) === true)
+        isChanged = this.applyPending(message) || isChanged;
+    }
+    if (isChanged) this.enforce();
+  }
+
+  /** Takes a committed membership record. If it is an admission that the log has voided, the admitted peer is refused. */
+  checkAdmission(entry: Entry): void {
+    const { group, lifecycle, members } = this.#deps;
+    const isPresent = (who: PeerKey): boolean =>
+      who === group.self || [...members.connected.values()].includes(who);
+    const failure = group.admission?.failureOf(entry, isPresent) ?? null;
+    if (failure === null) return;
+    const { refusal, who } = failure;
+    if (who === group.self) lifecycle.fail(fatal(refusal.code as FatalCode, refusal.message));
+    for (const [id, key] of members.connected) if (key === who) this.#disconnect(id, refusal);
+  }
+
+  /** Takes the evidence of a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
+  acceptRemoval(evidence: Uint8Array): boolean {
+    const { admission, self } = this.#deps.group;
+    const shown = decodeEvidence(evidence);
+    if (shown === null || admission === null) return false;
+    const { isFinal, message } = shown;
+    const { roster } = admission;
+    if (roster.wouldRemove(message)) {
+      if (admission.noteWaiting(message)) this.#persistOwnRemoval(message, 'back');
+    } else if (isFinal && !roster.removed.has(self) && admission.noteDecided(message)) {
+      // Two admins have removed each other, and the other one's removal was committed first.
+      this.#persistOwnRemoval(message, 'front');
+    }
+    if (!roster.removed.has(self)) return false;
+    this.#deps.lifecycle.removed();
+    return true;
+  }
+
+  /** The next start must know of this peer's removal, since no member may be online to repeat it. */
+  #persistOwnRemoval(message: Message, at: 'front' | 'back'): void {
+    const { core, group } = this.#deps;
+    if (group.roster?.removed.get(group.self)?.id === message.id) core.persistPending(message, at);
+  }
+
+  /** Disconnects removed members, and reports removed and departed members to the replica. */
+  enforce(): void {
+    const { core, group, lifecycle, members } = this.#deps;
+    const removed = group.roster?.removed ?? new Map<PeerKey, Message>();
+    if (removed.has(group.self)) {
+      lifecycle.removed();
+      return;
+    }
+    for (const [id, key] of members.connected) {
+      const objection = group.admission?.objectionTo(key) ?? null;
+      if (objection !== null) this.#disconnect(id, objection);
+    }
+    const former = new Set([...members.departed, ...removed.keys()]);
+    const known = this.#former;
+    if (former.size === known.size && [...former].every((key) => known.has(key))) return;
+    this.#former = former;
+    core.input({ kind: 'former', keys: former });
+  }
+
+  /** Disconnects peers that claimed membership while there was no quorum, if the log has not confirmed it since. */
+  disconnectImpostors(): void {
+    const { group, members } = this.#deps;
+    const impostors = group.admission?.pretenders(monotonicNow()) ?? [];
+    if (impostors.length === 0) return;
+    for (const [id, key] of members.connected)
+      if (impostors.includes(key)) this.#disconnect(id, WAIT);
+  }
+
+  #disconnect(id: PeerId, why: Refusal): void {
+    this.#deps.network.connections?.disconnect(id, why);
+  }
+}

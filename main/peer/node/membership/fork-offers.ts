@@ -1,0 +1,68 @@
+/** Tracks members' claims that the group has forked without this peer, and reports one when fork-policy.ts accepts it. */
+import { type Offer, reactionTo } from '../../../../shared/fork-policy.ts';
+import type { PeerKey } from '../../../../shared/model.ts';
+import { monotonicNow } from '../../clock.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
+import type { StatusReporter } from '../runtime/status-reporter.ts';
+import { forkIn } from './fork.ts';
+import type { GroupState } from './group-state.ts';
+
+export interface ForkOffersDeps {
+  readonly group: GroupState;
+  readonly lifecycle: Lifecycle;
+  readonly status: StatusReporter;
+}
+
+export class ForkOffers {
+  readonly #deps: ForkOffersDeps;
+  readonly #disconnectedAt = new Map<PeerKey, number>();
+  /** Null while there is a quorum. */
+  #withoutQuorumSince: number | null = monotonicNow();
+  #offer: (Offer & { readonly roots: Uint8Array }) | null = null;
+  /** The members whose forks have been reported. */
+  readonly #reported = new Set<PeerKey>();
+
+  constructor(deps: ForkOffersDeps) {
+    this.#deps = deps;
+  }
+
+  disconnected(key: PeerKey): void {
+    this.#disconnectedAt.set(key, monotonicNow());
+  }
+
+  noteQuorum(established: boolean): void {
+    if (established) this.#withoutQuorumSince = null;
+    else this.#withoutQuorumSince ??= monotonicNow();
+  }
+
+  /** Takes the evidence of a GONE_ON refusal. */
+  receive(evidence: Uint8Array): void {
+    const { admission, current } = this.#deps.group;
+    if (current === null) return;
+    const branch = forkIn(current, evidence)?.roots.branch;
+    if (!branch || admission?.isBranchOfMember(branch.by, evidence) !== true) return;
+    const { by, from } = branch;
+    if (this.#reported.has(by)) return;
+    const heardAt = monotonicNow();
+    const since = this.#offer?.by === by ? this.#offer.since : heardAt;
+    this.#offer = { by, from, roots: evidence, since, heardAt };
+    this.consider();
+  }
+
+  /** Emits `gone-on` at most once for each member's fork. */
+  consider(): void {
+    if (this.#offer === null) return;
+    const { by, roots } = this.#offer;
+    const reaction = reactionTo(this.#offer, {
+      now: monotonicNow(),
+      withoutQuorumSince: this.#withoutQuorumSince,
+      partedAt: this.#disconnectedAt.get(by) ?? null,
+      status: () => this.#deps.status.current(),
+    });
+    if (reaction === 'wait') return;
+    this.#offer = null;
+    if (reaction === 'forget') return;
+    this.#reported.add(by);
+    this.#deps.lifecycle.emit({ kind: 'gone-on', by, isHere: reaction === 'come-along', roots });
+  }
+}

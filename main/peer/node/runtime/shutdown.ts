@@ -1,0 +1,173 @@
+/** The ways in which a peer ends: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
+import type { Timer } from '#platform/runtime';
+import type { NodeError } from '../../../../shared/model.ts';
+import { DEPARTURE } from '../../../../shared/record/record.ts';
+import { err, type Result } from '../../../../shared/result.ts';
+import type { FileSharing } from '../../files/file-sharing.ts';
+import type { LogStore } from '../../storage/log-store.ts';
+import { NOT_READY, type Outbox } from '../commands/outbox.ts';
+import type { MetadataStore } from '../folder-metadata.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import { rejoinWithNewId } from '../membership/rejoin.ts';
+import type { CoreRunner } from './core-runner.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import type { PeerNetwork } from './network.ts';
+import type { StatusReporter } from './status-reporter.ts';
+
+/** How long a graceful leave waits for the group, milliseconds; closing gets the rest of three seconds. */
+const LEAVE_MS = 2_300;
+
+const OUTCOME_UNKNOWN: NodeError = {
+  code: 'NOT_READY',
+  message: 'This peer ended before it knew that the message was stored. It may still be sent.',
+  fatal: false,
+};
+
+/** Whether the peer will come back. */
+export type Leaving = 'for-now' | 'for-good';
+
+export interface ShutdownDeps {
+  readonly core: CoreRunner;
+  readonly files: Pick<FileSharing, 'close'>;
+  readonly group: GroupState;
+  readonly lifecycle: Lifecycle;
+  readonly metadata: MetadataStore;
+  readonly network: PeerNetwork;
+  readonly outbox: Outbox;
+  readonly status: StatusReporter;
+  readonly store: LogStore;
+  /** See `PeerOptions.readsOn`. */
+  readonly readsOn: boolean;
+}
+
+export class Shutdown {
+  readonly #deps: ShutdownDeps;
+  #hasStarted = false;
+  #onLeft: (() => void) | null = null;
+  #leaving: Promise<void> | null = null;
+  #closing: Promise<void> | null = null;
+
+  constructor(deps: ShutdownDeps) {
+    this.#deps = deps;
+  }
+
+  /** Takes the outcome of the startup. After a failure the peer closes without emitting anything. */
+  async started(outcome: Result<null, NodeError>): Promise<Result<null, NodeError>> {
+    const { lifecycle } = this.#deps;
+    const failure = lifecycle.startError ?? (outcome.ok ? null : outcome.error);
+    this.#hasStarted = true;
+    if (failure === null) return outcome;
+    lifecycle.enter('muted');
+    await this.close();
+    return err(failure);
+  }
+
+  /** The store's earlier acknowledgements are processed first, so a durable message is accepted and not refused. */
+  storeFailed(error: NodeError): void {
+    const { core, lifecycle } = this.#deps;
+    if (!this.#hasStarted) {
+      lifecycle.failStart(error);
+      return;
+    }
+    core.drain();
+    lifecycle.fail(error);
+  }
+
+  /** An admin has removed this peer. Its data stay readable. */
+  removed(): void {
+    const { group, lifecycle, readsOn, status } = this.#deps;
+    if (readsOn) {
+      this.#becomeReadOnly();
+      return;
+    }
+    const removal = group.roster?.removed.get(group.self);
+    const by = status.current().members.find(({ key }) => key === removal?.author)?.name ?? null;
+    const message = `${by ?? 'An admin'} has removed you from this group. You can still read what is here.`;
+    lifecycle.fail({ code: 'REMOVED', message, fatal: true, ...(by !== null && { about: by }) });
+  }
+
+  #becomeReadOnly(): void {
+    const { core, lifecycle, network, outbox, status } = this.#deps;
+    if (lifecycle.isReadOnly) return;
+    lifecycle.enter('read-only');
+    core.stop();
+    void network.connections?.close();
+    outbox.refuseHeld(NOT_READY);
+    lifecycle.emit({ kind: 'status', status: status.current() });
+  }
+
+  /** See `Peer.leave`. */
+  leave(how: Leaving): Promise<void> {
+    const { lifecycle, outbox } = this.#deps;
+    if (how === 'for-good') void outbox.act(DEPARTURE, new Uint8Array(0));
+    this.#leaving ??= lifecycle.isReadOnly ? this.close() : this.#leave();
+    lifecycle.enter('leaving');
+    return this.#leaving;
+  }
+
+  async #leave(): Promise<void> {
+    this.#deps.core.drain();
+    this.#deps.outbox.refuseHeld(NOT_READY);
+    let timer: Timer | undefined;
+    const late = new Promise<void>((resolve) => {
+      timer = setTimeout(resolve, LEAVE_MS);
+    });
+    await Promise.race([this.#leaveGroup(), late]);
+    clearTimeout(timer);
+    await this.close();
+  }
+
+  /** Waits until the user's messages are durable: an accepted message is never lost. */
+  async #leaveGroup(): Promise<void> {
+    const { core, outbox } = this.#deps;
+    await outbox.settled();
+    if (core.replica === null || this.#closing !== null) return;
+    await new Promise<void>((resolve) => {
+      this.#onLeft = resolve;
+      core.input({ kind: 'leave' });
+    });
+  }
+
+  /** The replica has completed its graceful leave. */
+  left(): void {
+    this.#onLeft?.();
+  }
+
+  /** See `Peer.close`. */
+  close(): Promise<void> {
+    if (this.#closing === null) {
+      const { core, lifecycle, outbox } = this.#deps;
+      this.#closing = this.#close();
+      lifecycle.enter('closing');
+      outbox.refuseHeld(NOT_READY);
+      core.settleInbox();
+    }
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    const { core, files, lifecycle, metadata, network, outbox, store } = this.#deps;
+    core.stop();
+    await files.close();
+    await network.close();
+    const { rollbackPromise } = lifecycle;
+    if (rollbackPromise !== null) {
+      await rejoinWithNewId({ metadata, store }, core.durablePromise, rollbackPromise);
+    }
+    await store.close();
+    outbox.refuseAll(OUTCOME_UNKNOWN);
+    lifecycle.emit({ kind: 'closed' });
+    lifecycle.enter('muted');
+  }
+
+  /** See `Peer.abandon`. */
+  abandon(): Promise<void> {
+    const { core, lifecycle, store } = this.#deps;
+    const gone = store.abandon();
+    // Outstanding reads now resolve empty, and the replica must not act on that.
+    core.stop();
+    this.#closing ??= gone;
+    lifecycle.enter('closing');
+    return gone;
+  }
+}

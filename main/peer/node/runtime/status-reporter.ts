@@ -1,0 +1,64 @@
+/** Builds the peer's status from the replica's, and emits it at most once per turn. */
+import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
+import { hexOf } from '../../bytes.ts';
+import type { GroupState } from '../membership/group-state.ts';
+import type { Members } from '../membership/members.ts';
+import type { CoreRunner } from './core-runner.ts';
+import type { Lifecycle } from './lifecycle.ts';
+import type { PeerNetwork } from './network.ts';
+import { joiningStatus, unconnected } from './status.ts';
+
+export interface StatusReporterDeps {
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  readonly lifecycle: Lifecycle;
+  readonly members: Members;
+  readonly network: PeerNetwork;
+}
+
+export class StatusReporter {
+  readonly #deps: StatusReporterDeps;
+  #isDirty = false;
+
+  constructor(deps: StatusReporterDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether something outside the replica has changed since the last status event. */
+  get isDirty(): boolean {
+    return this.#isDirty;
+  }
+
+  invalidate(): void {
+    this.#isDirty = true;
+  }
+
+  current(): NodeStatus {
+    const { core, lifecycle, network } = this.#deps;
+    const status = core.replica?.status();
+    if (status === undefined) return joiningStatus(network.member);
+    return this.extend(lifecycle.isReadOnly ? unconnected(status) : status);
+  }
+
+  /** Adds what the replica does not know. */
+  extend(status: ReplicaStatus): NodeStatus {
+    const { group, members, network } = this.#deps;
+    return {
+      ...status,
+      groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
+      members: status.members.map((member) => members.describe(member, status.peers)),
+      groupName: members.groupName,
+      ...(members.topics.length > 0 && { topics: members.topics }),
+      anywhere: network.reachability,
+      farLinks: network.connections?.farLinks() ?? [],
+    };
+  }
+
+  /** Emits a status if anything has changed. `changed` is the replica's status if that has. */
+  flush(changed: ReplicaStatus | null): void {
+    const { core, lifecycle } = this.#deps;
+    const status = changed ?? (this.#isDirty ? core.replica?.status() : undefined);
+    this.#isDirty = false;
+    if (status !== undefined) lifecycle.emit({ kind: 'status', status: this.extend(status) });
+  }
+}
