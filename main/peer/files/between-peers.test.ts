@@ -1,4 +1,4 @@
-/** The files of several peers, linked in memory. */
+/** File sharing between several peers, connected in memory. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { appendFileSync, truncateSync, writeFileSync } from 'node:fs';
 import * as disk from 'node:fs/promises';
@@ -23,7 +23,7 @@ let root = '';
 let log: Message[] = [];
 let signaturesChecked = 0;
 let frames: { from: number; frame: FileFrame }[] = [];
-/** Frames for which this is true are lost. */
+/** Frames that match this predicate are dropped. */
 let isLost: (from: number, frame: FileFrame) => boolean = () => false;
 const online = new Map<number, FileSharing>();
 
@@ -70,7 +70,7 @@ function link(id: number, files: FileSharing): void {
   online.set(id, files);
 }
 
-/** Starts a peer that has stored these messages, and links it with all who are online. */
+/** Starts a peer with these stored messages, and connects it to all running peers. */
 async function start(id: number, stored = log, room?: DiskQuota): Promise<FileSharing> {
   const files = filesOf(id, room);
   await files.load([stored]);
@@ -133,7 +133,7 @@ describe('the quota', () => {
     [5, 60, 100_000],
     [16_000, 40, 200_000],
     [1_500_000, 5, 4_000_000],
-  ])('holds when files of %i bytes come at once', async (size, count, limit) => {
+  ])('holds when files of %i bytes arrive concurrently', async (size, count, limit) => {
     await start(1);
     for (let n = 0; n < count; n++) await send(1, size);
     const ben = await start(2, [], new DiskQuota(() => limit));
@@ -151,7 +151,7 @@ describe('the quota', () => {
     expect(taken).toBeGreaterThan(limit / 2);
   });
 
-  test('gives way to a file that the user has asked for, also after a restart', async () => {
+  test('may be exceeded by a file that the user requested, also after a restart', async () => {
     await start(1);
     const { id } = await send(1, 300_000);
     await stop(1);
@@ -161,7 +161,7 @@ describe('the quota', () => {
     await arrived(await start(2, log, new DiskQuota(() => 100_000)), id);
   });
 
-  test('lets new files of up to 100 MB come by themselves', async () => {
+  test('allows automatic download of new files of up to 100 MB', async () => {
     const ben = await start(2);
     const films = [100_000_000, 110_000_000].map((size, n) => record(1, keyOf(n), size));
     await vi.waitFor(() =>
@@ -197,7 +197,7 @@ describe('a damaged file', () => {
 
   test.each(harms)('does not count as a copy after %s', async (_, harm) => {
     const { ada, ben, id, pathAt } = await shared();
-    // Ben's copy stays damaged: no bytes reach him.
+    // Ben's copy stays damaged, because all PART frames are dropped.
     isLost = (_from, { kind }) => kind === 'part';
     harm(pathAt(2));
     expect(await ada.free(id, false)).toBe(false);
@@ -228,7 +228,7 @@ describe('a damaged file', () => {
     }
   });
 
-  test('is read whole if only its list of digests is damaged, or if bytes follow its end', async () => {
+  test('is read in full if only its manifest is damaged, or if it has trailing bytes', async () => {
     const { bytes, id, pathAt } = await shared();
     await stop(1);
     await stop(2);
@@ -240,8 +240,8 @@ describe('a damaged file', () => {
   });
 });
 
-describe('the start', () => {
-  test('opens no file that is whole, and checks no signature for it', async () => {
+describe('startup', () => {
+  test('opens no complete file, and checks no signature for one', async () => {
     await start(1);
     for (let n = 0; n < 20; n++) await send(1, 10);
     await stop(1);
@@ -254,7 +254,7 @@ describe('the start', () => {
     expect(log.every(({ id }) => isWhole(ada, id))).toBe(true);
   });
 
-  test('catches up with what has happened while the records were read', async () => {
+  test('replays the events that arrived while the records were loading', async () => {
     await start(1);
     const first = await send(1, 10);
     await stop(1);
@@ -276,8 +276,8 @@ describe('the start', () => {
   });
 });
 
-describe('who has a file', () => {
-  test('the sender knows that nobody has it, and then who, also after restarts', async () => {
+describe('holders of a file', () => {
+  test('the sender sees a file as undelivered, then its holders, also after restarts', async () => {
     await start(1);
     const { id } = await send(1, 1_000);
     await stop(1);
@@ -294,7 +294,7 @@ describe('who has a file', () => {
     });
   });
 
-  test('an older app, which announces nothing, is asked after its download', async () => {
+  test('an older app, which does not announce files, is polled after its download', async () => {
     const [ada] = [await start(1), await start(2)];
     isLost = (from, { kind }) =>
       from === 2 && kind === 'have' && frames.filter((one) => one.frame.kind === 'have').length < 3;
@@ -302,7 +302,7 @@ describe('who has a file', () => {
     await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toEqual([keyOf(2)]), patient);
   });
 
-  test('a member who removes the file is no holder any more', async () => {
+  test('a member who removes the file is no longer a holder', async () => {
     const [ada, ben] = [await start(1), await start(2)];
     const { id } = await send(1, 1_000);
     await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toHaveLength(1), patient);
@@ -311,7 +311,7 @@ describe('who has a file', () => {
   });
 });
 
-test('a small file overtakes a large one that is on its way', async () => {
+test('a small file overtakes a large download in progress', async () => {
   await start(1);
   const [film, voice] = [await send(1, 24 * PIECE_BYTES), await send(1, 200_000)];
   const ben = await start(2, []);

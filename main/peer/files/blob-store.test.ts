@@ -15,7 +15,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A file of this user, and the list of its pieces. */
+/** Imports a file, and returns its digest and manifest. */
 async function taken(
   shelf: BlobStore,
 ): Promise<{ readonly digest: string; readonly list: Uint8Array }> {
@@ -25,7 +25,7 @@ async function taken(
   return { digest, list: (await shelf.listOf(digest)) ?? new Uint8Array(0) };
 }
 
-test('a file that is being fetched has the pieces that are right, also after a restart', async () => {
+test('a partial download retains its valid chunks across a restart', async () => {
   const source = await BlobStore.open(join(folder, 'a'), () => []);
   const { digest, list } = await taken(source);
   const here = join(folder, 'b');
@@ -36,7 +36,7 @@ test('a file that is being fetched has the pieces that are right, also after a r
   };
   let shelf = await reopen();
   expect(await shelf.begin(digest, bytes.length, list)).toBe('stored');
-  // The last piece comes first, so the file has its full length with a hole in it.
+  // The last chunk arrives first, so the file has its full length with a hole in it.
   expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
   shelf = await reopen();
   expect([0, 1].map((piece) => shelf.holding(digest)?.hasPiece(piece))).toEqual([false, true]);
@@ -48,7 +48,7 @@ test('a file that is being fetched has the pieces that are right, also after a r
   expect(readdirSync(here)).toEqual([]);
 });
 
-test('a start reads none of the bytes of whole files', async () => {
+test('startup does not read complete files', async () => {
   const { digest } = await taken(await BlobStore.open(folder, () => []));
   const file = await open(join(folder, digest), 'r+');
   await file.write('x', 0);
@@ -57,7 +57,7 @@ test('a start reads none of the bytes of whole files', async () => {
   expect(shelf.holding(digest)?.isWhole).toBe(true);
 });
 
-test('a file that a scanner takes away while it comes has to be fetched again', async () => {
+test('a file that a virus scanner removes during its download must be downloaded again', async () => {
   const { digest, list } = await taken(await BlobStore.open(join(folder, 'a'), () => []));
   const shelf = await BlobStore.open(join(folder, 'b'), () => []);
   await shelf.begin(digest, bytes.length, list);
@@ -68,7 +68,7 @@ test('a file that a scanner takes away while it comes has to be fetched again', 
   expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
 });
 
-test('nothing is left of a file that is deleted while its last piece comes', async () => {
+test('nothing remains of a file that is deleted while its last chunk arrives', async () => {
   const { digest, list } = await taken(await BlobStore.open(join(folder, 'a'), () => []));
   const here = join(folder, 'b');
   const shelf = await BlobStore.open(here, () => []);
@@ -82,12 +82,12 @@ test('nothing is left of a file that is deleted while its last piece comes', asy
   }
 });
 
-test('what the system does not let go is removed later', async () => {
+test('a failed removal is retried later', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   try {
     const shelf = await BlobStore.open(folder, () => []);
     const { digest } = await taken(shelf);
-    // A folder in its place is refused on every system.
+    // A folder in the blob's place makes the removal fail on every system.
     rmSync(join(folder, digest));
     mkdirSync(join(folder, digest));
     await shelf.remove(digest);
@@ -100,7 +100,7 @@ test('what the system does not let go is removed later', async () => {
   }
 });
 
-test('folders and files of others are left alone', async () => {
+test('unrelated files and folders are left alone', async () => {
   const names = ['@eaDir', 'Thumbs.db', 'ab'.repeat(32)];
   mkdirSync(join(folder, '@eaDir'));
   mkdirSync(join(folder, 'ab'.repeat(32)));

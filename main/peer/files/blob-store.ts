@@ -1,9 +1,9 @@
 /**
- * Where the bytes of a group's files lie: plain files in one folder, each called by its digest. `DIGEST` has the bytes, and
- * `DIGEST.list` the digests of its pieces; until all pieces are here, it is called `DIGEST.fetching`. The bytes have no ending,
- * so that previewers and virus scanners leave them alone. Only the log says which files may lie here.
+ * The content-addressed blob store for a group's files: one folder, with each blob named by its digest. `DIGEST` holds
+ * the bytes and `DIGEST.list` the manifest, which is named `DIGEST.fetching` until all chunks have arrived. Blobs have
+ * no extension, so that previewers and virus scanners ignore them. Only files that the log references are retained.
  *
- * No byte leaves here unchecked. A piece that fails its checksum is missing from then on, also after a restart.
+ * Every read is verified. A chunk that fails its checksum counts as missing from then on, even after a restart.
  */
 import { crypto } from '#platform/crypto';
 import { files, type TemporaryCopies } from '#platform/files';
@@ -23,41 +23,41 @@ import {
   readPieceAt,
 } from './integrity.ts';
 
-/** What files leave free on the disk. */
+/** Disk space that blobs must leave free. */
 const RESERVE_BYTES = 1024 ** 3;
 
-/** Beside the folder of the files. */
+/** The folder of temporary copies, a sibling of the blob folder. */
 const COPIES_FOLDER = 'opened.noindex';
 
 const WHOLE = '.list';
 const FETCHING = '.fetching';
 const NOTHING = new Uint8Array(0);
-/** What this app writes into the folder, with its digest. Whatever else lies there is left alone. */
+/** Matches the names that this app creates, and captures the digest. Other files in the folder are left alone. */
 const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
-/** What could not be removed is tried again after this time, milliseconds. */
+/** Delay before a failed removal is retried. */
 const RETRY_MS = 60_000;
 
-/** A file of which this computer has something. */
+/** A complete or partial blob. */
 interface Held {
   readonly size: number;
-  /** The digests of the pieces. Null for a whole file until its first read. */
+  /** The manifest. For a complete blob it is loaded on the first read, and null until then. */
   list: Uint8Array | null;
   missing: Set<number>;
 }
 
-/** What has become of bytes that came. `refused`: the disk has not taken them, or they are not wanted any more. */
+/** The result of a write. `wrong`: verification failed. `refused`: the disk failed, or the blob is no longer wanted. */
 export type Stored = 'stored' | 'wrong' | 'refused';
 
-/** What is known of a file here. */
+/** Which parts of a blob are stored. */
 export interface Holding {
   readonly size: number;
   readonly hasPiece: (piece: number) => boolean;
   readonly isWhole: boolean;
-  /** Bytes that are here. */
+  /** Bytes stored so far. */
   readonly bytes: number;
 }
 
-/** Hears that a file has other pieces than before: `scanned` after a check of all of them, `damaged` when a read fails. */
+/** Called when a blob's set of chunks has changed: `scanned` after a full verification, `damaged` when a read fails. */
 export type BlobStoreListener = (digest: string, why: 'damaged' | 'scanned') => void;
 
 export class BlobStore {
@@ -65,9 +65,9 @@ export class BlobStore {
   readonly #listener: BlobStoreListener;
   readonly #copies: TemporaryCopies | null;
   readonly #held = new Map<string, Held>();
-  /** What is done to one file is done in turn: nothing is stored while it is being removed. */
+  /** Serialises the operations on each blob, so that a write never overlaps a removal. */
   readonly #turns = new Map<string, Promise<unknown>>();
-  /** Files that the system has refused to remove. On Windows it does so while another program has them open. */
+  /** Blobs whose removal failed, as it does on Windows while another program has them open. */
   readonly #stuck = new Set<string>();
   #retrying: Timer | null = null;
 
@@ -78,8 +78,9 @@ export class BlobStore {
   }
 
   /**
-   * Opens the folder. `sizesOf` tells which sizes living records say of a file; one that no record names is removed. Whole
-   * files are known by their names alone. Unfinished downloads are scanned in the background, see {@link settled}.
+   * Opens the folder. `sizesOf` returns the sizes that undeleted records claim for a digest; unreferenced blobs are
+   * removed. Complete blobs are recognised by name, without being read. Partial ones are scanned in the background, see
+   * {@link settled}.
    */
   static async open(
     folder: string,
@@ -88,7 +89,7 @@ export class BlobStore {
   ): Promise<BlobStore> {
     const store = new BlobStore(folder, listener);
     await store.#copies?.removeAll();
-    // There is none before the first file.
+    // The folder is created with the first blob.
     const entries = await files.list(folder).catch(() => []);
     const names = new Set(entries.filter((one) => !one.isFolder).map(({ name }) => name));
     const unfinished: string[] = [];
@@ -111,7 +112,7 @@ export class BlobStore {
     return store;
   }
 
-  /** Resolves when the scans, writes and removals that have begun are done. */
+  /** Resolves when all scans, writes and removals in progress have finished. */
   async settled(): Promise<void> {
     await Promise.all(this.#turns.values());
   }
@@ -126,7 +127,7 @@ export class BlobStore {
     if (manifest !== null) this.#held.set(digest, { ...manifest, missing: new Set() });
   }
 
-  /** Finds out which pieces of a file are here. */
+  /** Verifies a partial blob to find out which chunks it has. */
   async #scan(digest: string, sizes: readonly number[]): Promise<void> {
     const path = this.#pathOf(digest);
     try {
@@ -136,13 +137,15 @@ export class BlobStore {
       if (missing.size === 0) await files.rename(path + FETCHING, path + WHOLE);
       this.#held.set(digest, { ...manifest, missing });
     } catch {
-      // What can't be read now is not here.
+      // An unreadable blob counts as absent.
       return;
     }
     this.#listener(digest, 'scanned');
   }
 
-  /** Rebuilds a damaged list from the bytes, which may be the last good copy. If they don't fit either, the file is removed. */
+  /**
+   * Rebuilds a damaged manifest from the blob, which may be the last good copy. If the blob is damaged too, removes it.
+   */
   async #readManifest(
     digest: string,
     sizes: readonly number[],
@@ -162,7 +165,7 @@ export class BlobStore {
     return rebuilt;
   }
 
-  /** What is here of a file; null if nothing is. */
+  /** Null if nothing of the blob is stored. */
   holding(digest: string): Holding | null {
     const held = this.#held.get(digest);
     if (held === undefined) return null;
@@ -173,7 +176,7 @@ export class BlobStore {
     return { size, hasPiece: (piece) => piece < count && !missing.has(piece), isWhole, bytes };
   }
 
-  /** The digests of a file's pieces; null if they are not here. */
+  /** A blob's manifest; null if it is unavailable. */
   async listOf(digest: string): Promise<Uint8Array | null> {
     const held = this.#held.get(digest);
     if (held === undefined || held.list !== null) return held?.list ?? null;
@@ -189,7 +192,7 @@ export class BlobStore {
     });
   }
 
-  /** Whether these bytes leave the disk enough for the conversation: a full one would end the peer. */
+  /** Whether the disk can take these bytes and keep the reserve. A full disk would stop the peer. */
   async hasRoom(bytes: number): Promise<boolean> {
     try {
       await this.#makeFolder();
@@ -199,7 +202,7 @@ export class BlobStore {
     }
   }
 
-  /** Makes a place for a file whose digests are known. They are wrong if the file has others. */
+  /** Creates an empty blob for a download. Returns `wrong` if size and manifest do not match the digest. */
   begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
     if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
     return this.#inTurn(digest, async () => {
@@ -207,7 +210,7 @@ export class BlobStore {
       const path = this.#pathOf(digest);
       return this.#storing(digest, async () => {
         await this.#makeFolder();
-        // The list of a file that was taken away would make the new one look whole at the next start.
+        // A stale manifest of a vanished blob would make the new one look complete at the next start.
         await isRemoved(path + WHOLE);
         await files.write(path + (size === 0 ? WHOLE : FETCHING), list);
         await files.write(path, NOTHING);
@@ -216,14 +219,14 @@ export class BlobStore {
     });
   }
 
-  /** Stores one piece. It is wrong if its bytes are not those of the file. */
+  /** Verifies and stores one chunk. */
   async put(digest: string, piece: number, bytes: Uint8Array): Promise<Stored> {
     const held = this.#held.get(digest);
     if (held === undefined || held.list === null) return 'refused';
     const isRight = isPiece({ size: held.size, list: held.list }, piece, bytes);
     return this.#inTurn(digest, async () => {
       if (!(await isRight)) return 'wrong';
-      // Somebody has removed it, or has sent it from here.
+      // Meanwhile the blob was removed, or replaced by an import.
       if (this.#held.get(digest) !== held) return 'refused';
       return this.#storing(digest, () => this.#write(digest, held, piece, bytes));
     });
@@ -252,7 +255,7 @@ export class BlobStore {
     }
   }
 
-  /** If somebody has taken a file away, perhaps a virus scanner, it has to be fetched again. */
+  /** A blob that has vanished, perhaps into a virus scanner's quarantine, must be downloaded again. */
   #noteFailure(digest: string, error: unknown): void {
     if (fileErrorCode(error) === 'ENOENT') this.#lose(digest);
   }
@@ -261,7 +264,7 @@ export class BlobStore {
     if (this.#held.delete(digest)) this.#listener(digest, 'damaged');
   }
 
-  /** Does this after everything else that was to be done to the same file. */
+  /** Runs `work` after all earlier operations on the same blob. */
   async #inTurn<Value>(digest: string, work: () => Promise<Value>): Promise<Value> {
     const turn = (this.#turns.get(digest) ?? Promise.resolve()).then(work);
     const settled = turn.catch(() => undefined);
@@ -273,7 +276,7 @@ export class BlobStore {
     }
   }
 
-  /** One checked piece, in `memory` if there is any. Null if it is missing, damaged, or can't be read now. */
+  /** Reads and verifies one chunk, into `memory` if given. Null if it is missing, damaged, or currently unreadable. */
   async readPiece(digest: string, piece: number, memory?: Uint8Array): Promise<Uint8Array | null> {
     const list = await this.listOf(digest);
     const held = this.#held.get(digest);
@@ -290,7 +293,7 @@ export class BlobStore {
     return null;
   }
 
-  /** Damage may not end at one piece, so all are checked before any is stored again. */
+  /** Damage may span several chunks, so the whole blob is verified before any chunk is stored again. */
   #noteDamage(digest: string, held: Held, manifest: Manifest, piece: number): void {
     if (this.#held.get(digest) !== held) return;
     held.missing.add(piece);
@@ -307,7 +310,7 @@ export class BlobStore {
     this.#listener(digest, 'damaged');
   }
 
-  /** Checked bytes of a file; fewer where it ends, or where they are missing or damaged. */
+  /** Reads a verified range. The result is short at the end of the blob, or at a missing or damaged chunk. */
   async read(digest: string, from: number, length: number): Promise<Uint8Array> {
     const to = Math.min(from + length, this.#held.get(digest)?.size ?? 0);
     const parts: Uint8Array[] = [];
@@ -319,7 +322,7 @@ export class BlobStore {
     return parts.length > 1 ? concatBytes(...parts) : (parts[0] ?? NOTHING);
   }
 
-  /** Takes in a file of this user, from its beginning to its end. `onKept` runs before the intake ends. */
+  /** Starts importing a local file. `onKept` runs once the blob is stored, before the import resolves. */
   async take(onKept?: (digest: string) => Promise<void>): Promise<Intake> {
     await this.#makeFolder();
     const path = files.join(this.#folder, `new-${crypto.randomUuid()}`);
@@ -339,23 +342,26 @@ export class BlobStore {
     });
   }
 
-  /** Keeps for the next start when somebody has used a file. */
+  /** Persists the time of last use as the blob's modification time. */
   async use(digest: string, at: number): Promise<void> {
-    // Some disks keep no times, and a scanner may have taken the file away.
+    // Some file systems have no timestamps, and a virus scanner may have removed the blob.
     await files.touch(this.#pathOf(digest), at).catch(() => undefined);
   }
 
-  /** What {@link use} has kept, milliseconds since 1970; 0 if the disk does not tell. */
+  /** The time that {@link touch} persisted, milliseconds since 1970; 0 if unavailable. */
   async usedAt(digest: string): Promise<number> {
     return (await files.stat(this.#pathOf(digest)).catch(() => null))?.modifiedAt ?? 0;
   }
 
-  /** Changes whenever a program writes to the file or replaces it; null if the disk does not tell. */
+  /** A token that changes whenever the blob is written to or replaced; null if unavailable. */
   async versionOf(digest: string): Promise<string | null> {
     return (await files.stat(this.#pathOf(digest)).catch(() => null))?.version ?? null;
   }
 
-  /** Copies a whole file for other programs, under this name. Answers where the copy is; null if the file fails its check. */
+  /**
+   * Verifies a complete blob and copies it under `name` for other programs. Returns the path; null if verification
+   * fails or the platform has no temporary copies.
+   */
   async lend(digest: string, name: string): Promise<string | null> {
     const size = this.#held.get(digest)?.size;
     if (size === undefined) return null;
@@ -364,14 +370,14 @@ export class BlobStore {
       if ((await this.readPiece(digest, piece, memory)) === null) return null;
     }
     const path = this.#pathOf(digest);
-    // No checksum covers bytes behind the end.
+    // No checksum covers trailing bytes.
     if ((await files.stat(path)).size > size) await files.truncate(path, size);
     return this.#copies?.create(digest, path, name) ?? null;
   }
 
-  /** Takes a file off the disk, as soon as the system lets it go. */
+  /** Removes a blob and its temporary copies. A failed removal is retried later. */
   async remove(digest: string): Promise<void> {
-    // From now on nothing is read or stored.
+    // Reject reads and writes at once, before the queued removal runs.
     this.#held.delete(digest);
     await this.#inTurn(digest, async () => {
       this.#held.delete(digest);
@@ -393,14 +399,14 @@ export class BlobStore {
     this.#retrying = null;
     for (const digest of this.#stuck) {
       void this.#inTurn(digest, async () => {
-        // Somebody may have sent it again.
+        // The same file may have been stored again meanwhile.
         if (this.#held.has(digest)) this.#stuck.delete(digest);
         else await this.#clear(digest);
       });
     }
   }
 
-  /** Does nothing more by itself. */
+  /** Stops retrying removals. */
   close(): void {
     if (this.#retrying !== null) clearTimeout(this.#retrying);
   }
@@ -414,7 +420,7 @@ export class BlobStore {
   }
 }
 
-/** False if the system refuses, or if this is a folder. */
+/** False if the removal fails, as it does for a folder. */
 function isRemoved(path: string): Promise<boolean> {
   return files.remove(path).then(
     () => true,

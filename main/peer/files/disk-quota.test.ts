@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DiskQuota, type Tenant } from './disk-quota.ts';
 
-/** A group whose files have 10 bytes each, the first of them used first. Others keep those in capital letters. */
+/** A group with one 10-byte file per letter, least recently used first. Other peers keep the upper-case ones. */
 function group(digests: string): Tenant & { digests: string } {
   return {
     digests,
@@ -19,7 +19,7 @@ function group(digests: string): Tenant & { digests: string } {
   };
 }
 
-test('what was used longest ago goes first, from all groups, if others keep it', async () => {
+test('evicts the least recently used files across all groups, if other peers keep them', async () => {
   const [friends, team] = [group('aBC'), group('DEf')];
   const room = new DiskQuota(() => 60);
   room.add(friends);
@@ -31,7 +31,7 @@ test('what was used longest ago goes first, from all groups, if others keep it',
   expect([isIn, room.isFull, friends.digests, team.digests]).toEqual([true, false, 'aC', 'Ef']);
 });
 
-test('if nothing can go, new files stay away until there is room', async () => {
+test('refuses new files while nothing can be evicted', async () => {
   let limit = 30;
   const friends = group('abC');
   const room = new DiskQuota(() => limit);

@@ -1,39 +1,38 @@
 /**
- * How much of the disk the files of all groups may take together. Where a new one has no room, those go that were used
- * longest ago, as far as others keep them.
+ * The disk quota for the files of all groups together. To make space it evicts the least recently used files, but only
+ * those that other peers keep.
  */
 import { monotonicNow } from '../clock.ts';
 
 export const GIGABYTE = 1_000_000_000;
-/** What files may take unless somebody has chosen something else. */
 export const DEFAULT_QUOTA_BYTES = 10 * GIGABYTE;
 
-/** Files about which others are asked at the same time. */
+/** How many eviction candidates are checked with other peers concurrently. */
 const ASKED_AT_ONCE = 64;
-/** If nothing could go, others are not asked again for this long, milliseconds. */
+/** Pause after an eviction pass that could not free enough space. */
 const STUCK_MS = 60_000;
 
-/** A file that may go, if others keep it. */
+/** A file that may be evicted if other peers keep it. */
 export interface Old {
   readonly digest: string;
-  /** When somebody used it last, milliseconds since 1970. */
+  /** Last use, milliseconds since 1970. */
   readonly usedAt: number;
 }
 
 /** The files of one group. */
 export interface Tenant {
-  /** Bytes that are here, or reserved for downloads. */
+  /** Bytes stored, or reserved for downloads. */
   readonly bytes: number;
   readonly files: () => Promise<readonly Old[]>;
-  /** Whether others keep a file, so that it can go here. */
+  /** Whether enough other peers keep a file for it to be evicted here. */
   readonly isKept: (digest: string) => Promise<boolean>;
   readonly drop: (digest: string) => Promise<void>;
 }
 
-/** A file that needs room. */
+/** A request for space. */
 export interface Comer {
   readonly size: number;
-  /** Nothing goes for it that was used later, milliseconds since 1970. */
+  /** Only files last used before this time are evicted for it; milliseconds since 1970. */
   readonly usedAt: number;
 }
 
@@ -41,26 +40,26 @@ export class DiskQuota {
   readonly #limit: () => number;
   readonly #tenants = new Set<Tenant>();
   #turn: Promise<unknown> = Promise.resolve();
-  /** The size of a file for which nothing could go. */
+  /** The size of the last request, if it was refused; else 0. */
   #lacking = 0;
   #stuckUntil = 0;
 
-  /** `limit`: bytes that all files may take now. */
+  /** `limit` returns the current quota in bytes. */
   constructor(limit: () => number) {
     this.#limit = limit;
   }
 
-  /** Bytes that files take. */
+  /** Bytes in use. */
   get bytes(): number {
     return [...this.#tenants].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
-  /** Bytes that are left. */
+  /** Bytes left; negative when over quota. */
   get rest(): number {
     return this.#limit() - this.bytes;
   }
 
-  /** New files come only if somebody asks for them, because nothing can go. */
+  /** True while the last refused request still does not fit. New files are then downloaded only on request. */
   get isFull(): boolean {
     return this.#lacking > this.rest;
   }
@@ -74,8 +73,9 @@ export class DiskQuota {
   }
 
   /**
-   * Takes in a file as soon as there is room; or never, if nothing can go for it. Files that need an eviction take turns, and
-   * those that fit do not wait for them. `take` runs while the room is still free.
+   * Calls `take` once the request fits, evicting files if necessary; never calls it if too little can be evicted.
+   * Requests that need an eviction are serialised, and those that fit bypass them. `take` runs while the space is still
+   * free.
    */
   async admit(comer: Comer, take: () => void): Promise<void> {
     const tryToTake = (): void => {
@@ -97,7 +97,7 @@ export class DiskQuota {
     await turn;
   }
 
-  /** The limit may be lower than before, or more has come than there was room for. */
+  /** Evicts files until usage is within the quota, which may have been lowered or exceeded. */
   async tidy(): Promise<void> {
     await this.admit({ size: 0, usedAt: Infinity }, () => undefined);
   }

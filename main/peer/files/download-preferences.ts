@@ -1,7 +1,6 @@
 /**
- * What this user wants of the files that are not here, also after a restart. `DIGEST.wanted` stands for one that comes by itself
- * if the quota allows it, `DIGEST.asked` for one that the user has asked for, and `DIGEST.refused` for one that comes only if the
- * user asks for it again.
+ * The persistent download preference for each incomplete file. `DIGEST.wanted`: download automatically if the quota
+ * allows. `DIGEST.asked`: the user requested it. `DIGEST.refused`: download only if the user requests it again.
  */
 import type { EmptyFiles } from './marker-files.ts';
 
@@ -21,12 +20,12 @@ export class Wishes {
     }
   }
 
-  /** Undefined if nobody has said anything about this file, or all of it has come. */
+  /** Undefined if the file has no preference, or is complete. */
   of(digest: string): Mark | undefined {
     return this.#marks.get(digest);
   }
 
-  /** Null: there is nothing to want any more. */
+  /** Null clears the preference. */
   note(digest: string, wish: Mark | null): void {
     if (this.#marks.get(digest) === (wish ?? undefined)) return;
     if (wish === null) this.#marks.delete(digest);

@@ -1,6 +1,6 @@
 /**
- * Which files are being fetched, and what all files count against the quota. A download reserves its whole size once a peer has
- * sent the list of its pieces, and not before: anybody can write a record of a file that does not exist.
+ * Decides which files to download, and accounts for them against the quota. A download reserves its full size only once
+ * a peer has sent its manifest, because any member can write a record for a file that does not exist.
  */
 import type { Timer } from '#platform/runtime';
 import { wallNow } from '../clock.ts';
@@ -12,9 +12,9 @@ import type { BlobStore, Stored } from './blob-store.ts';
 import { footprintOf, NO_SHARE, Usage } from './usage.ts';
 import type { Wishes } from './download-preferences.ts';
 
-/** How often everybody is asked who has what is missing, milliseconds. */
+/** Interval between FIND broadcasts for missing files. */
 const FIND_MS = 5_000;
-/** For a file that was sent or wanted since then everybody is asked at once, however many others are missing, milliseconds. */
+/** A file sent or requested within this time gets an immediate FIND, however many others are missing. */
 const JUST_SENT_MS = 60_000;
 
 interface DownloadsOptions {
@@ -23,16 +23,16 @@ interface DownloadsOptions {
   readonly room: DiskQuota;
   readonly shelf: BlobStore;
   readonly wishes: Wishes;
-  /** The state of a file may be another one. */
+  /** Called when a file's state may have changed. */
   readonly changed: (digest: string) => void;
 }
 
 export class DownloadQueue {
   readonly #options: DownloadsOptions;
   readonly #usage = new Usage();
-  /** Sizes of the files that the quota has admitted and that have no place on the shelf yet. */
+  /** Sizes of the files that the quota has admitted but that are not in the blob store yet. */
   readonly #admitted = new Map<string, number>();
-  /** Files that were missing at the start and are not asked for yet, the newest last. */
+  /** Files that were missing at startup and are not being downloaded yet, newest last. */
   #late: string[] = [];
   #finding: Timer | null = null;
   #isClosed = false;
@@ -41,12 +41,12 @@ export class DownloadQueue {
     this.#options = options;
   }
 
-  /** Bytes that are here or reserved. */
+  /** Bytes stored or reserved. */
   get bytes(): number {
     return this.#usage.total.bytes;
   }
 
-  /** Goes on with what was wanted when the last process ended, and with what comes by itself. */
+  /** Resumes the previous run's downloads, and starts the automatic ones. */
   resume(): void {
     const { known, wishes } = this.#options;
     for (const digest of known.keys()) this.count(digest);
@@ -67,7 +67,7 @@ export class DownloadQueue {
     if (this.#finding !== null) clearInterval(this.#finding);
   }
 
-  /** Notes what a file takes now. */
+  /** Updates a file's share of the quota. */
   count(digest: string): void {
     const { exchange, known, shelf } = this.#options;
     const holding = shelf.holding(digest);
@@ -96,7 +96,7 @@ export class DownloadQueue {
     return this.#options.shelf.holding(digest)?.isWhole === true;
   }
 
-  /** Fetches a file that nobody has asked for, if the quota has room or can make some. */
+  /** Starts an automatic download, if the quota has space or can free some. */
   fetchIfAdmitted(digest: string, usedAt: number): void {
     const { room, wishes } = this.#options;
     void room.admit({ size: this.costOf(digest), usedAt }, () => {
@@ -104,14 +104,14 @@ export class DownloadQueue {
     });
   }
 
-  /** Fetches what was missing at the start, the newest first, as long as nothing has to go for it. */
+  /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */
   #fetchLate(): void {
     const { exchange, room, wishes } = this.#options;
     const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
     let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), room.rest);
     for (let next = this.#late.at(-1); next !== undefined; next = this.#late.at(-1)) {
       const bytes = this.costOf(next);
-      // Those behind one for which there is no room may be smaller.
+      // Skip a file that does not fit: older ones may be smaller.
       if (bytes <= room.rest && wishes.of(next) === undefined) {
         if (bytes > rest) return;
         rest -= bytes;
@@ -126,7 +126,7 @@ export class DownloadQueue {
     const file = known.get(digest);
     if (this.#isClosed || file === undefined || this.#isHere(digest)) return;
     const sizes = file.sizesToFetch;
-    // An empty file has no pieces.
+    // An empty file has no chunks to download.
     if (sizes.includes(0))
       void this.begin(digest, 0, new Uint8Array(0)).then(() => changed(digest));
     if (largest(sizes) === 0) return;
@@ -138,7 +138,7 @@ export class DownloadQueue {
     this.#finding ??= setInterval(() => this.#findMissing(), FIND_MS);
   }
 
-  /** The list of a file's pieces has come. A file that the user has asked for may exceed the quota; no other may. */
+  /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
   async begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
     const { known, room, shelf, wishes } = this.#options;
     const file = known.get(digest);
@@ -157,7 +157,7 @@ export class DownloadQueue {
       this.stop(digest);
       return 'refused';
     }
-    // Many downloads begin at once, and each has found room on the disk for itself alone.
+    // Check free space against all reservations: concurrent downloads have each checked only their own size.
     const hasRoom = await shelf.hasRoom(reserved);
     const isOn = hasRoom && !this.#isClosed && known.has(digest) && wishes.of(digest) !== 'refused';
     const stored = isOn ? await shelf.begin(digest, size, list) : 'refused';
@@ -171,7 +171,7 @@ export class DownloadQueue {
     if (this.#options.exchange.stop(digest)) this.#options.changed(digest);
   }
 
-  /** More of a file may be here. Ends its download if that is all of it. */
+  /** Called when more of a file may be stored. Finishes the download if the file is complete. */
   progress(digest: string): void {
     const { changed, exchange, known, shelf, wishes } = this.#options;
     const file = known.get(digest);
@@ -188,7 +188,7 @@ export class DownloadQueue {
     changed(digest);
   }
 
-  /** Asks again who has something of what is missing. */
+  /** Repeats FIND for the missing files. */
   #findMissing(): void {
     const { exchange } = this.#options;
     // This user may have sent the same file meanwhile.
@@ -201,7 +201,7 @@ export class DownloadQueue {
     this.#finding = null;
   }
 
-  /** On a full disk the file waits until somebody asks for it again. */
+  /** On a full disk the download stops until the file is requested again. */
   async #findIfRoom(digest: string): Promise<void> {
     const { exchange, shelf } = this.#options;
     const missing = this.#sizeOf(digest) - (shelf.holding(digest)?.bytes ?? 0);

@@ -26,7 +26,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** A file that Ada has, on its way to a peer whose records say these sizes. Its questions wait until somebody answers. */
+/** A download of Ada's file by a peer whose records claim these sizes. Requests queue until the test answers them. */
 async function transfer(sizesToFetch: readonly number[]) {
   const source = await BlobStore.open(join(folder, 'a'), () => []);
   const intake = await source.take();
@@ -40,7 +40,7 @@ async function transfer(sizesToFetch: readonly number[]) {
     noteAsked: () => undefined,
   };
   const fetching = new Download({ sizesToFetch }, { digest, first: 0, links, shelf });
-  /** Ada answers everything that she is asked for; others answer nothing. */
+  /** Ada answers all of her requests; the other peers answer none. */
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {
       const { from, length, piece } = next;
@@ -59,11 +59,11 @@ function take(wants: { readonly to: number; readonly want: Want }[], from: numbe
   return at === -1 ? undefined : wants.splice(at, 1)[0]?.want;
 }
 
-test('what one peer gives too slowly is asked of another one', async () => {
+test('data that one peer delivers too slowly is requested from another', async () => {
   const { answerByAda, digest, fetching, shelf } = await transfer([bytes.length]);
   const isWhole = (): boolean => shelf.holding(digest)?.isWhole === true;
   fetching.hear(mallory, all);
-  // First Mallory keeps the list for himself, then a piece.
+  // Mallory first withholds the manifest, then a chunk.
   for (const hasList of [false, true]) {
     fetching.hear(ada, all);
     await answerByAda();
@@ -75,13 +75,13 @@ test('what one peer gives too slowly is asked of another one', async () => {
   expect(isWhole()).toBe(true);
 });
 
-test('records that say a wrong size keep nobody from getting a file', async () => {
+test('records that claim a wrong size do not block the download', async () => {
   const sizes = [1, bytes.length + 1, 5_000 * PIECE_BYTES];
   const { answerByAda, digest, fetching, shelf } = await transfer(sizes);
   fetching.hear(ada, all);
   await answerByAda();
   expect(shelf.holding(digest)).toBe(null);
-  // Now the record of the right size comes.
+  // The record with the correct size arrives.
   sizes.push(bytes.length);
   fetching.hear(ada, all);
   await answerByAda();

@@ -1,7 +1,7 @@
 /**
- * One file on its way here. Everybody who has something of it is asked: each for pieces that nobody else was asked for, and for
- * no more at once than the window of that link allows. A piece comes from one peer. If it is wrong, that peer is not asked for
- * this file again. If it takes long, somebody else is asked for it, too.
+ * The download of one file from all peers that have chunks of it. Each peer is asked for different chunks, within its
+ * connection's congestion window. A chunk comes from a single peer; a peer that sends a corrupt one is banned for this
+ * file. A slow chunk is also requested from another peer.
  */
 import { runtime } from '#platform/runtime';
 import {
@@ -17,19 +17,19 @@ import { monotonicNow } from '../clock.ts';
 import { type KnownFile, largest } from './known-file.ts';
 import type { Holding, BlobStore, Stored } from './blob-store.ts';
 
-/** A peer from which nothing comes for this long is not waited for, milliseconds. */
+/** A source that sends nothing for this long is dropped. */
 const SILENCE_MS = 5_000;
 
-/** A piece that has not come after this time may be asked of somebody else, too, milliseconds. */
+/** A chunk still incomplete after this time may also be requested from another peer. */
 const SLOW_MS = 5_000;
 
-/** With so many pieces that wait for the disk, no other one is asked for. */
+/** Backpressure: no new chunk is requested while this many are queued for the disk. */
 const UNSTORED_MAX = 8;
 
-/** Fewer bytes are not worth a question. */
+/** With less of the window free, no request is sent. */
 const PART_BYTES_MIN = 2 * 1024;
 
-/** A piece, or the list of digests, that one peer was asked for. */
+/** A chunk, or the manifest, being requested from one peer. */
 interface Part {
   readonly piece: number;
   readonly bytes: Uint8Array;
@@ -44,12 +44,12 @@ interface Source {
   lastAt: number;
 }
 
-/** What a transfer needs of the links. */
+/** What a download needs from the connections. */
 export interface FileLinks {
   readonly send: (to: PeerId, frame: FileFrame) => void;
-  /** How many more bytes may be asked of this peer now. */
+  /** How many more bytes may be requested from this peer now. */
   readonly room: (from: PeerId) => number;
-  /** These bytes were asked for, or have come; negative: they will not come. */
+  /** Adjusts the bytes in flight: positive when requested, negative when received or abandoned. */
   readonly noteAsked: (from: PeerId, bytes: number) => void;
 }
 
@@ -57,7 +57,7 @@ type FileStore = Pick<BlobStore, 'begin' | 'holding' | 'put'>;
 
 interface FetchingOptions {
   readonly digest: string;
-  /** Any number. It says where this peer begins: people who fetch together have different pieces when the sender leaves. */
+  /** An arbitrary starting chunk, so that concurrent downloaders hold different chunks if the sender leaves. */
   readonly first: number;
   readonly links: FileLinks;
   readonly shelf: FileStore;
@@ -71,7 +71,7 @@ export class Download {
   readonly #shelf: FileStore;
   readonly #sources = new Map<PeerId, Source>();
   readonly #liars = new Set<PeerId>();
-  /** Memory of pieces that are stored: more of it would have to be found and freed. */
+  /** Pool of chunk buffers, to avoid allocation and garbage collection. */
   readonly #memory: Uint8Array[] = [];
 
   constructor(
@@ -85,12 +85,12 @@ export class Download {
     this.#shelf = shelf;
   }
 
-  /** The largest one that it may have, until the list of its pieces is here. */
+  /** The file's size; until the manifest arrives, the largest size that a record claims. */
   get size(): number {
     return this.#shelf.holding(this.digest)?.size ?? largest(this.#file.sizesToFetch);
   }
 
-  /** How many peers have something of it that is missing here. */
+  /** How many peers have a chunk that is missing here. */
   get sources(): number {
     const holding = this.#shelf.holding(this.digest);
     const isMissing = (piece: number): boolean => holding?.hasPiece(piece) !== true;
@@ -99,7 +99,7 @@ export class Download {
       .length;
   }
 
-  /** A peer has these pieces. */
+  /** Handles a peer's chunk bitmap. */
   hear(from: PeerId, pieces: Uint8Array): void {
     if (this.#liars.has(from)) return;
     const source = this.#sources.get(from);
@@ -109,7 +109,7 @@ export class Download {
     this.ask();
   }
 
-  /** A link is gone. */
+  /** Drops a source, and requests its chunks from the others. */
   lose(from: PeerId): void {
     this.#drop(from);
     this.ask();
@@ -121,33 +121,33 @@ export class Download {
     for (const part of parts) this.#links.noteAsked(from, part.arrived - part.asked);
   }
 
-  /** Nobody is asked any more, unless somebody says again that he has something. */
+  /** Drops all sources. The download continues if a peer sends HAVE again. */
   end(): void {
     for (const from of this.#sources.keys()) this.#drop(from);
   }
 
-  /** Nobody waits for peers that have said nothing for a while. */
+  /** Drops sources whose requests have timed out. */
   loseSilent(): void {
     for (const [from, { lastAt, parts }] of this.#sources) {
       if (parts.length > 0 && monotonicNow() - lastAt > SILENCE_MS) this.lose(from);
     }
   }
 
-  /** Asks everybody for as much as their links carry. */
+  /** Fills every source's window with requests. */
   ask(): void {
     for (const [from, source] of this.#sources) {
       while (this.#askOne(from, source));
     }
   }
 
-  /** False if there is nothing to ask this peer for now. */
+  /** Sends one request. False if there is nothing to request from this peer now. */
   #askOne(from: PeerId, source: Source): boolean {
     const room = Math.min(PART_BYTES_MAX, this.#links.room(from));
     if (room < PART_BYTES_MIN) return false;
     const part = source.parts.find(hasMoreToAsk) ?? this.#next(source);
     if (part === null) return false;
     const length = Math.min(room, part.bytes.length - part.asked);
-    // Its silence begins with the question.
+    // The timeout starts with the first outstanding request.
     if (source.parts.every(({ arrived, asked }) => arrived === asked))
       source.lastAt = monotonicNow();
     const { digest } = this;
@@ -157,11 +157,13 @@ export class Download {
     return true;
   }
 
-  /** The next thing that this peer has, and that nobody was asked for. If there is none, one for which others take long. */
+  /**
+   * Starts the manifest or a chunk with this source: preferably an unrequested one, else one that is slow elsewhere.
+   */
   #next(source: Source): Part | null {
     const parts = [...this.#sources.values()].flatMap((one) => one.parts);
     parts.sort((a, b) => a.begunAt - b.begunAt);
-    // When each piece was asked for last.
+    // When each chunk was last started.
     const begun = new Map(parts.map(({ begunAt, piece }) => [piece, begunAt]));
     const isLate = (piece: number): boolean => {
       const isAsked = source.parts.some((part) => part.piece === piece);
@@ -174,7 +176,7 @@ export class Download {
       if (begun.has(LIST) && !isLate(LIST)) return null;
       return begin(source, LIST, new Uint8Array(count * DIGEST_BYTES));
     }
-    // The disk may be slower than the link.
+    // The disk may be slower than the connection.
     const whole = parts.filter(({ arrived, bytes }) => arrived === bytes.length);
     if (whole.length >= UNSTORED_MAX) return null;
     const piece =
@@ -185,7 +187,7 @@ export class Download {
     return begin(source, piece, bytes.subarray(0, pieceBytes(size, piece)));
   }
 
-  /** A piece that is missing here and that this peer has, out of those that may be asked for. */
+  /** Picks a missing chunk that this source has and that `mayAsk` allows. */
   #choose(
     source: Source,
     { hasPiece, size }: Holding,
@@ -197,14 +199,16 @@ export class Download {
     for (let i = 0; i < count; i++) {
       const piece = (this.#first + i) % count;
       if (!isIn(source.pieces, piece) || hasPiece(piece) || !mayAsk(piece)) continue;
-      // What nobody else has comes first: this peer may leave.
+      // Prefer chunks that only this source has, since it may leave.
       if (!others.some(({ pieces }) => isIn(pieces, piece))) return piece;
       chosen ??= piece;
     }
     return chosen;
   }
 
-  /** Bytes have come. Resolves once they are stored, if that completes a piece. The caller decides which file asks next. */
+  /**
+   * Handles a PART frame. If it completes a chunk, resolves once that is stored. The caller schedules further requests.
+   */
   async take(
     from: PeerId,
     { bytes, from: at, piece }: Extract<FileFrame, { readonly kind: 'part' }>,
@@ -217,7 +221,7 @@ export class Download {
       this.lose(from);
       return;
     }
-    // It was asked for before this peer was taken for silent, and then once more.
+    // A duplicate: the range was requested again after this source had timed out.
     if (at !== part.arrived || at + bytes.length > part.asked) return;
     source.lastAt = monotonicNow();
     part.bytes.set(bytes, at);
@@ -237,29 +241,29 @@ export class Download {
         if (part.bytes.length === PIECE_BYTES) this.#memory.push(part.bytes);
         return;
       case 'wrong':
-        // The list may be right, and all sizes wrong that are known so far.
+        // No ban for a manifest: it may be correct, and all sizes claimed so far wrong.
         if (part.piece !== LIST) this.#liars.add(from);
         this.lose(from);
         return;
       case 'refused':
-        // The disk may take it when everybody is asked again.
+        // The disk may have recovered by the next FIND.
         this.end();
     }
   }
 
-  /** Finds out which size the file has: the digest fits no other. */
+  /** Determines the file's true size: the digest matches only one of the claimed sizes. */
   async #storeList(list: Uint8Array): Promise<Stored> {
     for (const size of this.#file.sizesToFetch) {
       if (pieceCount(size) * DIGEST_BYTES !== list.length) continue;
       const stored = await this.#shelf.begin(this.digest, size, list);
       if (stored !== 'wrong') return stored;
-      // Somebody may have named thousands of sizes.
+      // Yield to the event loop, since a member may have claimed thousands of sizes.
       await new Promise<void>((resolve) => runtime.setImmediate(resolve));
     }
     return 'wrong';
   }
 
-  /** A piece is not waited for any more: from one peer, or from anybody. */
+  /** Cancels the requests for a chunk: to one peer, or to all if `only` is null. */
   #endPart(only: PeerId | null, piece: number): void {
     for (const [from, source] of this.#sources) {
       if (only !== null && only !== from) continue;
@@ -271,7 +275,7 @@ export class Download {
   }
 }
 
-/** The list of the pieces is asked for bit by bit: it may be shorter than expected. */
+/** The manifest is requested one range at a time, because it may be shorter than expected. */
 function hasMoreToAsk({ arrived, asked, bytes, piece }: Part): boolean {
   return asked < bytes.length && (piece !== LIST || arrived === asked);
 }

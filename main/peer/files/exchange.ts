@@ -1,4 +1,7 @@
-/** What the peers of a group tell each other about files, and the bytes that go between them: who has what, and who wants it. */
+/**
+ * Runs the file transfer protocol (shared/files/frames.ts) for one group: routes frames to downloads, uploads and
+ * replica checks.
+ */
 import { FEATURE } from '../../../shared/features.ts';
 import {
   countIn,
@@ -18,25 +21,25 @@ import type { KnownFile } from './known-file.ts';
 import { Offers } from './offers.ts';
 import type { BlobStore } from './blob-store.ts';
 
-/** Files about which everybody is asked at once: a whole history may be missing. */
+/** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
 
 export interface ExchangeOptions {
   readonly shelf: BlobStore;
-  /** Takes the place of {@link BlobStore.begin}: the quota may refuse a download. */
+  /** Replaces {@link BlobStore.begin}, so that the quota can refuse a download. */
   readonly begin: BlobStore['begin'];
   readonly links: () => Pick<Connections, 'handOver' | 'ping' | 'sendFrame'> | null;
-  /** See {@link Download}. */
+  /** The starting chunk of each {@link Download}. */
   readonly first: number;
-  /** A file that living records name. No other is given away. */
+  /** Looks up a file that undeleted records reference. No other file is served. */
   readonly known: (digest: string) => KnownFile | undefined;
-  /** More of a file may be here, or other peers may have it. */
+  /** Called when a download's progress or sources may have changed. */
   readonly changed: (digest: string) => void;
-  /** A member says whether it has all of a file. */
+  /** Called when a member reports whether it has the complete file. */
   readonly heard: (digest: string, key: PeerKey, hasAll: boolean) => void;
-  /** A peer asks for bytes of a file. */
+  /** Called when a peer requests bytes of a file. */
   readonly served: (digest: string) => void;
-  /** Bytes have come. `failure` says why they are not stored: the disk takes no more, or the file was deleted at this moment. */
+  /** Called after each PART. `failure` says why it was not stored: the disk is full, or the file was just deleted. */
   readonly stored: (digest: string, failure: string | null) => void;
 }
 
@@ -45,7 +48,7 @@ export class Exchange {
   readonly #giving: Uploader;
   readonly #offers: Offers;
   readonly #fetching = new Map<string, Download>();
-  /** Downloads for which a peer has answered, the smallest first: a voice message does not wait behind a film. */
+  /** Downloads that have a source, smallest first, so that a voice message does not queue behind a video. */
   #answered: Download[] = [];
   readonly #linked = new Map<PeerId, PeerKey>();
   readonly #copies = new Copies((digest, to) => this.#send(to, { kind: 'find', digest }));
@@ -60,12 +63,12 @@ export class Exchange {
     this.#offers = new Offers(options.shelf, (to, frame) => this.#send(to, frame));
   }
 
-  /** Everybody who can be asked. */
+  /** The connected peers. */
   get linked(): ReadonlyMap<PeerId, PeerKey> {
     return this.#linked;
   }
 
-  /** Files that are being fetched. */
+  /** Digests of the active downloads. */
   get wanted(): readonly string[] {
     return [...this.#fetching.keys()];
   }
@@ -74,17 +77,17 @@ export class Exchange {
     return this.#fetching.has(digest);
   }
 
-  /** How many peers have something of a file that is missing here. */
+  /** How many peers have a chunk of this file that is missing here. */
   sourcesOf(digest: string): number {
     return this.#fetching.get(digest)?.sources ?? 0;
   }
 
-  /** Whether so many of these peers have all of a file. */
+  /** Whether at least `enough` of these peers have the complete file. */
   async areWith(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
     return (await this.#copies.ownersAmong(peers, enough, digest)).size >= enough;
   }
 
-  /** Asks everybody who is linked whether they have a file, and takes silence for a no. */
+  /** Asks all connected peers whether they have a file. No reply counts as no. */
   async survey(digest: string): Promise<void> {
     const asked = [...this.#linked.keys()];
     const owners = await this.#copies.ownersAmong(asked, asked.length, digest);
@@ -93,12 +96,12 @@ export class Exchange {
     }
   }
 
-  /** Tells everybody what is here of a file that has just become whole, or is not any more. */
+  /** Broadcasts HAVE for a file that has just become complete or incomplete. */
   announce(digest: string): void {
     this.#offers.tell(this.#linked.keys(), digest);
   }
 
-  /** Takes whatever peers have of a file, from now on. */
+  /** Starts a download. */
   fetch(digest: string, file: KnownFile): void {
     const { begin, first, shelf: disk } = this.#options;
     const shelf = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
@@ -110,7 +113,7 @@ export class Exchange {
     this.#fetching.set(digest, new Download(file, { digest, first, links, shelf }));
   }
 
-  /** False if it was not being fetched. */
+  /** Stops a download. False if there was none. */
   stop(digest: string): boolean {
     const fetching = this.#fetching.get(digest);
     if (fetching === undefined) return false;
@@ -121,22 +124,22 @@ export class Exchange {
     return true;
   }
 
-  /** Shares out what the links can carry. */
+  /** Gives the free windows to the downloads, smallest first. */
   #ask(): void {
     for (const fetching of this.#answered) fetching.ask();
   }
 
-  /** Asks everybody who has a file. */
+  /** Broadcasts FIND. */
   find(digest: string): void {
     for (const to of this.#linked.keys()) this.#send(to, { kind: 'find', digest });
   }
 
-  /** True if the next turn takes all files that are being fetched. */
+  /** True if one round of FINDs covers all downloads. */
   get isShort(): boolean {
     return this.#fetching.size <= FINDS_AT_ONCE;
   }
 
-  /** Files about which everybody shall be asked again. The next time others have their turn. */
+  /** Drops timed-out sources, and returns the digests for the next round of FINDs, round-robin. */
   takeTurn(): readonly string[] {
     for (const fetching of this.#fetching.values()) fetching.loseSilent();
     this.#ask();
@@ -148,7 +151,7 @@ export class Exchange {
     return turn.map(([digest]) => digest);
   }
 
-  /** Asks the peer about what is missing here, and about the first of these other files. */
+  /** Sends a newly connected peer FIND for the active downloads and for `others`, up to the limit for each. */
   linkUp({ id, key }: ConnectedPeer, others: readonly string[]): void {
     this.#linked.set(id, key);
     for (const digest of [this.wanted, others].flatMap((some) => some.slice(0, FINDS_AT_ONCE))) {
@@ -166,7 +169,7 @@ export class Exchange {
     this.#flows.lose(peer);
   }
 
-  /** Nobody is asked for anything any more. */
+  /** Ends all downloads and replica checks. */
   close(): void {
     this.#copies.end();
     this.#offers.close();
@@ -179,13 +182,13 @@ export class Exchange {
     this.#options.links()?.sendFrame(to, FEATURE.files, encodeFileFrame(frame));
   }
 
-  /** Sends bytes of a file. False if there is no link any more. */
+  /** Sends a PART with backpressure. False if the connection is gone. */
   async #handOver(to: PeerId, frame: FileFrame): Promise<boolean> {
     const links = this.#options.links();
     return links !== null && links.handOver(to, FEATURE.files, encodeFileFrame(frame));
   }
 
-  /** A frame of the feature has come; false if it is none. */
+  /** Handles a frame. False if it is malformed, or the peer floods. */
   take(from: PeerId, content: Uint8Array): boolean {
     const frame = decodeFileFrame(content);
     if (frame === null) return false;
@@ -223,7 +226,7 @@ export class Exchange {
       this.#answered.splice(behind + 1, 0, fetching);
     }
     const before = fetching.sources;
-    // What is kept is no longer than the file has pieces.
+    // Retain no more of the bitmap than the file has chunks.
     fetching.hear(from, pieces.slice(0, Math.ceil(count / 8)));
     if (fetching.sources !== before) changed(digest);
   }

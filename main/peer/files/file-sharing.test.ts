@@ -50,10 +50,10 @@ interface Group {
   readonly room?: DiskQuota;
 }
 
-/** Files that the others were asked for. */
+/** Digests for which FIND was sent. */
 let found: string[] = [];
 
-/** The files of a peer. Whoever is linked says that he has everything that he is asked for. */
+/** File sharing for one peer. Every connected peer claims to have every file. */
 function filesIn({ areNewcomers = false, isSigned = true, room }: Group): FileSharing {
   const links = {
     sendFrame: (to: number, _: number, content: Uint8Array) => {
@@ -81,7 +81,7 @@ function digestOf(n: number): string {
   return n.toString(16).padStart(64, '0');
 }
 
-/** A photo that is here, as the record of anybody can name it. */
+/** Stores a photo, and returns an attachment that any member's record can use. */
 async function photoIn(files: FileSharing): Promise<Attachment> {
   const intake = await files.take();
   await intake?.add(Buffer.from('photo'));
@@ -115,7 +115,7 @@ test.each([
   await files.close();
 });
 
-test('files that nobody has take no room from others', async () => {
+test('files that no peer has reserve no quota', async () => {
   const room = new DiskQuota(() => 40_000_000);
   const files = filesIn({ room });
   await files.load([]);
@@ -131,7 +131,7 @@ test('files that nobody has take no room from others', async () => {
   await files.close();
 });
 
-test('a file for which there is no room keeps no older one from coming', async () => {
+test('a file that does not fit does not block an older one', async () => {
   const files = filesIn({ room: new DiskQuota(() => 5_000_000) });
   const old = Date.now() - 3_600_000;
   const small = { ...sends(1, 1, { ...film, digest: digestOf(1), size: 9 }), sentAt: old };
@@ -141,7 +141,7 @@ test('a file for which there is no room keeps no older one from coming', async (
   await files.close();
 });
 
-test('a new file is asked for at once, however many are missing', async () => {
+test('FIND is sent at once for a new file, however many are missing', async () => {
   const files = filesIn({});
   await files.load([]);
   files.linkUp(linked(1));
@@ -150,7 +150,7 @@ test('a new file is asked for at once, however many are missing', async () => {
     files.note({ ...sends(n, 1, { ...film, digest: digestOf(n), size: 9 }), sentAt: old });
   }
   files.note(sends(1, 1, { ...film, digest: digestOf(1), size: 9 }));
-  // Sooner than its turn comes among the others.
+  // Sooner than its turn in the round-robin.
   await vi.waitFor(() => expect(found).toContain(digestOf(1)), { timeout: 9_000 });
   await files.close();
 });
@@ -172,7 +172,7 @@ test.each([
   await files.close();
 });
 
-test('a sound is new until this user has played it, also after a restart', async () => {
+test('an audio file is unplayed until this user plays it, also after a restart', async () => {
   const isHeard = (files: FileSharing, n: number): boolean | undefined =>
     files.stateOf(idOf(n))?.isHeard;
   const said = [sends(1, 1, film), sends(2, self, { ...film, digest: digestOf(2) })];

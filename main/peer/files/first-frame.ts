@@ -1,14 +1,14 @@
-/** A picture of which the page gets the first frame only. */
+/** Serves the renderer only the first frame of an animated picture. */
 import { assemble } from '../../../shared/files/bytes.ts';
 import { HEAD_BYTES, kindOf } from '../../../shared/files/sniff.ts';
 import { firstFrameOf } from '../../../shared/files/first-frame.ts';
 import type { CompleteFile } from './complete-file.ts';
 
-/** Bytes in which the end of the first frame is looked for at first, and at most. */
+/** The initial and the largest prefix that is searched for the end of the first frame. */
 const LOOKED_MIN = 256 * 1024;
 const LOOKED_MAX = 64 * 1024 * 1024;
 
-/** The file itself if nothing in it moves. */
+/** Returns the file itself if it is not animated. */
 export async function stillOf(file: CompleteFile, type: string): Promise<CompleteFile> {
   for (let length = LOOKED_MIN; ; length *= 4) {
     const head = await file.read(0, Math.min(length, file.size));
@@ -19,10 +19,9 @@ export async function stillOf(file: CompleteFile, type: string): Promise<Complet
   }
 }
 
-/** Whether it is a picture of several frames. */
 export async function isAnimated(file: CompleteFile): Promise<boolean> {
   const type = kindOf(await file.read(0, HEAD_BYTES))?.type ?? '';
   const still = await stillOf(file, type);
-  // The first frame of a GIF picture may be all of it.
+  // A GIF's first frame may be its only one.
   return type === 'image/gif' ? still.size < file.size : still !== file;
 }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
 import { Flows } from './flow-control.ts';
 
-test('on a fast link the questions go out in batches, and not one for each part that comes', async () => {
-  // Seven quick answers make the window as large as it gets. The eighth never comes.
+test('on a fast connection, requests are sent in batches rather than one per PART', async () => {
+  // Seven quick PING replies grow the window to its maximum. The eighth never arrives.
   let pings = 0;
   let flows!: Flows;
   await new Promise<void>((isLarge) => {

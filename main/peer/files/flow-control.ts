@@ -1,26 +1,28 @@
-/** How much may be asked of each peer at once: so much that its line is busy, and so little that texts do not wait behind it. */
+/**
+ * Flow control for downloads, per peer: enough bytes in flight to keep the connection busy, but too few to delay texts.
+ */
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
 import { Window } from '../../../shared/files/flow-window.ts';
 import type { PeerId } from '../../../shared/model.ts';
 
-/** A peer is asked again when this share of its window is free: many small questions cost more than a few with many parts. */
+/** Requests resume when this share of the window is free: batches cost less than many small requests. */
 const ASKED_SHARE = 0.25;
-/** Time between PINGs while bytes come, milliseconds. */
+/** Interval between PINGs during a transfer. */
 const PING_MS = 20;
 
 interface Flow {
   readonly window: Window;
-  /** Bytes that were asked for and are not here. */
+  /** Bytes in flight. */
   open: number;
   isTimed: boolean;
-  /** Questions go out until the window is full again. */
+  /** True while requests are being sent to refill the window. */
   isFilling: boolean;
 }
 
 export interface FlowsOptions {
-  /** How long a PING takes, milliseconds; null if there is no link any more. */
+  /** Measures the round-trip time in milliseconds; null if the connection is gone. */
   readonly ping: (peer: PeerId) => Promise<number | null>;
-  /** There may be room for more questions. */
+  /** Called when the window may allow more requests. */
   readonly ask: () => void;
 }
 
@@ -32,7 +34,7 @@ export class Flows {
     this.#options = options;
   }
 
-  /** How many more bytes may be asked of a peer. */
+  /** How many more bytes may be requested from a peer. */
   room(from: PeerId): number {
     const flow = this.#flows.get(from);
     if (flow === undefined) return new Window().bytes;
@@ -40,11 +42,11 @@ export class Flows {
     const room = bytes - flow.open;
     const share = bytes * ASKED_SHARE;
     flow.isFilling = room >= (flow.isFilling ? Math.min(share, PART_BYTES_MAX) : share);
-    // One half is on its way while the next is asked for.
+    // At most half the window per request, so that one half is in flight while the next is requested.
     return flow.isFilling ? Math.min(room, bytes >> 1) : 0;
   }
 
-  /** Bytes were asked for; less than none if some have come, or are not waited for any more. */
+  /** Adjusts the bytes in flight: positive when requested, negative when received or abandoned. */
   noteAsked(from: PeerId, bytes: number): void {
     const flow = this.#flows.get(from) ?? {
       window: new Window(),
@@ -61,7 +63,7 @@ export class Flows {
     this.#flows.delete(peer);
   }
 
-  /** As long as bytes come on a link, PINGs tell how full it is. */
+  /** Samples the round-trip time with PINGs while bytes are in flight. */
   async #time(from: PeerId, flow: Flow): Promise<void> {
     flow.isTimed = true;
     while (flow.open > 0 && this.#flows.get(from) === flow) {

@@ -1,6 +1,6 @@
 /**
- * Which members have all of a file, as far as this peer has heard. For the files of this user that survives a restart:
- * `DIGEST.at-KEY` names a member that has one, and `DIGEST.undelivered` marks one that no other member has had yet.
+ * Tracks which members are known to have a complete copy of each file. For this user's own files that is persisted:
+ * `DIGEST.at-KEY` names a holder, and `DIGEST.undelivered` marks a file that no other member has received yet.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import type { EmptyFiles } from './marker-files.ts';
@@ -10,7 +10,7 @@ const UNDELIVERED = '.undelivered';
 
 export class Holders {
   readonly #files: EmptyFiles;
-  /** What each member has said last: whether it has all of the file. */
+  /** Per file, each member's latest report of whether it has a complete copy. */
   readonly #heard = new Map<string, Map<PeerKey, boolean>>();
   readonly #undelivered = new Set<string>();
 
@@ -24,25 +24,27 @@ export class Holders {
     }
   }
 
-  /** Files of this user that no other member has had yet. */
+  /** This user's files that no other member has received yet. */
   get undelivered(): ReadonlySet<string> {
     return this.#undelivered;
   }
 
-  /** Senders count until they say otherwise: the quota never removes their copies. */
+  /** Senders count as holders unless they report otherwise, because the quota never evicts their copies. */
   of(digest: string, senders: Iterable<PeerKey>): readonly PeerKey[] {
     const heard = this.#heard.get(digest);
     const all = new Set([...senders, ...(heard?.keys() ?? [])]);
     return [...all].filter((key) => heard?.get(key) !== false);
   }
 
-  /** This user is about to send a file that is new to the group. */
+  /** Called before this user sends a file that is new to the group. */
   markUndelivered(digest: string): void {
     this.#undelivered.add(digest);
     this.#files.change([], digest + UNDELIVERED);
   }
 
-  /** A member has all of a file, or has not. `isOwn`: this user has sent it. False if that is no news. */
+  /**
+   * Records whether a member has a complete copy. `isOwn`: this user sent the file. Returns whether anything changed.
+   */
   note(digest: string, key: PeerKey, hasAll: boolean, isOwn: boolean): boolean {
     const heard = this.#heardOf(digest);
     const before = heard.get(key);
@@ -56,7 +58,7 @@ export class Holders {
     return true;
   }
 
-  /** No message has the file any more. */
+  /** Called when no message references the file any more. */
   forget(digest: string): void {
     const names = this.of(digest, []).map((key) => digest + AT + key);
     if (this.#undelivered.delete(digest)) names.push(digest + UNDELIVERED);

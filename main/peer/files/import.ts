@@ -1,22 +1,22 @@
-/** Copies a file of this user into the group's folder, and hashes its pieces on the way. */
+/** Imports a local file into the blob store, hashing its chunks as they are written. */
 import type { OpenFile } from '#platform/files';
 import { FILE_BYTES_MAX, PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import { concatBytes } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 
-/** What becomes of a file that was taken in. */
+/** How the blob store commits or discards an import. */
 interface IntakeEnds {
-  /** Answers its digest. */
+  /** Returns the file's digest. */
   readonly keep: (size: number, list: Uint8Array) => Promise<string>;
   readonly drop: () => Promise<unknown>;
 }
 
-/** A file of this user that is being copied. */
+/** An import in progress. */
 export class Intake {
   readonly #file: OpenFile;
   readonly #ends: IntakeEnds;
   readonly #digests: Uint8Array[] = [];
-  /** The beginning of the next piece. */
+  /** Written bytes that do not yet fill a chunk. */
   #rest: Uint8Array = new Uint8Array(0);
   #size = 0;
 
@@ -29,7 +29,7 @@ export class Intake {
     return this.#size;
   }
 
-  /** The next bytes. False if the file becomes too large. */
+  /** Appends bytes. Returns false if they would exceed the file size limit. */
   async add(bytes: Uint8Array): Promise<boolean> {
     if (this.#size + bytes.length > FILE_BYTES_MAX) return false;
     await this.#file.write(bytes, this.#size);
@@ -43,7 +43,7 @@ export class Intake {
     return true;
   }
 
-  /** The file is whole: answers its digest. Throws if the disk refuses it; then nothing is left. */
+  /** Commits the import and returns the digest. On a disk error it discards the import and throws. */
   async end(): Promise<string> {
     if (this.#rest.length > 0) this.#digests.push(sha256(this.#rest));
     try {
@@ -56,7 +56,7 @@ export class Intake {
     }
   }
 
-  /** Nobody wants it any more. */
+  /** Discards the import. */
   async drop(): Promise<void> {
     await this.#file.close().catch(() => undefined);
     await this.#ends.drop();

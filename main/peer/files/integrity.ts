@@ -1,4 +1,4 @@
-/** Reads stored pieces, and checks them against the digest of their file. */
+/** Reads stored chunks, and verifies them against their file's manifest. */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
 import {
@@ -13,7 +13,7 @@ import { hexOf } from '../bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 import { fileErrorCode } from './file-error.ts';
 
-/** A file's size, and the digests of its pieces one behind the other. */
+/** A file's size and its concatenated chunk digests. */
 export interface Manifest {
   readonly size: number;
   readonly list: Uint8Array;
@@ -33,7 +33,10 @@ export async function isPiece(
   return bytesEqual(await crypto.sha256Async(bytes), digest);
 }
 
-/** Unchecked bytes of a piece, in `memory`: fewer if the file is truncated, none on a bad sector. Throws on other errors. */
+/**
+ * Reads a chunk into `memory`, unverified: short if the file is truncated, empty on a bad sector. Throws on other
+ * errors.
+ */
 export async function readPieceAt(
   path: string,
   size: number,
@@ -55,7 +58,7 @@ export async function readPieceAt(
   }
 }
 
-/** The digests of the pieces as the disk has them now. */
+/** Computes the chunk digests from the bytes on disk. */
 export async function hashPieces(path: string, size: number): Promise<Uint8Array> {
   const memory = new Uint8Array(Math.min(size, PIECE_BYTES));
   const list = new Uint8Array(pieceCount(size) * DIGEST_BYTES);
@@ -68,7 +71,7 @@ export async function hashPieces(path: string, size: number): Promise<Uint8Array
   return list;
 }
 
-/** The pieces that are missing or damaged on disk. */
+/** The chunks that are missing or damaged on disk. */
 export async function badPieces(path: string, { list, size }: Manifest): Promise<Set<number>> {
   const found = await hashPieces(path, size);
   const digestIn = (digests: Uint8Array, piece: number): Uint8Array =>

@@ -1,39 +1,39 @@
 /**
- * A file that living records name. Each of them says a size, and at most one size is right: the digest is made of it, too. Which
- * one it is shows as soon as the list of the pieces has come.
+ * A file that undeleted records reference. Each record claims a size, but the digest covers the size, so at most one
+ * claim is correct. The manifest shows which.
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 
-/** What one record says. */
+/** What one record claims about the file. */
 export interface FileRecord {
   readonly author: PeerKey;
   readonly size: number;
-  /** The file comes although nobody asks for it. */
+  /** This record makes the file download automatically. */
   readonly comesAlone: boolean;
 }
 
 export class KnownFile {
   readonly #records = new Map<MessageId, FileRecord>();
-  /** Somebody has asked for it. */
+  /** The user has requested the download. */
   isAskedFor = false;
-  /** When its newest record was written, milliseconds since 1970. */
+  /** The time of its newest record, milliseconds since 1970. */
   sentAt = 0;
-  /** When somebody used it last, or said something with it, milliseconds since 1970. */
+  /** When it was last used or sent, milliseconds since 1970. */
   usedAt = 0;
-  /** When somebody looked at it last, or asked for it, since this peer was opened. */
+  /** When the user last viewed or requested it in this run. */
   lookedAt = 0;
-  /** The time of its last use in earlier runs has been read from the disk. */
+  /** The last use in earlier runs has been read from disk. */
   hasStoredUse = false;
-  /** It was whole here, failed a check, and is not whole again yet. */
+  /** The local copy failed verification, and has not been repaired yet. */
   isDamaged = false;
-  /** How often it has become whole again since this peer was opened. */
+  /** How often the local copy has been repaired in this run. */
   repairs = 0;
 
   note(id: MessageId, record: FileRecord): void {
     this.#records.set(id, record);
   }
 
-  /** A record is deleted. */
+  /** Called when a record is deleted. */
   forget(id: MessageId): void {
     this.#records.delete(id);
   }
@@ -47,12 +47,12 @@ export class KnownFile {
     return this.#records.get(id)?.author;
   }
 
-  /** What its records say. */
+  /** The distinct sizes that its records claim. */
   get sizes(): readonly number[] {
     return sizesIn(this.#all);
   }
 
-  /** The largest of them: no file looks whole before it is. */
+  /** The largest claimed size, so that a partial file never looks complete. */
   get size(): number {
     return largest(this.sizes);
   }
@@ -61,12 +61,14 @@ export class KnownFile {
     return !this.isAskedFor && this.#all.some(({ comesAlone }) => comesAlone);
   }
 
-  /** Sizes that it may have if it is fetched now. Nobody makes a large file come alone by calling it small. */
+  /**
+   * The sizes that a download may accept now. A false small claim must not get a large file downloaded automatically.
+   */
   get sizesToFetch(): readonly number[] {
     return this.comesAlone ? sizesIn(this.#all.filter(({ comesAlone }) => comesAlone)) : this.sizes;
   }
 
-  /** Everybody who has sent it. */
+  /** All members who have sent it. */
   get authors(): ReadonlySet<PeerKey> {
     return new Set(this.#all.map(({ author }) => author));
   }

@@ -1,14 +1,11 @@
-/**
- * Empty files beside the bytes of files. Each says something about one of them by its name, `DIGEST.ending`, also after a
- * restart.
- */
+/** Persistent per-file flags, stored as empty files named `DIGEST.flag` in the blob folder. */
 import { files } from '#platform/files';
 
 export class EmptyFiles {
   readonly #folder: string;
-  /** All files that were in the folder when it was opened. */
+  /** The folder's listing when it was opened. */
   readonly names: readonly string[];
-  /** One change after the other, or the disk could have the older one in the end. */
+  /** Serialises writes, so that an older change cannot overwrite a newer one. */
   #written: Promise<unknown> = Promise.resolve();
 
   private constructor(folder: string, names: readonly string[]) {
@@ -17,7 +14,7 @@ export class EmptyFiles {
   }
 
   static async open(folder: string): Promise<EmptyFiles> {
-    // There is none before the first file.
+    // The folder is created with the first file.
     const entries = await files.list(folder).catch(() => []);
     return new EmptyFiles(
       folder,
@@ -25,12 +22,14 @@ export class EmptyFiles {
     );
   }
 
-  /** Removes files, and then makes one. A disk that refuses it is full or gone, and then the next start knows less. */
+  /**
+   * Removes markers, then creates one. Best effort: if the disk is full or gone, the change is lost at the next start.
+   */
   change(removed: readonly string[], made: string | null): void {
     this.#written = this.#written.then(() => this.#write(removed, made)).catch(() => undefined);
   }
 
-  /** Resolves once the disk has every change. */
+  /** Resolves when all changes so far have been written. */
   async written(): Promise<void> {
     await this.#written;
   }

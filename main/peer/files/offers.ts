@@ -1,6 +1,7 @@
 /**
- * Answers FIND. Peers delete their own copy on the word that a file is whole here, so a whole file is read back and checked
- * first. While that takes long, HAVEs name the pieces that have passed: a download need not wait for the end.
+ * Answers FIND with HAVE. Other peers evict their copy when they learn that a file is complete here, so a complete file
+ * is verified first. During a long verification, interim HAVEs list the chunks verified so far, so that a download can
+ * start.
  */
 import { bitsOf, type FileFrame } from '../../../shared/files/frames.ts';
 import { PIECE_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
@@ -8,9 +9,9 @@ import type { PeerId } from '../../../shared/model.ts';
 import { monotonicNow } from '../clock.ts';
 import type { BlobStore } from './blob-store.ts';
 
-/** Time between the HAVEs of a check that is under way, milliseconds. */
+/** Interval between interim HAVEs. */
 const PROGRESS_MS = 250;
-/** A check of a larger file counts for this long if no program has written to the file, milliseconds. */
+/** How long the verification of a larger file is cached, provided that the file is unmodified. */
 const VALID_MS = 3_600_000;
 const CACHED_PIECES_MIN = 4;
 
@@ -22,10 +23,12 @@ interface Check {
 export class Offers {
   readonly #shelf: BlobStore;
   readonly #send: (to: PeerId, frame: FileFrame) => void;
-  /** Peers that wait for a check, by its file. */
+  /** Per file, the peers that await its verification. */
   readonly #askers = new Map<string, Set<PeerId>>();
   readonly #passed = new Map<string, Check>();
-  /** All checks take turns piece by piece, in one buffer: a small file never waits for a large one. */
+  /**
+   * Verifications are interleaved chunk by chunk in one buffer, so that a small file never queues behind a large one.
+   */
   #turn: Promise<unknown> = Promise.resolve();
   #memory: Uint8Array | null = null;
   #isClosed = false;
@@ -35,7 +38,7 @@ export class Offers {
     this.#send = send;
   }
 
-  /** Says nothing if nothing of the file is here. */
+  /** Sends no reply if nothing of the file is stored. */
   answer(to: PeerId, digest: string): void {
     const holding = this.#shelf.holding(digest);
     const askers = this.#askers.get(digest);
@@ -45,7 +48,7 @@ export class Offers {
     else void this.#answerChecked(new Set([to]), digest, pieceCount(holding.size));
   }
 
-  /** Sends HAVE for the pieces below `end` that are here, without a check. */
+  /** Sends HAVE for the stored chunks below `end`, without verifying them. */
   tell(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
     const holding = this.#shelf.holding(digest);
     const isHere = (piece: number): boolean => piece < end && holding?.hasPiece(piece) === true;
@@ -74,7 +77,7 @@ export class Offers {
     this.tell(askers, digest, passed);
   }
 
-  /** Answers how many pieces have passed, from the first one on. */
+  /** Verifies the chunks in order, and returns how many passed before the first failure. */
   async #check(askers: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
     let toldAt = monotonicNow();
     for (let piece = 0; piece < count; piece++) {

@@ -1,4 +1,4 @@
-/** Which sounds this user has played, also after a restart: `DIGEST.heard` says it. */
+/** The audio files that this user has played, persisted as `DIGEST.heard` markers. */
 import type { EmptyFiles } from './marker-files.ts';
 
 const ENDING = '.heard';
@@ -22,7 +22,7 @@ export class Heard {
     this.#files.change([], digest + ENDING);
   }
 
-  /** No message has the sound any more. */
+  /** Called when no message references the file any more. */
   forget(digest: string): void {
     if (this.#digests.delete(digest)) this.#files.change([digest + ENDING], null);
   }

@@ -1,6 +1,6 @@
 /**
- * Finds out that a file of this user has reached a member whose app does not announce that: after such an app has asked for
- * bytes, everybody is asked for a while who has the file.
+ * Detects delivery of this user's files to older apps, which do not announce a finished download. After a peer has
+ * requested bytes of an undelivered file, all peers are polled with FIND for a while.
  */
 import type { Timer } from '#platform/runtime';
 
@@ -10,17 +10,17 @@ const ASKS = 30;
 export class Receipts {
   readonly #isOpen: (digest: string) => boolean;
   readonly #find: (digest: string) => void;
-  /** How many more times each file is asked about. */
+  /** Remaining polls per file. */
   readonly #asks = new Map<string, number>();
   #timer: Timer | null = null;
 
-  /** `isOpen`: no member is known to have the file. `find` asks everybody. */
+  /** `isOpen`: no other member is known to have the file. `find` broadcasts FIND. */
   constructor(isOpen: (digest: string) => boolean, find: (digest: string) => void) {
     this.#isOpen = isOpen;
     this.#find = find;
   }
 
-  /** A peer has asked for bytes of a file. */
+  /** Called when a peer requests bytes of a file. */
   expect(digest: string): void {
     if (!this.#isOpen(digest)) return;
     this.#asks.set(digest, ASKS);

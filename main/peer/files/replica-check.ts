@@ -1,12 +1,12 @@
-/** Finds out which of the others who are here have all of a file. */
+/** Asks connected peers whether they have a complete replica of a file. */
 import type { Timer } from '#platform/runtime';
 import type { PeerId } from '../../../shared/model.ts';
 
-/** A peer that has the file answers within this time, or reports progress; one that lacks it says nothing, milliseconds. */
+/** A peer that has the file replies or reports progress within this time. A peer without it stays silent. */
 const ANSWER_MS = 2_000;
 
 interface Question {
-  /** The most pieces that each asked peer has named so far. */
+  /** The highest chunk count that each queried peer has reported. */
   readonly asked: Map<PeerId, number>;
   readonly owners: Set<PeerId>;
   readonly enough: number;
@@ -18,12 +18,12 @@ export class Copies {
   readonly #find: (digest: string, to: PeerId) => void;
   readonly #questions = new Map<string, Set<Question>>();
 
-  /** `find` asks a peer what it has of a file. */
+  /** `find` sends FIND to one peer. */
   constructor(find: (digest: string, to: PeerId) => void) {
     this.#find = find;
   }
 
-  /** Those of these peers that say that they have all of it. It stops waiting once there are `enough`. */
+  /** Those of `peers` that report a complete copy. Resolves early once there are `enough`. */
   ownersAmong(
     peers: readonly PeerId[],
     enough: number,
@@ -46,7 +46,7 @@ export class Copies {
     });
   }
 
-  /** A peer has so many pieces of this file. While their number grows, it is still checking its copy. */
+  /** Handles a HAVE. A growing chunk count means that the peer is still verifying its copy, and extends the timeout. */
   hear(from: PeerId, digest: string, pieces: number, isWhole: boolean): void {
     for (const question of this.#questions.get(digest) ?? []) {
       const { asked, enough, owners, settle } = question;
@@ -63,7 +63,7 @@ export class Copies {
     }
   }
 
-  /** Nothing is asked any more. */
+  /** Resolves all open queries. */
   end(): void {
     for (const questions of this.#questions.values()) {
       for (const { settle } of questions) settle();

@@ -5,7 +5,7 @@ import type { BlobStore } from './blob-store.ts';
 test.each([
   ['many bytes', 64 * 1024],
   ['a few bytes', 1],
-])('whoever asks for %s again and again without reading is sent away', (_, length) => {
+])('rejects a peer that keeps requesting %s without reading', (_, length) => {
   const shelf = { holding: () => null } as unknown as BlobStore;
   const giving = new Uploader(shelf, () => new Promise(() => undefined));
   const ask = (): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Hands out the bytes of files. A PART leaves only when the link has taken the one before: so texts and heartbeats overtake
- * whatever is asked for.
+ * Serves WANT requests. A PART is sent only after the connection has accepted the previous one, so texts and heartbeats
+ * overtake queued file data.
  */
 import { runtime, type Timer } from '#platform/runtime';
 import { LIST, type FileFrame } from '../../../shared/files/frames.ts';
@@ -8,19 +8,19 @@ import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import type { BlobStore } from './blob-store.ts';
 
-/** More than this is never asked for at once: whoever does so floods. */
+/** Limit on a peer's outstanding bytes. A well-behaved peer never exceeds it. */
 const WANTED_BYTES_MAX = 8 * 1024 * 1024;
 
-/** The same for questions: one for a few bytes costs time, too. */
+/** Limit on a peer's outstanding requests, since tiny ones cost time too. */
 const WANTS_MAX = 10_000;
 
 type Want = Extract<FileFrame, { readonly kind: 'want' }>;
 
-/** The memory of a piece is kept for this long after the last question, milliseconds. */
+/** How long a peer's chunk buffer is retained after its last request. */
 const IDLE_MS = 2_000;
 const NOTHING = new Uint8Array(0);
 
-/** What a peer has asked for and not got. */
+/** A peer's outstanding requests. */
 interface Queue {
   readonly wants: Want[];
   bytes: number;
@@ -28,7 +28,7 @@ interface Queue {
 
 export class Uploader {
   readonly #shelf: BlobStore;
-  /** Resolves once the link has taken the frame; false if there is no link any more. */
+  /** Resolves once the connection has accepted the frame; false if the connection is gone. */
   readonly #send: (to: PeerId, frame: FileFrame) => Promise<boolean>;
   readonly #wanted = new Map<PeerId, Queue>();
   readonly #readers = new Map<PeerId, PieceReader>();
@@ -38,7 +38,7 @@ export class Uploader {
     this.#send = send;
   }
 
-  /** False if a peer asks for far more than a link holds. */
+  /** Queues a request. False if the peer exceeds the limits. */
   take(from: PeerId, want: Want): boolean {
     const queue = this.#wanted.get(from) ?? { wants: [], bytes: 0 };
     queue.wants.push(want);
@@ -67,13 +67,16 @@ export class Uploader {
       queue.wants.shift();
       queue.bytes -= length;
     }
-    // After a new link it has a new queue.
+    // After a reconnect the peer has a new queue, which must stay.
     if (this.#wanted.get(to) === queue) this.#wanted.delete(to);
     reader.rest(() => this.#readers.delete(to));
   }
 }
 
-/** Reads pieces for one peer. It asks for one part of a piece after the other, so each is read once, into the same memory. */
+/**
+ * Caches the last chunk read for one peer. Peers request a chunk's ranges in order, so each is read once, into one
+ * buffer.
+ */
 class PieceReader {
   readonly #shelf: BlobStore;
   readonly #memory = new Uint8Array(PIECE_BYTES);
@@ -87,7 +90,7 @@ class PieceReader {
     this.#shelf = shelf;
   }
 
-  /** Calls `end` if nobody asks for anything for a while. */
+  /** Calls `end` after {@link IDLE_MS} without a request. */
   rest(end: () => void): void {
     this.#timer = runtime.unref(setTimeout(end, IDLE_MS));
   }
@@ -96,7 +99,7 @@ class PieceReader {
     if (this.#timer !== null) clearTimeout(this.#timer);
   }
 
-  /** Nothing if it is damaged, or not here any more. The bytes are valid until the next call. */
+  /** Empty if the chunk is damaged or gone. The bytes are valid until the next call. */
   async read(digest: string, piece: number): Promise<Uint8Array> {
     const holding = this.#shelf.holding(digest);
     if (holding === null) return NOTHING;
@@ -104,7 +107,7 @@ class PieceReader {
     if (!holding.hasPiece(piece)) return NOTHING;
     if (this.#last.digest !== digest || this.#last.piece !== piece) {
       const bytes = await this.#shelf.readPiece(digest, piece, this.#memory);
-      // What the disk refuses now it may give the next time.
+      // A failed read is not cached: the error may be transient.
       this.#last = { digest: bytes === null ? '' : digest, piece, bytes: bytes ?? NOTHING };
     }
     return this.#last.bytes;

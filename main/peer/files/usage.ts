@@ -4,7 +4,7 @@ import { DIGEST_BYTES, pieceCount } from '../../../shared/files/pieces.ts';
 /** Common file systems allocate in blocks of this size. */
 const BLOCK_BYTES = 4096;
 
-/** What a file takes on disk together with the list of its pieces. A tiny one takes two blocks. */
+/** The disk space of a file and its manifest. Even a tiny file takes two blocks. */
 export function footprintOf(size: number): number {
   const inBlocks = (bytes: number): number =>
     Math.max(1, Math.ceil(bytes / BLOCK_BYTES)) * BLOCK_BYTES;
@@ -12,9 +12,9 @@ export function footprintOf(size: number): number {
 }
 
 interface Share {
-  /** Bytes on disk, and those that are reserved for a download. */
+  /** Bytes on disk plus bytes reserved for a download. */
   readonly bytes: number;
-  /** The reserved ones alone. */
+  /** The reserved part of `bytes`. */
   readonly reserved: number;
 }
 

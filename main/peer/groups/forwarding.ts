@@ -1,6 +1,7 @@
 /**
- * Says in one group what was sent in another one, with its file. The bytes are copied here. The others fetch them in that group
- * even if they have them in another one: else whoever knows a digest could have the bytes by naming it.
+ * Forwards a file message from one group to another by copying the blob locally. Other members download it in the
+ * target group even if they have it in another one; otherwise a member who knows a digest could obtain the file by
+ * naming it.
  */
 import type { Answer, Args } from '../../../shared/ipc/requests.ts';
 import { REQUESTS } from '../../../shared/ipc/requests.ts';

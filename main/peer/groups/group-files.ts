@@ -1,6 +1,6 @@
 /**
- * The files of an open group, for its window. The page hands over what this user sends, one part after the other, and gets
- * the bytes of whole files. It names no path, neither here nor there.
+ * Handles the renderer's file requests for one open group. The renderer streams outgoing files in parts, and reads the
+ * bytes of complete files. It never supplies a path.
  */
 import { FILE_BYTES_MAX } from '../../../shared/files/pieces.ts';
 import type { Answer, Asked, FileAnswers } from '../../../shared/ipc/requests.ts';
@@ -15,7 +15,7 @@ import type { Node, RestingNode } from './open-group.ts';
 
 export class GroupFiles implements FileAnswers {
   readonly #node: RestingNode;
-  /** One at a time: a page that was loaded anew knows nothing of the one before. */
+  /** One import at a time: a reloaded renderer does not know about an earlier one. */
   #intake: Intake | null = null;
 
   constructor(node: RestingNode) {
@@ -45,7 +45,7 @@ export class GroupFiles implements FileAnswers {
   async dropFile(): Promise<null> {
     const intake = this.#intake;
     this.#intake = null;
-    // What is left of it goes when the group is opened next.
+    // Leftovers are removed when the group is next opened.
     await intake?.drop().catch(() => null);
     return null;
   }
@@ -80,19 +80,19 @@ export class GroupFiles implements FileAnswers {
     return (await this.#files()).free(message, evenLast);
   }
 
-  /** Asks who has the file of a message, if it has one. The window hears the answers. */
+  /** Asks the other peers whether they have a message's file. Replies reach the renderer as events. */
   async findHolders(message: MessageId): Promise<void> {
     (await this.#files()).findHolders(message);
   }
 
-  /** A node that rests, or has only just started, would answer that nothing is here. */
+  /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
   async #files(): Promise<Node['files']> {
     const { files } = await this.#node.present();
     await files.loaded;
     return files;
   }
 
-  /** Sends a file that came in another group. */
+  /** Copies a file from another group into this one, and sends it. */
   forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
     return taken(async () => {
       const { files, messages: speech } = await this.#node.present();
@@ -110,7 +110,7 @@ export class GroupFiles implements FileAnswers {
     });
   }
 
-  /** Where another program finds a copy of the file of a message. */
+  /** Creates a temporary copy of a message's file for another program, and returns its path. */
   lend(message: MessageId, name: string): Promise<Result<string, NodeError>> {
     return taken(async () => {
       const files = await this.#files();
@@ -121,7 +121,7 @@ export class GroupFiles implements FileAnswers {
     });
   }
 
-  /** The file of a message; null until all of it is here. */
+  /** A message's file; null until it is complete. */
   whole(message: MessageId): CompleteFile | null {
     const state = this.#node.last.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
@@ -131,7 +131,7 @@ export class GroupFiles implements FileAnswers {
   }
 }
 
-/** The disk may be full, or gone. */
+/** Converts a disk error into a refusal. */
 async function taken<Value>(
   take: () => Promise<Result<Value, NodeError>>,
 ): Promise<Result<Value, NodeError>> {

@@ -1,15 +1,14 @@
 /**
- * Removing what a group has stored on this machine: its conversation and its keys. A group that is left for
- * good is set aside first, so that a crash in between leaves neither a group without its data nor data that
- * nobody knows of.
+ * Deletes a group's data folder, with its conversation and keys. When the user leaves a group, the folder is renamed
+ * first, so that a crash leaves neither a listed group with partial data nor an orphaned folder.
  */
 import { files } from '#platform/files';
 import type { Logger } from '../logger.ts';
 
-/** The folder of a group that was left ends like this. No other one does. */
+/** The suffix of folders marked for deletion, and of no others. */
 const asideEnding = '.left';
 
-/** Removes a folder with all that is in it; the log says why if it can't. */
+/** Removes a folder recursively, and logs a failure. */
 export async function removeFolder(folder: string, log: Logger): Promise<void> {
   try {
     await files.removeFolder(folder);
@@ -18,19 +17,21 @@ export async function removeFolder(folder: string, log: Logger): Promise<void> {
   }
 }
 
-/** Renames a folder, so that it is removed at the next start at the latest. Returns the new name. */
+/**
+ * Marks a folder for deletion by renaming it, so that it is removed by the next start at the latest. Returns its path.
+ */
 export async function setAside(folder: string): Promise<string> {
   const aside = `${folder}${asideEnding}`;
   try {
     await files.rename(folder, aside);
     return aside;
   } catch {
-    // The folder is gone already, or something in it is still open. Then it is removed where it is.
+    // The folder is already gone, or a file in it is still open. The caller then removes it in place.
     return folder;
   }
 }
 
-/** Removes what was set aside among these folders. */
+/** Removes the subfolders of `folders` that are marked for deletion. */
 export async function removeSetAside(folders: string, log: Logger): Promise<void> {
   const entries = await files.list(folders).catch(() => []);
   for (const { name } of entries.filter((one) => one.name.endsWith(asideEnding))) {

@@ -17,12 +17,12 @@ import {
 } from './settings-schema.ts';
 
 const fileName = 'lockstep.json';
-/** A copy of the file from when a group was last added or renewed. */
+/** A backup, written whenever a group or a pending join is added, updated or removed. */
 const copyName = 'lockstep.copy.json';
-/** What was damaged is set aside under this name. */
+/** A damaged file is renamed to this. */
 const damagedName = 'lockstep.json.damaged';
 
-/** The file was written by a newer version: this one must neither guess at it nor change it. */
+/** A newer version wrote the file: this version must neither interpret nor change it. */
 export class NewerFile extends Error {}
 
 export interface LoadedSettings {
@@ -73,7 +73,7 @@ function write(path: string, content: Remembered, log: Logger): void {
   }
 }
 
-/** Removes unsent text from everything but the file itself: from what a crash, an older version or damage has left. */
+/** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */
 function removeUnsent(root: string, log: Logger): void {
   try {
     for (const name of [fileName, copyName]) {
@@ -89,7 +89,9 @@ function removeUnsent(root: string, log: Logger): void {
   }
 }
 
-/** The text of such a file, which may be damaged anywhere. Inside of what somebody has typed no `"` stands alone. */
+/**
+ * Works on raw text, since the JSON may be damaged anywhere. User text cannot match, because its quotes are escaped.
+ */
 function withoutUnsent(text: string): string {
   return text.replace(
     /"drafts":.*?(?="place":|$)/s,
@@ -97,7 +99,7 @@ function withoutUnsent(text: string): string {
   );
 }
 
-/** Every part of a damaged file that is whole; `copy` has the others. */
+/** Takes every valid part of a damaged file, and the rest from `copy`. */
 function salvage(json: unknown, copy: Remembered): Remembered {
   const parts = v.safeParse(v.looseObject({ version: v.literal(1) }), json);
   if (!parts.success) return copy;
@@ -119,7 +121,7 @@ function salvage(json: unknown, copy: Remembered): Remembered {
   };
 }
 
-/** The names and values in a list or an object that fit the schema. */
+/** The entries of an array or object whose values match the schema. */
 function itemsIn<Item>(list: unknown, schema: v.GenericSchema<unknown, Item>): [string, Item][] {
   return Object.entries(list ?? {}).flatMap(([name, value]): [string, Item][] => {
     const item = v.safeParse(schema, value);

@@ -13,7 +13,7 @@ import {
 import { aim, announced, friends, group, settings, topic } from '../../../shared/ipc/schemas.ts';
 import type { PeerId, PeerKey, Seq, TopicId } from '../../../shared/model.ts';
 
-/** A group with what is needed to open it again, and to show it before it is open. */
+/** What is needed to reopen a group, and to list it before it is open. */
 export interface GroupRecord {
   readonly ref: GroupRef;
   /** Group id, hex. */
@@ -24,39 +24,39 @@ export interface GroupRecord {
   /** The host to listen on, as it was when the group was opened. */
   readonly host: string;
   readonly port: number;
-  /** What the list of groups calls it. */
+  /** The group's title in the group list. */
   readonly title: string;
-  /** When a person last turned to it, milliseconds since 1970. */
+  /** When the user last switched to it, milliseconds since 1970. */
   readonly openedAt: number;
-  /** When something was last said in it, milliseconds since 1970. */
+  /** The time of its latest message, milliseconds since 1970. */
   readonly activeAt: number;
-  /** The last number that a person has seen here; null until somebody looks. */
+  /** The last seq that the user has read; null before the first view. */
   readonly readTo: Seq | null;
-  /** The same for topics that somebody has read by themselves, beyond that number. */
+  /** Read positions of topics that the user has read separately, beyond `readTo`. */
   readonly readIn?: Readonly<Record<TopicId, Seq>> | undefined;
-  /** The topic that was on screen last; missing for everything. */
+  /** The topic shown last; missing for the view of all topics. */
   readonly topic?: TopicId | undefined;
   /** Topics that this user has muted. */
   readonly muted?: readonly TopicId[] | undefined;
-  /** Which of its messages the system announces; null: as the settings say. */
+  /** Which messages cause a notification; null follows the global setting. */
   readonly announced: Announced | null;
-  /** Whom its invitations have to reach; missing before somebody has said it. */
+  /** Where the invitees are, which decides how invites must reach them; missing until the user has chosen. */
   readonly friends?: Friends | undefined;
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
-  /** What is known of the others while they are away. */
+  /** The last known state of the other members, shown while they are offline. */
   readonly people: Readonly<Record<PeerKey, Acquaintance>>;
-  /** Members whose keys somebody has compared with them. */
+  /** Members whose safety numbers the user has verified. */
   readonly compared: readonly PeerKey[];
-  /** How far the clocks of people are ahead, milliseconds, where they are wrong. */
+  /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
   readonly clocks?: Readonly<Record<PeerKey, number>> | undefined;
-  /** The app has asked whether it may close although people are invited. */
+  /** The app has already warned about closing while invites are outstanding. */
   readonly doorExplained?: boolean | undefined;
-  /** Its history was found to differ from the others': it has stopped, and can only be joined anew. */
+  /** Its log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
   readonly diverged: boolean;
 }
 
-/** What a person has typed to join a group that has not answered yet. */
+/** A pending join: what the user entered to join a group that has not answered yet. */
 export interface JoinRecord extends NewIdentity {
   readonly ref: GroupRef;
   /** `[ID:]HOST:PORT` of members. */
@@ -66,13 +66,13 @@ export interface JoinRecord extends NewIdentity {
   readonly code: string | null;
 }
 
-/** Somebody else in a group, as they were when they were here last. */
+/** Another member's state when last online. */
 export interface Acquaintance extends LastSeen {
-  /** The last number that they had seen; 0 if they don't show it. */
+  /** Their read receipt; 0 if they send none. */
   readonly readTo: Seq;
 }
 
-/** Where the window was, in screen coordinates. */
+/** The window's bounds, in screen coordinates. */
 export interface WindowPlace {
   readonly x: number;
   readonly y: number;
@@ -81,20 +81,20 @@ export interface WindowPlace {
   readonly maximized: boolean;
 }
 
-/** The content of the file. */
+/** The content of the settings file. */
 export interface Remembered {
   readonly version: 1;
   readonly groups: readonly GroupRecord[];
-  /** Groups that have not answered yet. */
+  /** Pending joins. */
   readonly joins: readonly JoinRecord[];
   readonly settings: Settings;
   /** Missing in files that have one draft for a whole group. */
   readonly hasTopicDrafts?: boolean | undefined;
   /** Unsent text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
-  /** What the unsent text will be, if it is more than a plain message. */
+  /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
   readonly aims: Readonly<Record<string, Aim>>;
-  /** Messages that go out when a group lets this user in, by the id in its invite, or by its ref if there is no invite. */
+  /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
   readonly early: Readonly<Record<string, readonly string[]>>;
   readonly place: WindowPlace | null;
   /** The app has explained what closing the window means. */
@@ -104,7 +104,7 @@ export interface Remembered {
 const number = v.pipe(v.number(), v.finite());
 
 export const groupSchema = v.object({
-  // Both become parts of paths, so they must be harmless there.
+  // `ref` and `group` become path segments, so they must be safe as such.
   ref: group,
   group: v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/)),
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),

@@ -17,7 +17,7 @@ import { NewerFile } from './settings-file.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import { openSettingsStore } from './settings-store.ts';
 
-/** A disk that is nearly full takes a part of a write, and says so by its count only. */
+/** Simulates a nearly full disk, on which `writeSync` is short without throwing. */
 vi.mock(import('node:fs'), async (original) => {
   const fs = await original();
   const half = (file: number, text: string): number =>
@@ -52,7 +52,7 @@ function record(ref: string, openedAt: number): GroupRecord {
   return { ...self, ref, group: 'aa', title: 'Ben', ...seen };
 }
 
-test('what was saved is there after a restart, the group opened last first', () => {
+test('saved state survives a restart, with the most recently opened group first', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('old', 1));
   groups.rememberGroup(record('new', 2));
@@ -73,14 +73,14 @@ test('what was saved is there after a restart, the group opened last first', () 
   expect(again.place()).toEqual({ x: 1, y: 2, width: 800, height: 600, maximized: false });
 });
 
-test('a group opened again stays one group', () => {
+test('reopening a group does not duplicate it', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   groups.rememberGroup({ ...record('a', 3), port: 6005 });
   expect(groups.groups()).toEqual([{ ...record('a', 3), port: 6005 }]);
 });
 
-test('what changes in a group is there after a restart, and a crash takes only the newest of it', () => {
+test('updates to a group survive a restart, and a crash loses only the newest', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   groups.note('a', { readTo: 7, title: 'Ben and Cleo' });
@@ -91,7 +91,7 @@ test('what changes in a group is there after a restart, and a crash takes only t
   expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });
 });
 
-test('a group that is forgotten leaves nothing behind, and no other goes with it', () => {
+test('forgetting a group removes all its state, and no other group', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   groups.rememberGroup(record('b', 2));
@@ -103,7 +103,7 @@ test('a group that is forgotten leaves nothing behind, and no other goes with it
   expect(openSettingsStore(root, log).groups()).toEqual([record('b', 2)]);
 });
 
-test('a name that leads out of the folder of groups is none', () => {
+test('rejects a ref that escapes the groups folder', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('../../keys', 1));
   expect(openSettingsStore(root, log).groups()).toEqual([]);
@@ -117,7 +117,7 @@ test('an emptied draft leaves nothing behind', () => {
   expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toContain('a-group');
 });
 
-describe('unsent text stands in one file alone, so that it is gone when it was sent and deleted', () => {
+describe('unsent text is stored in only one file, so that it is gone once sent and deleted', () => {
   const unsentIn = (): readonly string[] =>
     readdirSync(root).filter((name) =>
       readFileSync(join(root, name), 'utf8').includes('some words'),
@@ -137,7 +137,7 @@ describe('unsent text stands in one file alone, so that it is gone when it was s
     expect(unsentIn()).toEqual(['lockstep.json']);
   });
 
-  test('after a crash, and after an older version, which had it in the copy as well', () => {
+  test('after a crash, and after an older version that also wrote it to the backup', () => {
     const file = join(root, 'lockstep.json');
     for (const name of ['lockstep.copy.json', 'lockstep.json.new', 'lockstep.copy.json.new']) {
       copyFileSync(file, join(root, name));
@@ -161,7 +161,7 @@ describe('unsent text stands in one file alone, so that it is gone when it was s
 });
 
 test.each(['lockstep.json', 'lockstep.copy.json'])(
-  'a newer version’s %s is left alone, and said to be one',
+  'a newer version’s %s is left unchanged, and reported as newer',
   (file) => {
     const text = '{"version":2,"groups":"elsewhere"}';
     writeFileSync(join(root, file), text);
@@ -172,7 +172,7 @@ test.each(['lockstep.json', 'lockstep.copy.json'])(
 );
 
 test.each(['not JSON', '{"version":"?"}', '{"version":1,"groups":[{}]}'])(
-  'a file that says %s is set aside, not a reason not to start',
+  'a file containing %s is renamed, and does not prevent a start',
   (text) => {
     writeFileSync(join(root, 'lockstep.json'), text);
     expect(openSettingsStore(root, log).groups()).toEqual([]);
@@ -180,7 +180,7 @@ test.each(['not JSON', '{"version":"?"}', '{"version":1,"groups":[{}]}'])(
   },
 );
 
-test('a file from before joins were remembered is whole', () => {
+test('accepts a file without the list of joins', () => {
   openSettingsStore(root, log).rememberGroup(record('a', 1));
   const file = join(root, 'lockstep.json');
   const { joins: _, ...older } = JSON.parse(readFileSync(file, 'utf8')) as { joins: unknown };
@@ -189,7 +189,7 @@ test('a file from before joins were remembered is whole', () => {
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
-test('settings of the first release are whole, and what came later is as at first', () => {
+test('accepts settings of the first release, with defaults for later ones', () => {
   const groups = openSettingsStore(root, log);
   const chosen = { ...groups.settings(), theme: 'dark', nearby: false } as const;
   groups.saveSettings(chosen);
@@ -202,7 +202,7 @@ test('settings of the first release are whole, and what came later is as at firs
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
-test('without the file the groups are known all the same', () => {
+test('recovers the groups from the backup if the file is missing', () => {
   openSettingsStore(root, log).rememberGroup(record('a', 1));
   rmSync(join(root, 'lockstep.json'));
   expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
@@ -218,7 +218,7 @@ test('closing is explained once', () => {
   expect(readdirSync(root)).toEqual(['lockstep.json']);
 });
 
-test.runIf(process.platform === 'linux')('a disk that is full leaves the file as it was', () => {
+test.runIf(process.platform === 'linux')('a full disk leaves the file unchanged', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
   symlinkSync('/dev/full', join(root, 'lockstep.json.new'));

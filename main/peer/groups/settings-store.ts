@@ -15,7 +15,7 @@ import type { GroupRecord, JoinRecord, Remembered, WindowPlace } from './setting
 
 export type { Acquaintance, GroupRecord, JoinRecord } from './settings-schema.ts';
 
-/** What changes while a group is open, and may be lost in a crash. */
+/** Fields that change while a group is open. Their latest values may be lost in a crash. */
 export type GroupNote = Partial<
   Pick<
     GroupRecord,
@@ -33,12 +33,12 @@ export type GroupNote = Partial<
   >
 >;
 
-/** A draft is saved this long after the first key, milliseconds: one write for a burst of keys. */
+/** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const writeDelayMs = 250;
-/** The same delay for things that change with every message, and that a crash may lose. */
+/** The write delay for a {@link GroupNote}, which may change with every message. */
 const noteDelayMs = 10_000;
 
-/** The file of one data root; the only writer while its window is up. */
+/** The settings of one data root. It must be the only writer of their file. */
 export class SettingsStore {
   readonly #root: string;
   readonly #log: Logger;
@@ -56,7 +56,7 @@ export class SettingsStore {
     this.#isNew = isNew;
   }
 
-  /** Known groups, the one first that somebody turned to last. */
+  /** Known groups, most recently opened first. */
   groups(): readonly GroupRecord[] {
     return [...this.#now.groups].sort((a, b) => b.openedAt - a.openedAt);
   }
@@ -65,7 +65,7 @@ export class SettingsStore {
     return this.#now.groups.find((group) => group.ref === ref) ?? null;
   }
 
-  /** Groups that have not answered yet. */
+  /** Pending joins. */
   joins(): readonly JoinRecord[] {
     return this.#now.joins;
   }
@@ -78,12 +78,12 @@ export class SettingsStore {
     return this.#now.place;
   }
 
-  /** Unsent text of a topic, or without one of the view of all topics; empty if none. */
+  /** The draft of a topic, or of the view of all topics if `topic` is omitted; empty if there is none. */
   draft(ref: GroupRef, topic?: TopicId): string {
     return this.#now.drafts[draftKey(ref, topic)] ?? '';
   }
 
-  /** What that text is to be; null for a message by itself. */
+  /** What that draft refers to; null for a plain message. */
   aim(ref: GroupRef, topic?: TopicId): Aim | null {
     return this.#now.aims[draftKey(ref, topic)] ?? null;
   }
@@ -93,39 +93,39 @@ export class SettingsStore {
     return topicsWithEntry({ ...this.#now.drafts, ...this.#now.aims }, ref);
   }
 
-  /** The messages that wait until a group lets this user in. See {@link Remembered.early} for `to`. */
+  /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
   early(to: string): readonly string[] {
     return this.#now.early[to] ?? [];
   }
 
-  /** A new name for a group that is not in the list yet. */
+  /** A ref for a new group. */
   newRef(): GroupRef {
     return crypto.randomUuid();
   }
 
-  /** Where the data folders of all groups are. */
+  /** The parent of all groups' data folders. */
   get folder(): string {
     return files.join(this.#root, 'groups');
   }
 
-  /** The data folder of a group, known or not; the node makes it. */
+  /** The data folder of a group, known or not. The peer creates it. */
   folderOf(ref: GroupRef): string {
     return files.join(this.folder, ref);
   }
 
-  /** Adds a group, or renews what is known of it; on disk when this returns. It is not being joined any more. */
+  /** Adds or updates a group, and ends its pending join. Writes synchronously. */
   rememberGroup(record: GroupRecord): void {
     const { ref } = record;
     if (isDeepEqual(this.group(ref), record)) return;
     this.#changeBoth({ groups: [...this.#others(ref), record], joins: this.#otherJoins(ref) });
   }
 
-  /** Keeps what leads to a group until it answers, or until nobody wants to join it any more; on disk when this returns. */
+  /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */
   rememberJoin(join: JoinRecord): void {
     this.#changeBoth({ joins: [...this.#otherJoins(join.ref), join] });
   }
 
-  /** Removes what leads to a group, and the words that no other attempt could send; on disk when this returns. */
+  /** Removes a pending join, and the unsent text that no other attempt could send. Writes synchronously. */
   forgetJoin(ref: GroupRef): void {
     if (this.group(ref) === null) this.saveDraft(ref, '');
     this.saveEarly(ref, []);
@@ -133,7 +133,7 @@ export class SettingsStore {
     if (joins.length < this.#now.joins.length) this.#changeBoth({ joins });
   }
 
-  /** Removes a group and its drafts; on disk when this returns. */
+  /** Removes a group and its drafts. Writes synchronously. */
   forgetGroup(ref: GroupRef): void {
     for (const topic of this.draftTopics(ref)) {
       this.saveDraft(ref, '', topic);
@@ -143,7 +143,7 @@ export class SettingsStore {
     this.#changeBoth({ groups: this.#others(ref) });
   }
 
-  /** Notes what has changed in a group, if it is known. */
+  /** Updates a known group, with a delayed write. */
   note(ref: GroupRef, note: GroupNote): void {
     const known = this.group(ref);
     if (known === null || isDeepEqual({ ...known, ...note }, known)) return;
@@ -162,13 +162,13 @@ export class SettingsStore {
       this.rememberGroup({ ...known, muted: isMuted ? [...others, topic] : others });
   }
 
-  /** Notes where the people are whom somebody invites to a group. */
+  /** Stores where a group's invitees are. */
   placeFriends(ref: GroupRef, friends: Friends): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, friends });
   }
 
-  /** Notes that a group has stopped. */
+  /** Marks a group as stopped because its log has diverged. */
   noteDiverged(ref: GroupRef): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, diverged: true });
@@ -196,7 +196,7 @@ export class SettingsStore {
     this.#change({ aims: aim === null ? others : { ...others, [key]: aim } });
   }
 
-  /** On disk when this returns. */
+  /** Writes synchronously. */
   saveEarly(to: string, texts: readonly string[]): void {
     if (isDeepEqual(texts, this.early(to))) return;
     const { [to]: _old, ...others } = this.#now.early;
@@ -204,11 +204,11 @@ export class SettingsStore {
     this.flush();
   }
 
-  /** True once in the life of a data root: when its first app asks. */
+  /** True only for the first call ever on this data root. */
   takeFirstStart(): boolean {
     const isFirst = this.#isNew;
     this.#isNew = false;
-    // The next start finds the file.
+    // The file's existence tells later starts that they are not the first.
     if (isFirst) writeSettings(this.#root, this.#now, this.#log);
     return isFirst;
   }
@@ -222,10 +222,7 @@ export class SettingsStore {
     this.#change({ closingExplained: true });
   }
 
-  /**
-   * Writes what has not been written; called before the process ends. A disk that refuses costs the
-   * memory of a draft or a window's place, which is logged and no reason to end a conversation.
-   */
+  /** Writes outstanding changes; call it before the process exits. A failure is only logged. */
   flush(): void {
     if (this.#timer === null) return;
     clearTimeout(this.#timer);
@@ -242,7 +239,7 @@ export class SettingsStore {
     return this.#now.joins.filter((join) => join.ref !== ref);
   }
 
-  /** Changes the file and its copy at once. */
+  /** Applies a change, and writes the file and its backup synchronously. */
   #changeBoth(part: Partial<Remembered>): void {
     this.#change(part);
     this.flush();

@@ -1,4 +1,4 @@
-/** Invites on disk: kept, private, and never half written. */
+/** The invite store: persistent, private and atomic. */
 import { mkdtemp, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,12 +10,12 @@ import { founder, ticketBy } from './testing/groups.ts';
 
 let folder = '';
 
-/** An invite to a group of its own. */
+/** An invite to a new group. */
 function inviteTo(group = random(16)): KeptInvite {
   return { group, ticket: ticketBy(founder) };
 }
 
-/** What the store gives back. */
+/** The invites in the form in which the store returns them. */
 function asKept(invites: readonly KeptInvite[]): readonly KeptInvite[] {
   return invites.map((invite) => ({ ...invite, name: '', seeds: [] }));
 }
@@ -25,8 +25,8 @@ beforeEach(async () => {
 });
 afterEach(() => rm(join(folder, '..', '..'), { recursive: true }));
 
-describe('the store of invites', () => {
-  test('gives back the newest, also to the next process', async () => {
+describe('the invite store', () => {
+  test('returns the newest invites, also after reopening', async () => {
     const invites = [inviteTo(), inviteTo(), inviteTo()];
     const store = openInviteStore(folder);
     for (const [day, invite] of invites.entries()) {
@@ -39,11 +39,11 @@ describe('the store of invites', () => {
     expect(await openInviteStore(folder).newest(2)).toEqual(kept.slice(0, 2));
   });
 
-  test('has none before the first group', async () => {
+  test('is empty before the first invite', async () => {
     expect(await openInviteStore(folder).newest(9)).toEqual([]);
   });
 
-  test('forgets the invite to a group that is left for good', async () => {
+  test('removes the invite to a group that the user has left', async () => {
     const [left, kept] = [inviteTo(), inviteTo()];
     const store = openInviteStore(folder);
     for (const invite of [left, kept]) await store.put(invite);
@@ -53,7 +53,7 @@ describe('the store of invites', () => {
     expect(await store.newest(9)).toEqual(asKept([kept]));
   });
 
-  test('replaces an invite and leaves no drafts', async () => {
+  test('replaces an invite and leaves no temporary files', async () => {
     const store = openInviteStore(folder);
     const first = inviteTo();
     await store.put(first);
@@ -70,7 +70,7 @@ describe('the store of invites', () => {
     expect((await stat(folder)).mode & 0o777).toBe(0o700);
   });
 
-  test('takes a damaged file for none', async () => {
+  test('skips a damaged file', async () => {
     const group = inviteTo();
     const store = openInviteStore(folder);
     await store.put(group);
@@ -78,7 +78,7 @@ describe('the store of invites', () => {
     expect(await store.newest(9)).toEqual([]);
   });
 
-  test('says why it cannot keep one', async () => {
+  test('reports why a write failed', async () => {
     const group = inviteTo();
     await openInviteStore(folder).put(group);
     const file = join(folder, (await readdir(folder))[0] ?? '');

@@ -1,7 +1,6 @@
 /**
- * The user's own invites on this machine: one file for each group, readable by that user alone. With it a second peer
- * of the same user joins a group by naming a seed, without being given an invite. It keeps invites only; an identity never
- * leaves its peer's database.
+ * Stores the user's own invites on this machine, one owner-only file per group. With them a second peer of the same
+ * user can join by a seed address alone. It stores only invites; an identity never leaves its peer's database.
  */
 import { files } from '#platform/files';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -9,18 +8,18 @@ import { hexOf } from '../bytes.ts';
 import { fileErrorCode } from '../files/file-error.ts';
 import { formatInvite, type Invitation, readInvite } from './invite.ts';
 
-/** An invite that needs no place to join through. */
+/** An invite without seed addresses. */
 export type KeptInvite = Pick<Invitation, 'group' | 'ticket'>;
 
-/** Invites by the ids of their groups. */
+/** At most one invite per group. */
 export interface InviteStore {
-  /** The invites that were kept last, at most `limit`; damaged files are left out. Never rejects. */
+  /** The `limit` most recently stored invites, skipping damaged files. Never rejects. */
   readonly newest: (limit: number) => Promise<readonly KeptInvite[]>;
-  /** Keeps an invite, durably, in place of an older one for the same group; the error says why it could not. */
+  /** Durably stores an invite, replacing the one for the same group. The error gives the reason for a failure. */
   readonly put: (invite: KeptInvite) => Promise<Result<null, string>>;
 }
 
-/** The store in a folder, which is made when the first invite comes. */
+/** The folder is created with the first invite. */
 export function openInviteStore(folder = defaultFolder()): InviteStore {
   return {
     newest: (limit) => readNewest(folder, limit),
@@ -40,7 +39,7 @@ export async function forgetInvite(group: string, folder = defaultFolder()): Pro
 }
 
 async function readNewest(folder: string, limit: number): Promise<readonly KeptInvite[]> {
-  // No folder yet, or not ours to read: either way this user has no invites here.
+  // A missing or unreadable folder means that there are no invites.
   const entries = await files.list(folder).catch(() => []);
   const dated = await Promise.all(
     entries
@@ -56,7 +55,7 @@ async function readNewest(folder: string, limit: number): Promise<readonly KeptI
 }
 
 async function datedFile(path: string): Promise<{ path: string; changedMs: number }> {
-  // One that has gone meanwhile is the oldest.
+  // A file that was removed meanwhile sorts as the oldest.
   const changedMs = await files.stat(path).then(
     ({ modifiedAt }) => modifiedAt,
     () => 0,
@@ -64,7 +63,7 @@ async function datedFile(path: string): Promise<{ path: string; changedMs: numbe
   return { path, changedMs };
 }
 
-/** Written beside and renamed, so that a crash leaves the old invite or the new one, never half of one. */
+/** Atomic: a crash leaves the old invite or the new one. */
 async function writeInvite(folder: string, invite: KeptInvite): Promise<Result<null, string>> {
   const path = files.join(folder, `${hexOf(invite.group)}${ENDING}`);
   try {

@@ -1,10 +1,10 @@
-/** Making the folders that hold keys, conversations and logs, for the user alone. */
+/** Creates owner-only folders, for keys, conversations and logs. */
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /**
- * Makes a folder and those above it that are missing; what exists stays as it is. Throws what the system
- * says. Not by `recursive`, which tries for ever where a folder takes none (Node 24 under /proc).
+ * Creates a folder and its missing parents with mode 0700; existing ones are unchanged. Avoids `recursive`, which loops
+ * forever where a parent accepts no subfolders (Node 24 under /proc).
  */
 export function makePrivateFolder(folder: string): void {
   if (existsSync(folder)) return;
@@ -13,7 +13,7 @@ export function makePrivateFolder(folder: string): void {
   try {
     mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
-    // Somebody else was faster.
+    // Another process or thread created it first.
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }
 }

@@ -1,11 +1,14 @@
-/** Marks a saved file as one from somebody else, as browsers do. The system then asks before it runs a program. */
+/**
+ * Marks a saved file as downloaded, as browsers do (Mark of the Web on Windows, com.apple.quarantine on macOS). The
+ * system then asks before running it.
+ */
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** Some disks keep no marks: then the file stays without one. */
+/** Never rejects. */
 export async function quarantine(path: string): Promise<void> {
   try {
     if (process.platform === 'win32') {
@@ -16,6 +19,6 @@ export async function quarantine(path: string): Promise<void> {
       await run('/usr/bin/xattr', ['-w', 'com.apple.quarantine', mark, path]);
     }
   } catch {
-    // See above.
+    // Some file systems cannot store the mark.
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { retryWhileBusy, retryWhileBusySync } from './retry-busy.ts';
 
-/** A file that is free again after so many tries. */
+/** An operation on a file that stays busy for this many attempts. */
 function heldFor(tries: number, code = 'EPERM'): () => string {
   let left = tries;
   return () => {
@@ -11,7 +11,7 @@ function heldFor(tries: number, code = 'EPERM'): () => string {
   };
 }
 
-test('a file that a scanner holds for a moment is renamed all the same', async () => {
+test('retries while a virus scanner briefly holds a file', async () => {
   expect(await retryWhileBusy(async () => heldFor(0)(), 'win32')).toBe('renamed');
   const [now, later] = [heldFor(3), heldFor(3, 'EBUSY')];
   expect(retryWhileBusySync(now, 'win32')).toBe('renamed');
@@ -22,6 +22,6 @@ test.each([
   ['win32', heldFor(99), 'EPERM'],
   ['win32', heldFor(1, 'ENOENT'), 'ENOENT'],
   ['linux', heldFor(1), 'EPERM'],
-] as const)('on %s a refusal that lasts is told', async (platform, act, code) => {
+] as const)('on %s a persistent error is thrown', async (platform, act, code) => {
   expect(() => retryWhileBusySync(act, platform)).toThrow(code);
 });

@@ -1,15 +1,15 @@
 /**
- * Renaming and removing files that another program holds for a moment, as virus scanners, backups and the search of Windows
- * do with new ones. Windows refuses meanwhile. Other systems refuse only for good.
+ * Retries renames and removals on Windows, where they fail while a virus scanner, backup or indexer briefly has a new
+ * file open. On other systems these errors are permanent, and are not retried.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** What Windows says of a file that another program has open. */
+/** The errors that Windows reports for a file that another program has open. */
 const HELD: ReadonlySet<unknown> = new Set(['EPERM', 'EBUSY', 'EACCES']);
-/** Pauses between the tries, milliseconds. */
+/** Backoff between attempts. */
 const PAUSES_MS = [10, 20, 50, 100, 200];
 
-/** Does this as soon as Windows lets it. Throws what the system says in the end. */
+/** Throws the last error if all attempts fail. */
 export async function retryWhileBusy<Value>(
   act: () => Promise<Value>,
   platform: NodeJS.Platform = process.platform,
@@ -25,7 +25,7 @@ export async function retryWhileBusy<Value>(
   return act();
 }
 
-/** The same for what must be done when this returns. Nothing else happens in this thread meanwhile. */
+/** Like {@link retryWhileBusy}, but blocks the thread between attempts. */
 export function retryWhileBusySync<Value>(
   act: () => Value,
   platform: NodeJS.Platform = process.platform,

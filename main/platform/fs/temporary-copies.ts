@@ -1,7 +1,7 @@
 /**
- * Copies of files that other programs open. They have the names that people know and the mark of the internet. Nobody can
- * write to them: a change would be lost in a folder that nobody knows. A copy goes with its file, and when the group is opened
- * next.
+ * Temporary copies of blobs for other programs to open, with their original names and a quarantine mark. They are
+ * read-only, because edits in this hidden folder would be lost. A copy is removed with its blob, or when the group is
+ * next opened.
  */
 import { constants } from 'node:fs';
 import { access, chmod, copyFile, mkdir, rm } from 'node:fs/promises';
@@ -10,7 +10,7 @@ import type { TemporaryCopies } from '../../peer/platform/files.ts';
 import { retryWhileBusy } from './retry-busy.ts';
 import { quarantine } from './quarantine.ts';
 
-/** Letters of a digest that name the folder of a copy: some programs take no long paths. */
+/** A copy's folder is named by this many digits of the digest: some programs cannot handle long paths. */
 const SHORT = 16;
 
 export class TemporaryCopyFolder implements TemporaryCopies {
@@ -29,7 +29,7 @@ export class TemporaryCopyFolder implements TemporaryCopies {
     );
     if (isThere) return path;
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    // Where the disk can do that, both share their bytes.
+    // A copy-on-write clone, where the file system supports it.
     await copyFile(from, path, constants.COPYFILE_FICLONE);
     await quarantine(path);
     await chmod(path, 0o400);
@@ -49,7 +49,7 @@ export class TemporaryCopyFolder implements TemporaryCopies {
   }
 }
 
-/** What a program holds on to stays until the next time. */
+/** Files that another program has open stay until the next attempt. */
 async function removed(folder: string): Promise<void> {
   await retryWhileBusy(() => rm(folder, { recursive: true, force: true })).catch(() => undefined);
 }

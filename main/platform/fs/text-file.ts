@@ -8,7 +8,10 @@ export function encodingByMark([a, b, c]: Uint8Array): string | null {
   return a === 0xfe && b === 0xff ? 'utf-16be' : null;
 }
 
-/** The text of a JSON file, without the mark. JSON begins with ASCII, so a zero among its first two bytes means UTF-16. */
+/**
+ * Decodes a JSON file and drops the byte order mark. JSON begins with ASCII, so a zero in the first two bytes means
+ * UTF-16.
+ */
 export function decodeJsonText(bytes: Uint8Array): string {
   const unmarked = bytes[0] === 0 ? 'utf-16be' : bytes[1] === 0 ? 'utf-16le' : 'utf-8';
   return new TextDecoder(encodingByMark(bytes) ?? unmarked).decode(bytes);

@@ -1,4 +1,4 @@
-/** The files of drafts on the disk. */
+/** Storage of draft attachments. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ function start() {
 
 const names = () => readdirSync(join(root, group, 'drafts')).toSorted();
 
-test('files come back in their order with their bytes, and leave nothing when they are dropped', async () => {
+test('attachments are restored in order with their bytes, and dropping them leaves no files', async () => {
   const files = start();
   const voice = { ...photo, key: 9, size: 0, topic: 'aa'.repeat(8), wave: [1, 2] };
   void files.keepDraftFile(photo);
@@ -47,7 +47,7 @@ test('files come back in their order with their bytes, and leave nothing when th
   expect(names()).toEqual([]);
 });
 
-test('of a partial copy the name stays, and what has no description is removed', async () => {
+test('a partial copy retains only its name, and bytes without metadata are removed', async () => {
   const files = start();
   await files.keepDraftFile(photo);
   await files.addToDraftFile({ group, key: 10, bytes: Uint8Array.of(7) });

@@ -1,6 +1,6 @@
 /**
- * Stores the files that wait in drafts, in the folder `drafts` of their group: `KEY.json` describes a file, and `KEY` holds
- * its bytes. They are removed when the file is sent or taken off, and with the group's folder.
+ * Stores draft attachments in the group's `drafts` folder: `KEY.json` holds a file's metadata, and `KEY` its bytes.
+ * They are removed when the file is sent or detached, and with the group's folder.
  */
 import { files } from '#platform/files';
 import * as v from 'valibot';
@@ -14,7 +14,7 @@ import {
 import type { Answers, COMPUTER_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-/** Copies leave this much of the disk to the conversations. */
+/** Disk space that draft attachments must leave free. */
 const RESERVE_BYTES = 1024 ** 3;
 
 const schema = v.object(draftFile);
@@ -29,7 +29,7 @@ export function createDraftFiles(
 ): DraftFileAnswers {
   let queue: Promise<unknown> = Promise.resolve();
 
-  /** Runs in the order of the requests. Answers `failed` for an unknown group, and for whatever the disk refuses. */
+  /** Serialises requests. Returns `failed` for an unknown group, and on any disk error. */
   function inTurn<Value>(
     group: GroupRef,
     failed: Value,
@@ -64,7 +64,7 @@ export function createDraftFiles(
 }
 
 async function describe(folder: string, file: DraftFile): Promise<boolean> {
-  // Not recursive: the folder of a group that is being left must not come back.
+  // Not recursive, which would recreate the folder of a group that is being deleted.
   await files.makeFolder(folder, { parents: false }).catch(() => undefined);
   await files.writeAtomically(files.join(folder, `${file.key}.json`), JSON.stringify(file));
   return true;
@@ -100,7 +100,7 @@ async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
   }
 }
 
-/** Also removes what a crash has left: partial copies, and bytes without a readable description. */
+/** Also removes what a crash has left: partial copies, and bytes without readable metadata. */
 async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraftFile[]> {
   const names = (await files.list(folder)).map(({ name }) => name);
   const stored: StoredDraftFile[] = [];
@@ -117,7 +117,7 @@ async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraft
   return stored;
 }
 
-/** What another program holds open goes at the next start. */
+/** A file that another program has open is removed at the next start. */
 async function remove(path: string): Promise<void> {
   await files.remove(path).catch(() => undefined);
 }

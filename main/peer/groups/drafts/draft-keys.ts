@@ -14,7 +14,7 @@ export function topicsWithEntry(entries: object, group: GroupRef): (TopicId | un
     .map(([, topic]) => topic);
 }
 
-/** Migrates entries that are kept per group: each moves to the topic that was on screen, unless that one has its own. */
+/** Migrates per-group entries: each moves to the topic that was shown last, unless that topic has its own entry. */
 export function movedToShownTopics<Value>(
   entries: Readonly<Record<string, Value>>,
   groups: readonly { readonly ref: GroupRef; readonly topic?: TopicId | undefined }[],

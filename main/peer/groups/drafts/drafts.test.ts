@@ -1,4 +1,4 @@
-/** What is kept of words that are on their way out of the composer. */
+/** Persistence of the composer's text while it is being sent. */
 import { beforeEach, expect, test } from 'vitest';
 import type { SendOutcome } from '../../../../shared/model.ts';
 import { err, ok } from '../../../../shared/result.ts';
@@ -28,13 +28,13 @@ function send(text: string): (known: SendOutcome) => Promise<unknown> {
   };
 }
 
-test('the words are what was kept, and then what is typed', () => {
+test("the composer's text is the stored draft until the user types", () => {
   expect(unsent.words()).toBe('begun');
   unsent.setWords('typed');
   expect([unsent.words(), stored]).toEqual(['typed', 'typed']);
 });
 
-test('a text stays stored until it is accepted, without standing in the composer', async () => {
+test('a submitted text stays stored until it is accepted, but leaves the composer', async () => {
   const settle = send('hello');
   unsent.setWords('');
   expect([unsent.words(), stored]).toEqual(['', 'hello']);
@@ -42,7 +42,7 @@ test('a text stays stored until it is accepted, without standing in the composer
   expect([unsent.words(), stored]).toEqual(['', '']);
 });
 
-test('several texts are kept in order, above what was typed since', async () => {
+test('several submitted texts are stored in order, before what was typed since', async () => {
   const first = send('one');
   const second = send('two');
   unsent.setWords('three');
@@ -53,7 +53,7 @@ test('several texts are kept in order, above what was typed since', async () => 
   expect(stored).toBe('three');
 });
 
-test('refused texts are words again, in their order', async () => {
+test('refused texts return to the composer in order', async () => {
   const first = send('one');
   const second = send('two');
   unsent.setWords('and more');

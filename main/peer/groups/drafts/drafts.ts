@@ -1,20 +1,19 @@
 /**
- * What a person has written in one topic and no message holds yet: the words in the composer, and the
- * texts that have left it while the node has not accepted them. Both are kept as the topic's draft, so that
- * whatever ends the app, they stand in the composer at the next start. A text leaves the draft when it is
- * accepted; one that is refused goes back to the words.
+ * The draft of one topic: the composer's text, plus submitted texts that the peer has not accepted yet. Both are
+ * persisted, so that they reappear in the composer after a crash or quit. An accepted text leaves the draft; a refused
+ * one returns to the composer.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../../shared/model.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-/** The unsent words of one topic, or of a group's view of all topics. */
+/** The draft of one topic, or of a group's view of all topics. */
 export class Drafts {
   readonly #drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>;
   readonly #group: GroupRef;
   readonly #topic: TopicId | undefined;
   readonly #leaving: string[] = [];
-  /** Refused, in their order, and not in the composer yet. */
+  /** Refused texts that the composer does not show yet, in order. */
   #returned: readonly string[] = [];
   #words: string;
 
@@ -29,25 +28,25 @@ export class Drafts {
     this.#words = drafts.draft(group, topic);
   }
 
-  /** What stands in the composer, or has to. */
+  /** The text that the composer should show. */
   words(): string {
     return joined([...this.#returned, this.#words]);
   }
 
-  /** The composer holds this now. */
+  /** Records the composer's current text. */
   setWords(words: string): void {
     this.#returned = [];
     this.#words = words;
     this.#save();
   }
 
-  /** Puts a text that has not been sent above the words. */
+  /** Returns an unsent text to the composer, above its current text. */
   takeBack(text: string): void {
     this.#returned = [...this.#returned, text];
     this.#save();
   }
 
-  /** Keeps a text until its outcome is known, and answers that outcome. */
+  /** Retains a submitted text in the draft until `outcome` resolves, and returns that outcome. */
   async keepUntil<Outcome extends { readonly ok: boolean }>(
     outcome: Promise<Outcome>,
     text: string,
@@ -66,7 +65,7 @@ export class Drafts {
   }
 }
 
-/** In the order in which they were written, as the composer shows them again. */
+/** Joins the non-empty texts as the composer shows them, one per line. */
 function joined(texts: readonly string[]): string {
   return texts.filter((text) => text !== '').join('\n');
 }

@@ -1,4 +1,4 @@
-/** A draft that edits a message holds that message's text, so it goes when the message is deleted. */
+/** Discards the draft of an edit when its message is deleted, because the draft contains that message's text. */
 import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { foldWaiting } from '../../../../shared/view/changes.ts';
@@ -13,7 +13,9 @@ export function mayBringDeletion(event: GroupEvent): boolean {
   return event.kind === 'phase-changed';
 }
 
-/** Removes such drafts from all topics of a group; they are off the disk when this resolves. */
+/**
+ * Removes drafts that edit a deleted message from all topics of a group. They are erased from disk when this resolves.
+ */
 export async function dropDeletedEdits(
   groups: SettingsStore,
   group: OpenGroup | null,
@@ -23,7 +25,7 @@ export async function dropDeletedEdits(
   for (const topic of groups.draftTopics(ref)) {
     const aim = groups.aim(ref, topic);
     if (aim?.kind !== 'edit' || !(await isDeleted(group, aim.message))) continue;
-    // Meanwhile the user may have turned to another message.
+    // Meanwhile the user may have started editing another message.
     if (groups.aim(ref, topic)?.message !== aim.message) continue;
     groups.saveAim(ref, null, topic);
     groups.flush();

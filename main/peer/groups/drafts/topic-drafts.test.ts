@@ -1,4 +1,4 @@
-/** Drafts by topic, from the window's requests to the settings file. */
+/** Per-topic drafts, from the renderer's requests to the settings file. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -89,12 +89,15 @@ test('each topic keeps its own text and aim across a restart, until the group is
 test.each([
   [TRIP, null],
   [null, TRIP],
-])('the draft of a release opens where it was typed (%s)', async (shown, other) => {
-  writeReleased(shown ?? undefined, { drafts: { club: 'the tent' }, aims: { club: reply } });
-  await start();
-  expect(await viewer.getSnapshot({ group })).toMatchObject({ draft: 'the tent', aim: reply });
-  expect(await draftIn(other)).toEqual(['', null]);
-});
+])(
+  "a released version's draft opens in the topic where it was typed (%s)",
+  async (shown, other) => {
+    writeReleased(shown ?? undefined, { drafts: { club: 'the tent' }, aims: { club: reply } });
+    await start();
+    expect(await viewer.getSnapshot({ group })).toMatchObject({ draft: 'the tent', aim: reply });
+    expect(await draftIn(other)).toEqual(['', null]);
+  },
+);
 
 test('a refused text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
@@ -107,7 +110,7 @@ test('a refused text returns to the draft in which it was typed', async () => {
   expect(await draftIn(TRIP)).toEqual(['in the topic', null]);
 });
 
-test('the draft of a topic that the group has lost moves to the view of all topics', async () => {
+test('the draft of a topic that no longer exists moves to the view of all topics', async () => {
   writeReleased(TRIP, { drafts: { club: 'the tent' } });
   await start([FOOD]);
   expect(await draftIn(null)).toEqual(['the tent', null]);
