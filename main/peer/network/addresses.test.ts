@@ -1,4 +1,4 @@
-/** Addresses as people type them and as peers tell them. */
+/** Parsing and formatting of typed and advertised addresses. */
 import { describe, expect, test } from 'vitest';
 import { formatAddress, isOwn, parseAddress, parseAddressList, toldAddress } from './addresses.ts';
 
@@ -10,7 +10,7 @@ describe('an address', () => {
     ['[::1]:65535', null, '::1', 65_535],
     ['3:[fe80::1]:7', 3, 'fe80::1', 7],
     [' localhost:80 ', null, 'localhost', 80],
-  ])('%s is read', (text, id, host, port) => {
+  ])('%s is parsed', (text, id, host, port) => {
     expect(parseAddress(text)).toEqual({ ok: true, value: { id, host, port } });
   });
 
@@ -38,20 +38,20 @@ describe('an address', () => {
     expect(parsed.ok ? '' : parsed.error).toContain(JSON.stringify(text).slice(0, -1));
   });
 
-  test('is written as it is read', () => {
+  test('is formatted in the syntax that is parsed', () => {
     expect(formatAddress({ host: '::1', port: 1 })).toBe('[::1]:1');
     expect(formatAddress({ host: 'h', port: 1 })).toBe('h:1');
   });
 });
 
-describe('what others are told', () => {
+describe('the advertised address', () => {
   const machine = ['192.168.1.5', 'fd00::5'];
   test.each([
     ['127.0.0.1', '127.0.0.1:7'],
     ['::1', '[::1]:7'],
     ['0.0.0.0', '192.168.1.5:7,[fd00::5]:7'],
     ['::', '192.168.1.5:7,[fd00::5]:7'],
-  ])('by a peer on %s', (host, told) => {
+  ])('of a peer that listens on %s', (host, told) => {
     expect(toldAddress({ host, port: 7 }, machine)).toBe(told);
   });
 
@@ -59,12 +59,12 @@ describe('what others are told', () => {
     expect(toldAddress({ host: '0.0.0.0', port: 7 }, [])).toBe('127.0.0.1:7');
   });
 
-  test('is cut to what fits into a list of voters', () => {
+  test('is truncated to fit a voter set entry', () => {
     const many = Array.from({ length: 100 }, (_, i) => `10.0.0.${i}`);
     expect(toldAddress({ host: '::', port: 12_345 }, many).length).toBeLessThanOrEqual(400);
   });
 
-  test('is read back without what cannot be read', () => {
+  test('is parsed without its invalid items', () => {
     expect(parseAddressList('a:1,,[::1]:2,nonsense')).toEqual([
       { host: 'a', port: 1 },
       { host: '::1', port: 2 },

@@ -1,6 +1,6 @@
 /**
- * Where peers listen, as text: `[ID:]HOST:PORT`, IPv6 in brackets, several separated by commas. It
- * decides what an address is and what others are told; it resolves no names and opens nothing.
+ * Parses and formats peer addresses: `[ID:]HOST:PORT`, IPv6 in brackets, several separated by commas. It resolves no
+ * names and opens no sockets.
  */
 import { PEER_ID_MAX, type PeerId } from '../../../shared/model.ts';
 import { ADDRESS_BYTES_MAX } from '../../../shared/protocol/wire/codec.ts';
@@ -11,7 +11,6 @@ import { isIPv4, isIPv6 } from './ip.ts';
 /** The first port that the app proposes for a new group. */
 export const FIRST_PORT = 6001;
 
-/** One place to dial. */
 export interface Address {
   /** Name or IP address, without brackets. */
   readonly host: string;
@@ -19,7 +18,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** A place to dial with a hint at who is there. */
+/** An address, with the id of the peer that is expected there. */
 export interface SeedAddress extends Address {
   readonly id: PeerId | null;
 }
@@ -27,7 +26,7 @@ export interface SeedAddress extends Address {
 const FORM = /^(?:(?<id>\d+):)?(?:\[(?<v6>[^\]]*)\]|(?<name>[^:[\]]*)):(?<port>\d{1,5})$/;
 const HOST_NAME = /^(?!\d+$)[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?$/;
 
-/** A key in the public network of HyperDHT, in place of a machine. Names below `.alt` are never in the DNS (RFC 9476). */
+/** A HyperDHT public key in place of a host name. Names below `.alt` are never in the DNS (RFC 9476). */
 const DHT_HOST = /^([0-9a-f]{64})\.dht\.alt$/;
 
 /** Reads `[ID:]HOST:PORT`; the error says what is wrong with it. */
@@ -51,7 +50,7 @@ export function parseAddress(text: string): Result<SeedAddress, string> {
   return ok({ id: peer, host, port });
 }
 
-/** The places in a list as a peer tells it; what cannot be read is left out. */
+/** Parses the list that a peer advertises, and skips invalid items. */
 export function parseAddressList(list: string): Address[] {
   return list.split(',').flatMap((text) => {
     const parsed = parseAddress(text);
@@ -64,7 +63,7 @@ export function formatAddress({ host, port }: Address): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** A host as the operating system takes it: brackets off. */
+/** Strips the brackets of an IPv6 address. */
 export function bareHost(host: string): string {
   return host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host;
 }
@@ -75,8 +74,8 @@ export function isEveryInterface(host: string): boolean {
 }
 
 /**
- * What others are told by a peer that listens here: the place itself, or this machine's addresses
- * when it listens everywhere (loopback only if there is no other).
+ * The address list that a peer advertises: the one it listens on, or this machine's addresses if it listens on all
+ * interfaces (loopback only if there is no other).
  */
 export function toldAddress(listening: Address, machine: readonly string[]): string {
   const { host, port } = listening;
@@ -91,22 +90,22 @@ export function toldAddress(listening: Address, machine: readonly string[]): str
   return told;
 }
 
-/** Where the holder of this key is found in the public network, wherever its computer is. */
+/** The pseudo-address of the peer with this DHT key. */
 export function dhtAddress(publicKey: string): Address {
   return { host: `${publicKey}.dht.alt`, port: 1 };
 }
 
-/** The key that an address stands for, hex; null for that of a machine. */
+/** The DHT key in a pseudo-address, in hex; null for an IP address or a host name. */
 export function dhtKeyOf({ host }: Address): string | null {
   return DHT_HOST.exec(host)?.[1] ?? null;
 }
 
-/** Whether only the public network leads to this place, `[ID:]HOST:PORT`. */
+/** Whether `[ID:]HOST:PORT` is a DHT address. */
 export function isElsewhere(place: string): boolean {
   return parseAddressList(place).some((address) => dhtKeyOf(address) !== null);
 }
 
-/** One list of two. Where it gets too long the last places of the first one make room. */
+/** Concatenates two address lists. If the result is too long, the last addresses of `first` are dropped. */
 export function joinAddresses(first: string, second: string): string {
   let kept = first;
   while (kept.length + 1 + second.length > ADDRESS_BYTES_MAX) {
@@ -123,12 +122,12 @@ export function isOwn(address: Address, listening: Address, machine = machineHos
   return isEveryInterface(own) && (/^127\.|^::1$/.test(host) || machine.includes(host));
 }
 
-/** Whether nobody on another computer can dial this place. */
+/** Whether this is a loopback host, which no other machine can dial. */
 export function isForItself({ host }: Pick<Address, 'host'>): boolean {
   return /^(?:127\.|::1$|localhost$)/.test(host);
 }
 
-/** Whether a connection can go on that left from this address. */
+/** Whether this machine still has the local address of a socket. */
 export function isOfMachine(host: string, machine: readonly string[]): boolean {
   const bare = host.replace(/^::ffff:/, '');
   return /^127\.|^::1$|^fe80:/.test(bare) || machine.includes(bare);

@@ -13,7 +13,7 @@ function streams(count: number): readonly Duplex[] {
   });
 }
 
-test('where all together hold too much, the one that began first is cut', () => {
+test('over the limit, the stream that has held memory for longest is destroyed', () => {
   const limit = new CommonLimit(100);
   const all = streams(3);
   const [first, second, third] = all as [Duplex, Duplex, Duplex];
@@ -27,7 +27,7 @@ test('where all together hold too much, the one that began first is cut', () => 
   expect(limit.bytes).toBe(61);
 });
 
-test('one that has let go and holds something anew has begun anew', () => {
+test('a stream that has released its memory loses its seniority', () => {
   const limit = new CommonLimit(100);
   const [first, second] = streams(2) as [Duplex, Duplex];
   limit.hold(first, 50);
@@ -37,7 +37,7 @@ test('one that has let go and holds something anew has begun anew', () => {
   expect([first.destroyed, second.destroyed]).toEqual([false, true]);
 });
 
-test('a stream that ends holds nothing', async () => {
+test('a closed stream releases its memory', async () => {
   const limit = new CommonLimit(100);
   const [stream] = streams(1) as [Duplex];
   limit.hold(stream, 50);

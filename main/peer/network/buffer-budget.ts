@@ -1,10 +1,9 @@
 /**
- * Memory that links take for bytes that they can't use yet. One link takes little, but somebody can have many. So all of
- * them together have a limit. Beyond it the link that has held some for the longest is cut.
+ * A memory limit that all connections share, for received bytes that can't be processed yet. One connection holds
+ * little, but an attacker can open many. Over the limit, the connection that has held memory for longest is closed.
  */
 import type { ByteStream } from './byte-stream.ts';
 
-/** The limit of one kind of such memory. */
 export class CommonLimit {
   readonly #limit: number;
   /** Bytes that each stream holds, in the order in which the streams began to hold some. */
@@ -22,7 +21,7 @@ export class CommonLimit {
     return this.#bytes;
   }
 
-  /** The stream holds so many bytes now. */
+  /** Sets the number of bytes that `stream` holds. */
   hold(stream: ByteStream, bytes: number): void {
     if (stream.destroyed && bytes > 0) return;
     const before = this.#held.get(stream) ?? 0;
@@ -34,7 +33,7 @@ export class CommonLimit {
     if (this.#bytes > this.#limit) this.#cutFirst();
   }
 
-  /** Forgets the bytes of a stream that closes. */
+  /** Releases the stream's bytes when it closes. */
   #watch(stream: ByteStream): void {
     if (this.#watched.has(stream)) return;
     this.#watched.add(stream);

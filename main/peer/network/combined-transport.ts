@@ -1,9 +1,9 @@
-/** One carrier made of two: TCP for machines, and the public network for keys. */
+/** Combines two transports: `near` (TCP) dials hosts, and `far` (the DHT) dials DHT keys. */
 import { ok } from '../../../shared/result.ts';
 import { dhtKeyOf, joinAddresses } from './addresses.ts';
 import type { Transport } from './transport.ts';
 
-/** Listens on both. What others are told has the places of `near` first. */
+/** Listens on both. The advertised list has the addresses of `near` first. */
 export function combineTransports(near: Transport, far: Transport): Transport {
   return {
     listen: async (at, owner) => {

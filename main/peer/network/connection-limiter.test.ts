@@ -1,4 +1,4 @@
-/** How many strangers get as far as a key exchange, and who has to go for whom. */
+/** The rate and concurrency limits for unauthenticated connections, and which one is evicted. */
 import { expect, test } from 'vitest';
 import { ConnectionLimiter, type Guest } from './connection-limiter.ts';
 import {
@@ -9,7 +9,7 @@ import {
   STRANGERS_AT_ONCE_FROM_ONE,
 } from './limits.ts';
 
-/** A gate with a clock, and who was sent away. */
+/** A limiter with a fake clock, and a list of the evicted connections. */
 function setUp() {
   const clock = { now: 0 };
   const gate = new ConnectionLimiter(() => clock.now);
@@ -19,7 +19,7 @@ function setUp() {
   return { clock, enter, sentAway };
 }
 
-test('where too many from one place wait, its oldest goes, and nobody else', () => {
+test('over the per-source limit, only that source’s oldest connection is evicted', () => {
   const { enter, sentAway } = setUp();
   enter('10.0.0.1');
   const last = STRANGERS_AT_ONCE_FROM_ONE + 2;
@@ -27,7 +27,7 @@ test('where too many from one place wait, its oldest goes, and nobody else', () 
   expect(sentAway).toEqual(['1', '2']);
 });
 
-test('a guest that has left makes room', () => {
+test('a released slot is free again', () => {
   const { enter, sentAway } = setUp();
   for (let i = 0; i < STRANGERS_A_SECOND_FROM_ONE; i++) {
     const guest = enter('10.0.0.2');
@@ -37,10 +37,10 @@ test('a guest that has left makes room', () => {
   expect(sentAway).toEqual([]);
 });
 
-test('where too many come within a second, the next is not let in, until a moment later', () => {
+test('a source over its rate limit is refused until its bucket refills', () => {
   const { clock, enter } = setUp();
   for (let i = 0; i < STRANGERS_A_SECOND_FROM_ONE; i++) enter('2001:db8:0:7::1');
-  // One household, whatever the second half says; another way to write the address is the same one.
+  // The same /64 prefix, in another notation.
   expect(enter('2001:db8::7:1:2:3:4')).toBeNull();
   expect(enter('2001:db8:0:8::1')).not.toBeNull();
   expect(enter('10.0.0.1')).not.toBeNull();
@@ -49,7 +49,7 @@ test('where too many come within a second, the next is not let in, until a momen
   expect(enter('2001:db8:0:7::1')).toBeNull();
 });
 
-test('where too many wait from everywhere, those go that are most from one place', () => {
+test('over the total limit, the source with the most connections is evicted from', () => {
   const { clock, enter, sentAway } = setUp();
   enter('10.0.0.1', 'joiner');
   for (let i = 1; i < STRANGERS_AT_ONCE; i++) {
@@ -61,14 +61,14 @@ test('where too many wait from everywhere, those go that are most from one place
 });
 
 test.each([1, 100, 1_000, 5_000])(
-  'while strangers call again and again from %i addresses, people who come for the first time get in',
+  'first-time peers get in during a flood from %i addresses',
   (addresses) => {
     const { clock, enter } = setUp();
     let firstCalls = 0;
     for (let call = 0; call < 25_000; call++) {
       clock.now += 0.4;
       enter(`10.${(call % addresses) >> 8}.1.${(call % addresses) & 255}`);
-      // Before, the strangers have come for the first time, too.
+      // Skips the start of the flood, when its addresses are first-time sources too.
       if (call < addresses + 2_500 || call % 250 !== 0) continue;
       expect(enter(`192.168.1.${call / 250}`)).not.toBeNull();
       firstCalls++;
@@ -77,7 +77,7 @@ test.each([1, 100, 1_000, 5_000])(
   },
 );
 
-test('somebody who was linked before gets in, however many others call for the first time', () => {
+test('a previously authenticated address gets in during a flood from new addresses', () => {
   const { clock, enter } = setUp();
   const link = enter('10.0.0.1');
   link?.leave();
@@ -90,7 +90,7 @@ test('somebody who was linked before gets in, however many others call for the f
   }
 });
 
-test('strangers who send much get in more seldom', () => {
+test('sources that send many bytes before authenticating are admitted less often', () => {
   const { clock, enter } = setUp();
   const letIn = (bytes: number): number => {
     let count = 0;

@@ -1,10 +1,9 @@
 /**
- * How many strangers may stand in the door, for each place they come from and together. A stranger is a
- * connection whose other end has not proven who it is. Where too many come at once the oldest goes, since an
- * honest peer needs a fraction of a second; where too many come one after the other, the next is sent away
- * before it costs anything. The more somebody has called lately, the sooner he is sent away: so people who come for the
- * first time get in while somebody calls from a thousand addresses. Links that are up are no strangers, and feel nothing of
- * all this.
+ * Limits inbound connections that are not authenticated yet, per source address and in total, against connection
+ * floods. Over the concurrency limit the oldest is closed, since an honest handshake takes a fraction of a second. Over
+ * the rate limit (token buckets) a new one is refused before any key exchange. The more attempts a source has made
+ * recently, the sooner it is refused, so first-time peers get through a flood from a thousand addresses. Established
+ * connections are not affected.
  */
 import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { isIPv6 } from './ip.ts';
@@ -23,11 +22,11 @@ import {
   YIELDED_MAX,
 } from './limits.ts';
 
-/** A stranger in the door. */
+/** The slot that an unauthenticated connection occupies in the limiter. */
 export interface Guest {
   /**
-   * The stranger has proven who it is, or is gone. May be called for both. `bytes`: all that a gone stranger has sent, if the
-   * carrier knows.
+   * Releases the slot when the connection has authenticated or closed; may be called for both. `bytes`: all that a
+   * closed connection has sent, if the transport knows it.
    */
   readonly leave: (bytes?: number) => void;
 }
@@ -37,9 +36,9 @@ interface Stranger {
   readonly close: () => void;
 }
 
-/** A place that strangers come from. */
+/** The state of one source: an IPv4 address, an IPv6 /64, or a known peer's address. */
 class Place {
-  /** Strangers from this place in the door. */
+  /** Its unauthenticated connections that are open now. */
   here = 0;
   readonly bucket: TokenBucket;
   #calls = 0;
@@ -50,7 +49,7 @@ class Place {
     this.#at = now;
   }
 
-  /** Calls of the last seconds, let in or not. The longer ago, the less a call counts. */
+  /** Recent attempts, accepted or not, with exponential decay. */
   lately(now: number): number {
     this.#calls *= Math.exp((this.#at - now) / LATELY_MS);
     this.#at = now;
@@ -62,14 +61,14 @@ class Place {
   }
 }
 
-/** The strangers of one listener. */
+/** One for each listener. */
 export class ConnectionLimiter {
   readonly #now: () => number;
   /** Oldest first. */
   readonly #strangers = new Set<Stranger>();
-  /** By name. Those that have called last come last. */
+  /** By source name, in LRU order. */
   readonly #places = new Map<string, Place>();
-  /** Addresses of people who have proven who they are. Those that were here last come last. */
+  /** Addresses from which a peer has authenticated, in LRU order. */
   readonly #known = new Set<string>();
   readonly #bucket: TokenBucket;
 
@@ -79,14 +78,14 @@ export class ConnectionLimiter {
     this.#bucket = TokenBucket.perSecond(STRANGERS_A_SECOND, now());
   }
 
-  /** Somebody comes from `address`; null if there have been too many. `close` makes it go. */
+  /** Admits a connection from `address`; null if a rate limit is exceeded. `close` is called to evict it. */
   enter(address: string, close: () => void): Guest | null {
     const now = this.#now();
     const isKnown = this.#known.has(address);
     const place = this.#placeOf(isKnown ? address : placeName(address), now);
     const kept = isKnown ? 0 : KEPT_FOR_KNOWN + Math.min(YIELDED_MAX, place.lately(now));
     place.called(1);
-    // The pace of one place first: it must not use up what is there for all.
+    // The source's bucket first, so that one source cannot empty the shared one.
     if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, kept)) return null;
     if (place.here >= STRANGERS_AT_ONCE_FROM_ONE) this.#sendAway(place);
     else if (this.#strangers.size >= STRANGERS_AT_ONCE) this.#sendAway(this.#busiest());
@@ -98,7 +97,8 @@ export class ConnectionLimiter {
       leave: (bytes = 0) => {
         this.#leave(stranger);
         leftAt ??= this.#now();
-        // Strangers who prove nothing are cut at once. So somebody whose channel was open for longer has proven something.
+        // A connection that fails to authenticate is closed at once, so one that stayed open for longer has
+        // authenticated.
         if (this.#now() - leftAt >= KNOWN_AFTER_MS) this.#remember(address);
         else this.#charge(place, bytes);
       },
@@ -109,7 +109,7 @@ export class ConnectionLimiter {
     if (this.#strangers.delete(stranger)) stranger.place.here--;
   }
 
-  /** Counts the bytes of a stranger as further calls of its place. */
+  /** Counts the bytes of an unauthenticated connection as further attempts of its source. */
   #charge(place: Place, bytes: number): void {
     const calls = Math.min(STRANGER_CALLS_MAX, Math.floor(bytes / STRANGER_BYTES_A_CALL));
     place.called(calls);
@@ -132,7 +132,7 @@ export class ConnectionLimiter {
     }
   }
 
-  /** The place that most strangers are from; of several the one whose stranger has been here for the longest. */
+  /** The source with the most open connections; on a tie, the one with the oldest. */
   #busiest(): Place {
     const places = [...this.#strangers].map(({ place }) => place);
     return places.reduce((a, b) => (b.here > a.here ? b : a));
@@ -148,7 +148,7 @@ export class ConnectionLimiter {
   }
 }
 
-/** One household has one IPv4 address, or all IPv6 addresses with the same first half. */
+/** One household has one IPv4 address, or one IPv6 /64 prefix. */
 function placeName(address: string): string {
   const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address)?.[1];
   if (mapped !== undefined) return mapped;

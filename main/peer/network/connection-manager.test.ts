@@ -1,6 +1,6 @@
 /**
- * The contract over real sockets, and what only sockets can do: hostile bytes, silence, half-open
- * links, cut cables, slow readers.
+ * The `Connections` contract over TCP, and what needs real sockets: malformed input, idle and half-open connections,
+ * network cuts and slow readers.
  */
 import { createServer, connect, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, test, vi } from 'vitest';
@@ -67,7 +67,7 @@ afterEach(async () => {
   await Promise.all(opened.splice(0).map((each) => each.close()));
 });
 
-test('a newcomer is told that a seed is its own address only if no seed leads elsewhere', async () => {
+test('a joining peer reports a seed as its own address only if no other seed exists', async () => {
   const nobody = err({ kind: 'silent', why: 'nobody is there' } as const);
   const carrier: Transport = {
     listen: (at) => Promise.resolve(ok({ ...at, address: formatAddress(at) })),
@@ -92,7 +92,7 @@ test('a newcomer is told that a seed is its own address only if no seed leads el
 test.each([
   [6001, 'PORT_IN_USE', 'keeps port 6001 for itself'],
   [80, 'BAD_OPTION', 'below 1024'],
-])('port %i that the system gives to nobody is %s', async (port, code, words) => {
+])('EACCES on port %i is reported as %s', async (port, code, words) => {
   const error = Object.assign(new Error('listen EACCES'), { code: 'EACCES' });
   const carrier: Transport = {
     listen: () => Promise.resolve(err(error)),
@@ -109,13 +109,13 @@ test.each([
   expect(listened.ok ? '' : listened.error.message).toContain(words);
 });
 
-/** Forwards connections to a port, and cuts them on demand. */
+/** A TCP proxy that can cut or stall its connections. */
 class Cable {
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  /** Where it leads. */
+  /** The target port. */
   port = 0;
-  /** So many connections are still accepted and reset; with the last of them listening ends. */
+  /** This many connections are still accepted and reset; after the last one it stops listening. */
   dying = 0;
 
   constructor() {
@@ -153,7 +153,7 @@ class Cable {
     this.#sockets.clear();
   }
 
-  /** Data stops, connections stay: what a pulled cable looks like. */
+  /** Stops forwarding but keeps the connections open, like a pulled cable. */
   freeze(): void {
     for (const socket of this.#sockets) socket.pause().unpipe();
   }
@@ -164,10 +164,10 @@ class Cable {
   }
 }
 
-describe('links', () => {
+describe('connections over TLS', () => {
   linksAcceptance(createConnections, { isRefused: true });
 
-  test('name a port that is taken', async () => {
+  test('report a port that is in use', async () => {
     const first = await listening({ id: 1 });
     const second = new TestPeer(createConnections, { id: 2, group, port: first.port });
     const listened = await second.links.listen();
@@ -176,8 +176,8 @@ describe('links', () => {
   });
 });
 
-describe('a peer that proves nothing', () => {
-  /** A plain connection that sends these bytes; resolves with all that came back once it is closed. */
+describe('an unauthenticated client', () => {
+  /** Sends these bytes over plain TCP; resolves with the whole reply once the socket has closed. */
   function shout(peer: TestPeer, bytes: string): Promise<string> {
     return new Promise((resolve) => {
       const socket = connect({ host: '127.0.0.1', port: peer.port });
@@ -190,7 +190,7 @@ describe('a peer that proves nothing', () => {
     });
   }
 
-  test('hears nothing about peer and group, and costs nobody else', async () => {
+  test('learns nothing about the peer or the group, and disturbs no other connection', async () => {
     const a = await listening({ id: 1 });
     const b = await listening({ id: 2 });
     b.links.setAddresses([a.member]);
@@ -206,14 +206,14 @@ describe('a peer that proves nothing', () => {
     expect([a.count('down'), b.count('down'), a.count('refused')]).toEqual([0, 0, 0]);
   });
 
-  test('and knocks with another key is told that it is not known here', async () => {
+  test('with a KNOCK for another key is refused with NOT_INVITED', async () => {
     const a = await listening({ id: 1 });
     const stranger = await raw(a, { id: 2 });
     expect(await stranger.knock(random(32))).toBe(false);
     expect(await stranger.outcome()).toBe('NOT_INVITED');
   });
 
-  test('cannot keep others out by many connections', async () => {
+  test('cannot lock others out by opening many connections', async () => {
     const a = await listening({ id: 1 });
     const count = STRANGERS_AT_ONCE_FROM_ONE + 5;
     const many = await Promise.all(Array.from({ length: count }, () => raw(a, { id: 9 })));
@@ -222,8 +222,8 @@ describe('a peer that proves nothing', () => {
   });
 });
 
-describe('whoever has the group key', () => {
-  test('and says nothing more is closed after a while', async () => {
+describe('a client that knows the group id', () => {
+  test('and stalls is closed at the handshake timeout', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const a = await listening({ id: 1 });
     const silent = await raw(a, { id: 2 });
@@ -254,18 +254,21 @@ describe('whoever has the group key', () => {
   test.each([
     [-1, 'TOO_OLD'],
     [1, 'TOO_NEW'],
-  ])('and speaks a version that differs by %d is told so, as is the host', async (by, code) => {
-    const a = await listening({ id: 1 });
-    const version = VERSIONS.highest + by;
-    const other = await raw(a, {
-      id: 2,
-      hello: { versions: { lowest: version, highest: version } },
-    });
-    await other.prove();
-    expect(await other.outcome()).toBe(code);
-    await a.until(() => a.count('refused') === 1, 'told');
-    expect(a.refusal()).toMatchObject({ code, by: 'us', peer: 2, name: 'raw' });
-  });
+  ])(
+    'and whose protocol version differs by %d is refused, and the owner is notified',
+    async (by, code) => {
+      const a = await listening({ id: 1 });
+      const version = VERSIONS.highest + by;
+      const other = await raw(a, {
+        id: 2,
+        hello: { versions: { lowest: version, highest: version } },
+      });
+      await other.prove();
+      expect(await other.outcome()).toBe(code);
+      await a.until(() => a.count('refused') === 1, 'told');
+      expect(a.refusal()).toMatchObject({ code, by: 'us', peer: 2, name: 'raw' });
+    },
+  );
 
   test.each<[string, Partial<Proven>]>([
     ['the proof of the other side', { side: 'acceptor' }],
@@ -280,7 +283,7 @@ describe('whoever has the group key', () => {
   });
 });
 
-test('a long reason for a refusal goes to those who can take it', async () => {
+test('long evidence in a refusal is sent only to peers that support it', async () => {
   const evidence = random(10_000);
   const judge = () => Promise.resolve({ code: 'INVITE_USED', message: 'why', evidence } as const);
   const a = await listening({ id: 1, secret: random(32), judge });
@@ -295,9 +298,9 @@ test('a long reason for a refusal goes to those who can take it', async () => {
   expect(frame?.[0]).toBe(FRAME.refuse);
 });
 
-describe('a proven peer', () => {
-  test('cannot say WELCOME before it has been let in', async () => {
-    // The lower of two says WELCOME first; a higher one that does not wait is out of turn.
+describe('an authenticated peer', () => {
+  test('cannot send WELCOME before it is authorised', async () => {
+    // The lower id sends WELCOME first; a higher one that does not wait is out of turn.
     const judge = (): Promise<null> => new Promise(() => undefined);
     const a = await listening({ id: 1, secret: random(32), judge });
     const hostile = await raw(a, { id: 2 });
@@ -312,7 +315,7 @@ describe('a proven peer', () => {
     ['an unknown frame of the links', (p) => p.sendPayload(Uint8Array.of(0xff))],
     ['a second WELCOME', (p) => p.write(WELCOME_FRAME)],
     ['too long a frame', (p) => p.write(Uint8Array.of(1, 0, 0, 0, 0))],
-  ])('that sends %s loses that link only', async (_what, misbehave) => {
+  ])('that sends %s loses only its own connection', async (_what, misbehave) => {
     const a = await listening({ id: 1 });
     const [bad, good] = [await raw(a, { id: 2 }), await raw(a, { id: 3 })];
     expect(await Promise.all([bad.join(), good.join()])).toEqual(['up', 'up']);
@@ -327,7 +330,7 @@ describe('a proven peer', () => {
     expect(a.refusal()).toMatchObject({ code: 'BAD_FRAME', by: 'us', peer: 2 });
   });
 
-  test('that stops reading loses its link before our memory is gone', async () => {
+  test('that stops reading is disconnected when its send queue is full', async () => {
     const a = await listening({ id: 1 });
     const slow = await raw(a, { id: 2 });
     expect(await slow.join()).toBe('up');
@@ -341,11 +344,11 @@ describe('a proven peer', () => {
   });
 });
 
-describe('an older link of the same peer', () => {
+describe('an existing connection of the same peer', () => {
   test.each([
     ['the lower', 5, 2],
     ['the higher', 5, 9],
-  ])('that answers stays, and another process of %s peer is told so', async (_w, self, id) => {
+  ])('stays if it answers, and a second process of %s peer is refused', async (_w, self, id) => {
     const a = await listening({ id: self });
     const identity = createIdentity();
     const first = await raw(a, { id, identity });
@@ -359,7 +362,7 @@ describe('an older link of the same peer', () => {
   test.each([
     ['the same process', 7, 7],
     ['another process', 7, 8],
-  ])('that does not answer gives way to %s', async (_what, before, after) => {
+  ])('is replaced by that of %s if it does not answer', async (_what, before, after) => {
     const a = await listening({ id: 5 });
     const identity = createIdentity();
     const first = await raw(a, { id: 2, identity, nonce: before, answer: null });
@@ -373,10 +376,10 @@ describe('an older link of the same peer', () => {
     ]);
   });
 
-  test('that brings only what its process said before it ended gives way, too', async () => {
+  test('is replaced if it only delivers bytes that its dead process had queued', async () => {
     const a = await listening({ id: 5 });
     const identity = createIdentity();
-    // After an outage a system goes on sending what a process has left, and then says that it is gone.
+    // After an outage the remote kernel sends what the process had queued, and only then reports the close.
     const late = sealFrame(encodeMessage(numbered(1), HEADER_BYTES));
     const first = await raw(a, { id: 2, identity, nonce: 7, answer: late });
     expect(await first.join()).toBe('up');
@@ -384,7 +387,7 @@ describe('an older link of the same peer', () => {
     expect(a.received).toEqual([numbered(1)]);
   });
 
-  test('of the same process that answers stays, and the second is told', async () => {
+  test('stays if it answers, and a duplicate from the same process is refused', async () => {
     const a = await listening({ id: 5 });
     const identity = createIdentity();
     expect(await joined(a, { id: 2, identity, nonce: 7 })).toBe('up');
@@ -392,7 +395,7 @@ describe('an older link of the same peer', () => {
     expect(a.up).toEqual([2]);
   });
 
-  test('gives way at once when the higher peer chose another one', async () => {
+  test('is replaced at once if the peer with the higher id has chosen another one', async () => {
     const a = await listening({ id: 5 });
     const identity = createIdentity();
     const first = await raw(a, { id: 9, identity, nonce: 7 });
@@ -404,8 +407,8 @@ describe('an older link of the same peer', () => {
 });
 
 /**
- * Two peers whose every connection runs through a cable. Only the second dials at first, so that there
- * is one connection and none on its way to being refused as the second of its pair.
+ * Two peers that connect only through proxies. Only the second dials at first, so that no duplicate connection is about
+ * to be refused.
  */
 async function cabled(): Promise<{ peers: [TestPeer, TestPeer]; cables: [Cable, Cable] }> {
   const cables: [Cable, Cable] = [new Cable(), new Cable()];
@@ -419,8 +422,8 @@ async function cabled(): Promise<{ peers: [TestPeer, TestPeer]; cables: [Cable, 
   return { peers: [a, b], cables };
 }
 
-describe('a link that is cut', () => {
-  test('is made again, whichever side redials first', async () => {
+describe('a connection that is cut', () => {
+  test('is re-established, whichever side redials first', async () => {
     const { peers, cables } = await cabled();
     const [a, b] = peers;
     for (let round = 1; round <= 3; round++) {
@@ -437,7 +440,7 @@ describe('a link that is cut', () => {
     await a.until(() => a.received.length === 1, 'received');
   });
 
-  test('by a process that still accepts while it dies is told as refused', async () => {
+  test('by a dying process that still accepts is reported as refused', async () => {
     const { peers, cables } = await cabled();
     for (const cable of cables) {
       cable.dying = 3;
@@ -449,7 +452,7 @@ describe('a link that is cut', () => {
     }
   });
 
-  test('for good is told once as refused', async () => {
+  test('permanently is reported once, as refused', async () => {
     const { peers, cables } = await cabled();
     for (const cable of cables) cable.close();
     for (const peer of peers) {
@@ -459,8 +462,8 @@ describe('a link that is cut', () => {
   });
 });
 
-test('links that one process ends again and again are not redialled each time', async () => {
-  // Where the peer says that it listens: redials are accepted there and cut.
+test('the liveness check is skipped for a process that keeps closing its connections', async () => {
+  // The peer's advertised address, where redials are accepted and closed.
   let redials = 0;
   const dying = createServer((socket) => {
     redials += 1;
@@ -483,16 +486,16 @@ test('links that one process ends again and again are not redialled each time', 
     await a.until(() => a.count('down') > downs, 'down');
     redialled.push(redials > 0);
   }
-  // The fourth is told at once; another process is another matter.
+  // The fourth close is reported without a redial; a new process resets the count.
   expect(redialled).toEqual([true, true, true, false, true]);
 });
 
-test('what somebody without a vote sends is read slowly', async () => {
+test('reading from a peer that has never been a voter is throttled', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   const peer = await listening({ id: 1, isNewcomer: true });
   const flooder = await raw(peer, { id: 9 });
   expect(await flooder.join()).toBe('up');
-  // Two seconds' worth. The last read of it is not followed by a rest.
+  // Two seconds of budget. No pause follows the last read.
   const frames = (2 * NEWCOMERS_BYTES_A_SECOND) / FRAME_COSTS_BYTES;
   for (let i = 0; i < frames; i++) flooder.send(numbered(i));
   // One second of fake time, with far more turns of the event loop than the sockets need for all frames.
@@ -501,11 +504,11 @@ test('what somebody without a vote sends is read slowly', async () => {
     for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
   }
   expect(peer.count('message')).toBeLessThan(frames);
-  // Each look advances the fake time.
+  // Each poll advances the fake clock.
   await vi.waitFor(() => expect(peer.count('message')).toBe(frames));
 });
 
-test('many small frames of somebody without a vote are taken a few at a time', async () => {
+test('small frames from a throttled peer are processed in bounded batches', async () => {
   const peer = await listening({ id: 1, isNewcomer: true });
   const flooder = await raw(peer, { id: 9 });
   expect(await flooder.join()).toBe('up');
@@ -518,7 +521,7 @@ test('many small frames of somebody without a vote are taken a few at a time', a
   await peer.until(() => peer.count('message') === frames.length, 'all of them');
 });
 
-test('many reads are one sign of life, and each message is told at once', async () => {
+test('activity reports are throttled, and messages are delivered at once', async () => {
   vi.useFakeTimers({ toFake: ['performance'] });
   const peer = await listening({ id: 1 });
   const other = await raw(peer, { id: 2 });
@@ -534,13 +537,13 @@ test('many reads are one sign of life, and each message is told at once', async 
   expect(peer.count('bytes')).toBe(2);
 });
 
-describe('silence on a link', () => {
+describe('an idle connection', () => {
   function ownTheClock(): void {
     const toFake = ['setTimeout', 'clearTimeout', 'performance'] as const;
     vi.useFakeTimers({ toFake: [...toFake], shouldAdvanceTime: true });
   }
 
-  /** Lets so many seconds pass for the watch over links, with time for the sockets in between. */
+  /** Advances the fake clock by `seconds`, and lets socket I/O run in between. */
   async function pass(seconds: number): Promise<void> {
     for (let i = 0; i < seconds; i++) {
       vi.advanceTimersByTime(1_000);
@@ -548,7 +551,7 @@ describe('silence on a link', () => {
     }
   }
 
-  test('of a peer that answers means nothing', async () => {
+  test('stays up while the peer answers pings', async () => {
     ownTheClock();
     const { peers } = await cabled();
     await pass((3 * SILENT_MS) / 1_000);
@@ -558,7 +561,7 @@ describe('silence on a link', () => {
     }
   });
 
-  test('without an answer ends it, and it is made again', async () => {
+  test('is closed and re-established if pings go unanswered', async () => {
     ownTheClock();
     const { peers, cables } = await cabled();
     await pass(1);
@@ -567,7 +570,7 @@ describe('silence on a link', () => {
     for (const peer of peers) {
       await peer.until(() => peer.count('up') > 1 && peer.up.length === 1, 'linked again');
     }
-    // Whoever noticed first closed it; for the other it was then replaced.
+    // The side that noticed first closed it; the other side saw it replaced.
     expect(peers.flatMap((peer) => peer.logged).join('')).toContain('"why":"silent"');
   });
 });

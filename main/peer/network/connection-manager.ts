@@ -1,7 +1,7 @@
 /**
- * Decides which peers are linked. It listens and dials through a carrier, and keeps one link per pair. Of two
- * connections between the same processes the peer with the higher id chooses, because it says WELCOME last. The first
- * that it chose stays for as long as it answers. It never judges what a message says.
+ * Implements `Connections`: listens and dials through a transport, and keeps one connection per pair of peers. Of two
+ * connections between the same processes the peer with the higher id chooses, because it sends WELCOME last; its first
+ * choice stays for as long as it answers pings. It never interprets messages.
  */
 import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
@@ -51,13 +51,13 @@ import { Relay } from './relay.ts';
 import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
 
-/** How often links are looked at for silence, milliseconds. */
+/** How often connections are checked for idle timeouts, milliseconds. */
 const WATCH_MS = 1_000;
 const watches = new SharedTimer(WATCH_MS);
-/** Messages remembered with their frames. */
+/** Size of the cache of encoded messages. */
 const ENCODED_KEPT = 4;
 
-/** Makes links. Nothing is opened before `listen`. `versions`: those of this program, unless a test has others. */
+/** Opens nothing before `listen`. Only tests pass `versions`. */
 export function createConnections(
   options: ConnectionsOptions,
   carrier: Transport = network.createTransport(),
@@ -67,7 +67,7 @@ export function createConnections(
 }
 
 interface PacedLink extends Link {
-  /** Counts if the peer is a newcomer. */
+  /** Applies only while the peer has never been a voter. */
   readonly part: Part;
 }
 
@@ -80,7 +80,7 @@ class Linker implements Connections {
   readonly #gate = new ConnectionLimiter(() => performance.now());
   readonly #startedAt = performance.now();
   readonly #connections = new Set<Connection>();
-  /** Of connections from others that have not proven who they are. */
+  /** The limiter slots of inbound connections that are not authenticated yet. */
   readonly #guests = new Map<Connection, Guest>();
   /** Connections whose other end belongs to the group, or may join it. */
   readonly #judged = new WeakSet<Connection>();
@@ -197,7 +197,7 @@ class Linker implements Connections {
     const connection = this.#links.get(to)?.connection;
     if (connection === undefined) return 0;
     const way = connection.way();
-    // Bytes that a member passes on wait on the link with that member.
+    // The bytes of a relayed connection also queue on the connection to the relay.
     const passer = way.kind === 'passed' ? this.#links.get(way.by)?.connection : undefined;
     return connection.waitingBytes + (passer?.waitingBytes ?? 0);
   }
@@ -207,7 +207,10 @@ class Linker implements Connections {
     if (this.#closing === null) this.#options.handlers.found(isFound, missing);
   }
 
-  /** Links through the internet may have lost their way. Those that do not answer are closed, and the peers dial anew. */
+  /**
+   * After a network change, connections through the DHT or a relay may have lost their route. Those that don't answer a
+   * ping are closed and redialled.
+   */
   #moved(address: string): void {
     if (this.#listening === null || this.#closing !== null) return;
     this.#options.log.info('other-network', { address });
@@ -229,7 +232,7 @@ class Linker implements Connections {
     });
   }
 
-  /** The linked peer that passes bytes on; null if none does. In the public network it is known by its key. */
+  /** The connected peer that relays this route; null if none does. A DHT relay is identified by its DHT key. */
   #passerOn(way: Route): PeerId | null {
     if (way.kind === 'passed') return way.by;
     if (way.kind !== 'relayed') return null;
@@ -238,7 +241,9 @@ class Linker implements Connections {
     return links.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null;
   }
 
-  /** Encodes once what goes to several peers: a few batches in turn to one, then to the next. */
+  /**
+   * Encodes a broadcast message once. The cache holds several, since a few batches go to one peer and then to the next.
+   */
   #frameOf(message: ProtocolMessage): Uint8Array {
     for (const each of this.#encoded) if (each.message === message) return each.frame;
     const frame = sealFrame(encodeMessage(message, HEADER_BYTES));
@@ -272,7 +277,7 @@ class Linker implements Connections {
     this.#calls.stop();
     this.#stopWatching();
     const carrier = this.#carrier.close();
-    // Their last words need the other links.
+    // Relayed connections close first: their last frames travel over the others.
     await this.#endAll(({ isPassed }) => isPassed);
     for (const id of this.#links.keys()) this.#passing.lost(id);
     await Promise.all([carrier, this.#endAll(() => true)]);
@@ -315,7 +320,7 @@ class Linker implements Connections {
     if (connection !== null) this.#guests.set(connection, guest);
   }
 
-  /** Null if it comes too late: then the channel is closed. */
+  /** Returns null, and closes the channel, during shutdown. */
   #connect(channel: Channel, side: Side): Connection | null {
     if (this.#closing !== null) {
       channel.stream.destroy();
@@ -326,13 +331,13 @@ class Linker implements Connections {
     return connection;
   }
 
-  /** The other end of this connection is no stranger any more. */
+  /** Releases the connection's limiter slot. */
   #letIn(connection: Connection): void {
     this.#guests.get(connection)?.leave();
     this.#guests.delete(connection);
   }
 
-  /** Looks at a HELLO before anything is proven: is this a peer to go on with? */
+  /** Checks a HELLO that is not authenticated yet. Null continues the handshake. */
   #greeted(connection: Connection, hello: Hello): Refusal | null {
     const { self, nonce } = this.#options;
     const isSelf = hello.key === self.identity.publicKey && hello.nonce === nonce;
@@ -349,7 +354,7 @@ class Linker implements Connections {
     return this.#group === null && hello.group === null ? joining : null;
   }
 
-  /** The proven identity at the other end, with its credentials; null before both have come. */
+  /** The authenticated remote peer with its credentials; null until both have arrived. */
   #arrivalOf({ credentials, hello, knock, peer }: Connection): Arrival | null {
     const theirs = hello?.group ?? null;
     const group = this.#group?.id ?? theirs;
@@ -358,8 +363,8 @@ class Linker implements Connections {
   }
 
   /**
-   * Asks whether somebody who has proven its identity belongs to the group. Only then does this side say who it is: whoever
-   * is sent away learns no more than why.
+   * Checks that an authenticated peer belongs to the group. Only then does this side reveal its identity, so a refused
+   * peer learns nothing but the reason.
    */
   async #look(connection: Connection): Promise<void> {
     const arrival = this.#arrivalOf(connection);
@@ -381,7 +386,7 @@ class Linker implements Connections {
     await this.#judge(connection);
   }
 
-  /** Two that belong together have no link if their programs can't talk, or if the group has gone on without one of them. */
+  /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
   #reasonToPart({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
     const apart = versionsApart(this.#versions, hello.versions);
@@ -393,8 +398,8 @@ class Linker implements Connections {
   }
 
   /**
-   * Decides about a connection whose other side belongs to the group: refuses it, or says WELCOME. The
-   * higher peer of a pair waits for the other's WELCOME and then has the last word.
+   * Refuses an authorised connection or sends WELCOME. The peer with the higher id waits for the other's WELCOME, and
+   * then decides.
    */
   async #judge(connection: Connection): Promise<void> {
     const { peer } = connection;
@@ -428,8 +433,8 @@ class Linker implements Connections {
   }
 
   /**
-   * Two people have one id. The one on the newest list of voters keeps it. If neither is, nobody here knows whose it is:
-   * both are told, and the one that has it for good comes back. True if the newcomer stays.
+   * Two identities claim one id. The one in the newest voter set keeps it. If neither is in it, this peer can't decide:
+   * both are refused, and the rightful owner reconnects. Returns true if the new connection stays.
    */
   #yieldsTo(older: Link, newcomer: ConnectedPeer, refusal: Refusal): boolean {
     const { hasVote } = this.#options;
@@ -438,11 +443,11 @@ class Linker implements Connections {
     return hasVote(newcomer.key);
   }
 
-  /** `yield`: this side waits to be told why there is no link. */
+  /** `yield`: this side waits for the other side's refusal. */
   #reasonAgainst(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#options;
     const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
-    // The other side is about to tell that its group has gone on.
+    // The other side is about to report that its group has forked.
     if (ours !== null && theirs !== null && !bytesEqual(ours, theirs)) return 'yield';
     if (peer.id !== self.id) return this.#options.admit(peer);
     const copy = self.identity.publicKey === peer.key;
@@ -463,7 +468,7 @@ class Linker implements Connections {
     }
     const older = this.#links.get(peer.id);
     if (older !== undefined && !sameProcess(older.peer, peer)) {
-      // The older link came up while both sides agreed on this one, so its peer was just heard.
+      // The older connection came up during this handshake, so its peer is known to be alive.
       connection.refuse(clash(older.peer, peer));
       return;
     }
@@ -485,7 +490,7 @@ class Linker implements Connections {
     this.#options.handlers.connected(peer, connection.hello?.features ?? 0);
   }
 
-  /** How long a newcomer that sends much has to rest, milliseconds, so that there is time for the others. */
+  /** Throttles a peer that has never been a voter: returns how long to pause reading from it, milliseconds. */
   #pace(connection: Connection, traffic: Traffic): number {
     const { isNewcomer } = this.#options;
     const link = this.#links.get(connection.hello?.id ?? 0);
@@ -544,7 +549,7 @@ class Linker implements Connections {
     const now = performance.now();
     const late = now - this.#watchedAt > 2 * WATCH_MS;
     this.#watchedAt = now;
-    // After a pause of this process everything looks silent until what has arrived is read.
+    // After a stall of this process every connection looks idle until the buffered input has been read.
     if (late) return;
     for (const { connection } of this.#links.values()) {
       const silence = now - connection.lastReadAt;
@@ -564,7 +569,7 @@ function sameProcess(a: Process, b: Process): boolean {
   return a.nonce === b.nonce && a.key === b.key;
 }
 
-/** Why a second peer with the id of one that is there is turned away. */
+/** The refusal for a second peer that claims the id of a connected one. */
 function clash(
   there: { readonly id: PeerId; readonly key: PeerKey; readonly nonce?: number },
   newcomer: ConnectedPeer,
@@ -580,14 +585,14 @@ function clash(
   return { code: 'ID_IN_USE', message };
 }
 
-/** The system's codes in words. */
+/** Explanations of errno codes. */
 const LISTEN_ERRORS: Readonly<Record<string, string>> = {
   EADDRNOTAVAIL: 'this machine does not have that address',
   ENOTFOUND: 'no such host',
   EACCES: 'a port below 1024 needs more rights',
 };
 
-/** Below it Unix asks for more rights. */
+/** Lower ports are privileged on Unix. */
 const FIRST_FREE_PORT = 1024;
 
 function listenError(error: SystemError, at: Address): NodeError {

@@ -1,6 +1,6 @@
 /**
- * What links must do, whatever carries them. Each peer writes down what it
- * is told; the tests wait for a condition on these notes, never for a time.
+ * The acceptance suite of `Connections`, run over every transport. Each test peer records its events, and the tests
+ * wait for conditions on these, never for a fixed time.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
@@ -15,10 +15,10 @@ import { createIdentity, createNonce, type Identity, random } from '../keys/iden
 import { founder } from '../keys/testing/groups.ts';
 import type { ConnectionRefused, Connections, ConnectionsOptions, Refusal } from './connections.ts';
 
-/** Makes links that can reach each other. */
+/** Creates connection managers that can reach each other. */
 export type CreateLinks = (options: ConnectionsOptions) => Connections;
 
-/** What a test peer was told, one line for each call of a handler. */
+/** One call of a handler. */
 export type Note =
   | { readonly kind: 'group'; readonly group: Group }
   | { readonly kind: 'up'; readonly peer: ConnectedPeer }
@@ -29,7 +29,6 @@ export type Note =
   | { readonly kind: 'refused'; readonly refused: ConnectionRefused }
   | { readonly kind: 'unreachable'; readonly address: string };
 
-/** How a test peer differs from the usual one. */
 export interface TestPeerOptions {
   readonly id: PeerId;
   readonly group?: Group | null;
@@ -40,7 +39,7 @@ export interface TestPeerOptions {
   readonly admit?: ConnectionsOptions['admit'];
   readonly judge?: ConnectionsOptions['judge'];
   readonly hasVote?: ConnectionsOptions['hasVote'];
-  /** Everybody else is a newcomer to it. */
+  /** Treats all other peers as if they had never been voters. */
   readonly isNewcomer?: boolean;
   readonly mayReach?: boolean;
   readonly secret?: Uint8Array;
@@ -49,7 +48,7 @@ export interface TestPeerOptions {
   readonly dialOverrides?: ReadonlyMap<PeerId, string>;
 }
 
-/** The links of one peer, with its notes. */
+/** One peer's connections, with its recorded events. */
 export class TestPeer {
   readonly notes: Note[] = [];
   readonly identity: Identity;
@@ -122,7 +121,7 @@ export class TestPeer {
     return this;
   }
 
-  /** Links that are up by the notes, and a check that none goes up or down twice in a row. */
+  /** The connected peers, by the events. Also asserts that up and down events alternate. */
   get up(): PeerId[] {
     const up = new Set<PeerId>();
     for (const note of this.notes) {
@@ -149,7 +148,7 @@ export class TestPeer {
     return this.notes.find((note) => note.kind === 'refused')?.refused;
   }
 
-  /** Resolves as soon as the condition holds; rejects with the notes when it has not in time. */
+  /** Resolves as soon as the condition holds; rejects with the events and the log after `limitMs`. */
   until(condition: () => boolean, what: string, limitMs = 20_000): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (): void => {
@@ -167,7 +166,7 @@ export class TestPeer {
         const notes = this.notes.map((note) => JSON.stringify(note)).join('\n');
         reject(new Error(`not ${what} in time: ${notes}\n${this.logged.join('')}`));
       }, limitMs);
-      // Conditions may look at other peers' notes too.
+      // A condition may also depend on other peers' events.
       const poll = setInterval(check, 5);
       this.#waiting.push(check);
       check();
@@ -192,7 +191,7 @@ export function fullMessage(byte: number): ProtocolMessage {
   return { kind: 'submit', messages: [one, one, one] };
 }
 
-/** Runs the contract of connections.ts. `isRefused`: where nobody listens any more, a call is refused at once. */
+/** `isRefused`: the transport refuses a dial at once where nothing listens. */
 export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused: boolean }): void {
   const group = createGroup(founder.publicKey);
   const open: TestPeer[] = [];
@@ -215,8 +214,8 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
     return [a, b];
   }
 
-  describe('a link', () => {
-    test('tells each side who is at the other end', async () => {
+  describe('a connection', () => {
+    test('reports the remote peer to each side', async () => {
       const [a, b] = await linked();
       const expected = (peer: TestPeer): Note => ({
         kind: 'up',
@@ -230,7 +229,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(b.notes).toEqual([expected(a)]);
     });
 
-    test('carries messages both ways, in order, after a sign of life', async () => {
+    test('carries messages both ways, in order, after an activity report', async () => {
       const [a, b] = await linked();
       for (let i = 0; i < 1_000; i++) a.links.send(2, numbered(i));
       b.links.send(1, numbered(7));
@@ -266,7 +265,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       }
     });
 
-    test('drops what is sent to nobody', async () => {
+    test('drops messages to a peer that is not connected', async () => {
       const [a, b] = await linked();
       a.links.send(9, numbered(1));
       a.links.send(2, numbered(2));
@@ -274,7 +273,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(b.received).toEqual([numbered(2)]);
     });
 
-    test('to a peer that closes ends at once, and once', async () => {
+    test('to a peer that closes is reported down at once, and only once', async () => {
       const [a, b] = await linked();
       await b.links.close();
       await a.until(() => a.count('down') > 0, 'down');
@@ -284,7 +283,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(a.up).toEqual([]);
     });
 
-    test('comes back when the peer comes back at the same place', async () => {
+    test('is re-established when the peer restarts at the same address', async () => {
       const [a, b] = await linked();
       await b.links.close();
       await a.until(() => a.count('down') > 0, 'down');
@@ -301,7 +300,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(b.received).toEqual([numbered(5)]);
     });
 
-    test('that the host disconnects ends at both sides, with the reason at the other', async () => {
+    test('that its owner disconnects closes on both sides, and the other side gets the reason', async () => {
       let refusal: Refusal | null = null;
       const a = await listening({ id: 1, admit: () => refusal });
       const b = await listening({ id: 2 });
@@ -327,7 +326,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
         taken.push([from, Buffer.from(content).toString()]);
         return content.length > 0;
       };
-      // The second peer has feature 7 without frames of its own: it ignores them.
+      // The second peer announces feature 7 but has no handler for it, so it ignores those frames.
       const features = (1 << 7) | (1 << 8);
       const a = await listening({ id: 1, features });
       const b = await listening({ id: 2, features, frames: new Map([[8, take]]) });
@@ -353,7 +352,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(a.refusal()).toMatchObject({ code: 'BAD_FRAME', by: 'them', peer: 2 });
     });
 
-    test('tells nothing more once they are closed', async () => {
+    test('reports no events after close()', async () => {
       const [a, b] = await linked();
       for (let i = 0; i < 10; i++) b.links.send(1, numbered(i));
       const before = a.notes.length;
@@ -363,8 +362,8 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
     });
   });
 
-  describe('a fresh joiner', () => {
-    test('learns the group from a seed before the link is up', async () => {
+  describe('a joining peer', () => {
+    test('learns the group from a seed before the connection is up', async () => {
       const seed = await listening({ id: 1 });
       const keys = (): Promise<Uint8Array[]> => Promise.resolve([random(32), group.id]);
       const joiner = await listening({ id: 2, group: null, keys });
@@ -374,7 +373,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(joiner.notes[1]?.kind).toBe('up');
     });
 
-    test('is told when it has no key for the seed’s group', async () => {
+    test('is refused if it has no key for the seed’s group', async () => {
       const seed = await listening({ id: 1 });
       const joiner = await listening({ id: 2, group: null });
       joiner.links.addSeed(seed.address);
@@ -383,7 +382,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(seed.up).toEqual([]);
     });
 
-    test('is told about a seed that does not answer, and finds it later', async () => {
+    test('reports an unreachable seed, and connects to it later', async () => {
       const seed = await listening({ id: 1 });
       const { address, port, identity } = seed;
       await seed.links.close();
@@ -395,7 +394,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect(joiner.count('unreachable')).toBe(1);
     });
 
-    test('does not join through another that has not joined itself', async () => {
+    test('does not join through another joining peer', async () => {
       const other = await listening({ id: 1, group: null });
       const seed = await listening({ id: 3 });
       const keys = (): Promise<Uint8Array[]> => Promise.resolve([group.id]);
@@ -431,7 +430,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect([seed.up, newcomer.up]).toEqual([[], []]);
     });
 
-    test('that its id is another’s, who is told as well, because nobody knows whose it is', async () => {
+    test('if another identity has its id; both are refused when neither is a voter', async () => {
       const [a, b] = await linked();
       const newcomer = await listening({ id: 2 });
       newcomer.links.addSeed(a.address);
@@ -446,7 +445,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
     test.each([
       ['first', true],
       ['second', false],
-    ])('that its id is another’s, who is on a list and came %s', async (_when, isFirst) => {
+    ])('if its id belongs to a voter that connected %s', async (_when, isFirst) => {
       const identity = createIdentity();
       const a = await listening({ id: 1, hasVote: (key) => key === identity.publicKey });
       const voter = await listening({ id: 2, identity });
@@ -461,7 +460,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
       expect([voter.count('refused'), a.up]).toEqual([0, [2]]);
     });
 
-    test('that its identity is up elsewhere: a copied folder', async () => {
+    test('if its identity is already connected (a copied data folder)', async () => {
       const [a, b] = await linked();
       const copy = await listening({ id: 2, identity: b.identity });
       copy.links.addSeed(a.address);
@@ -474,7 +473,7 @@ export function linksAcceptance(create: CreateLinks, { isRefused }: { isRefused:
     test.each([
       ['lower', 1, 2],
       ['higher', 2, 1],
-    ])('that the host of the %s peer names', async (_which, seedId, newcomerId) => {
+    ])('if the admit callback of the %s peer refuses it', async (_which, seedId, newcomerId) => {
       const refusal: Refusal = { code: 'ROLLED_BACK', message: 'an old copy of the data' };
       const seed = await listening({ id: seedId, admit: () => refusal });
       const newcomer = await listening({ id: newcomerId });

@@ -1,9 +1,9 @@
 /**
- * Links: authenticated, secret, ordered connections to the other peers of one group, whatever carries them.
- * They decide whom to dial and when, keep one link per pair, and tell the node what happened. They know
- * nothing of elections or logs: they never look inside a message and never keep one for later. A link
- * that closes loses what was in flight; the core sends again. connection-manager.ts implements this contract, and
- * connections.acceptance.ts holds it to it.
+ * The contract of the network layer: authenticated, encrypted, ordered connections to the other peers of one group,
+ * over any transport. The layer decides whom to dial and when, keeps one connection per pair, and reports events to the
+ * node. It knows nothing of elections or logs, and never inspects or stores a message: what is in flight when a
+ * connection closes is lost, and the core retransmits. connection-manager.ts implements it; connections.acceptance.ts
+ * tests it.
  */
 import type { Features } from '../../../shared/features.ts';
 import type { DeadEnd, FarLink, NodeError } from '../../../shared/model.ts';
@@ -18,47 +18,46 @@ import type { Identity } from '../keys/identity.ts';
 import type { TransportOwner, Listening } from './transport.ts';
 import type { Credentials } from './connection/credentials.ts';
 
-/** Why a link is refused. */
+/** Why a connection is refused. */
 export type RefusalCode =
   /** The program that is refused speaks older versions of the protocol only, and needs an update. */
   | 'TOO_OLD'
   /** The other side speaks only newer versions: the peer that refuses it needs an update. */
   | 'TOO_NEW'
   /**
-   * The two do not know a group in common, a signature does not fit its key, or nothing shows that the other side was ever
-   * let in.
+   * The two have no group in common, a signature does not match its key, or the other side has no proof of admission.
    */
   | 'NOT_INVITED'
   /** The id is bound to another identity key. */
   | 'ID_TAKEN'
-  /** Two peers came with one id, and nobody here knows whose it is. */
+  /** Two identities claim one id, and this peer can't tell which owns it. */
   | 'ID_CLASH'
-  /** The same identity is up elsewhere: a copied data folder. */
+  /** The same identity is already connected from another process: a copied data folder. */
   | 'ID_IN_USE'
   | 'ROLLED_BACK'
   | 'DIVERGED'
-  /** Too many are linked that never had a vote; worth trying again. */
+  /** Too many connected peers have never been voters; worth retrying. */
   | 'CROWDED'
   /** The other side has no group itself yet; worth trying again. */
   | 'JOINING'
   /** This peer dialled itself. */
   | 'SELF'
-  /** Another link of this pair is up and answers; not an error. */
+  /** Another connection of this pair is up and answers; not an error. */
   | 'DUPLICATE'
-  /** The other side sent what does not decode. */
+  /** The other side sent a malformed frame. */
   | 'BAD_FRAME'
   | 'INVITE_EXPIRED'
   | 'INVITE_REVOKED'
-  /** As many have joined with its invite as the invite is for. */
+  /** The invite has reached its limit of uses. */
   | 'INVITE_USED'
-  /** An admin has removed it from the group; the evidence is the message that says so. */
+  /** An admin has removed the peer from the group; the evidence is the removal record. */
   | 'REMOVED'
-  /** The group is about to decide; worth trying again at once. */
+  /** The admission is pending; worth retrying at once. */
   | 'WAIT'
-  /** The group has gone on without this one, which may come along; the evidence is what the new group is made of. */
+  /** The group has forked without this peer, which may follow; the evidence is the new group's roots. */
   | 'GONE_ON';
 
-/** A refusal as it is told to the other side and, there, to a person. */
+/** Sent to the other side, where `message` is shown to the user. */
 export interface Refusal {
   readonly code: RefusalCode;
   readonly message: string;
@@ -66,33 +65,33 @@ export interface Refusal {
   readonly evidence?: Uint8Array;
 }
 
-/** Somebody who has proven its identity and wants a link. */
+/** An authenticated peer that asks for a connection. */
 export interface Arrival {
   readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
-  /** The key with which both sides have knocked: the id of a group, or the key of a code. */
+  /** The key that both KNOCKs proved: a group id, or the key of a join code. */
   readonly knock: Uint8Array;
-  /** The id of the group that the link is to be for. */
+  /** The id of the group that the connection is for. */
   readonly group: Uint8Array;
-  /** The group to which the other side says that it belongs; null for a newcomer. */
+  /** The group id in the other side's HELLO; null for a joining peer. */
   readonly theirs: Uint8Array | null;
 }
 
-/** A link that was refused: while it was being made, or later through {@link Connections.disconnect}. */
+/** A connection that was refused during its handshake, or later through {@link Connections.disconnect}. */
 export interface ConnectionRefused extends Refusal {
-  /** The side that found the reason. */
+  /** The side that refused. */
   readonly by: 'them' | 'us';
-  /** The id of the other peer, if its HELLO came that far. */
+  /** The other peer's id; null before its HELLO. */
   readonly peer: PeerId | null;
-  /** Its identity key, if its HELLO came that far. */
+  /** Its public key; null before its HELLO. */
   readonly key: PeerKey | null;
-  /** What it calls itself; empty before its HELLO. */
+  /** Its display name; empty before its HELLO. */
   readonly name: string;
-  /** Its promise, if its HELLO came that far. */
+  /** Its promised epoch; null before its HELLO. */
   readonly promised: Epoch | null;
-  /** Where it was dialled, or where it came from. */
+  /** The remote address. */
   readonly address: string;
-  /** The refused link was dialled as a seed. */
+  /** The address was dialled as a seed. */
   readonly seed: boolean;
   /** The other side had proven its identity, and shown that it belongs to the group. */
   readonly proven: boolean;
@@ -100,128 +99,126 @@ export interface ConnectionRefused extends Refusal {
 }
 
 /**
- * What links tell their owner. Called synchronously, one at a time, never from inside a call into
- * them except `close()`, and never after `close()` was called.
+ * Events for the owner of the connections. Called synchronously, one at a time, never from inside a method of
+ * `Connections` except `close()`, and never after `close()` was called.
  */
 export interface ConnectionHandlers {
-  /** A fresh joiner has found the group at a seed; before that `connected`. */
+  /** A joining peer has learned its group from a seed. Called before `connected`. */
   readonly groupLearned: (group: Group) => void;
-  /** Both sides have proven who they are. `features`: what the other program says that it can do. */
+  /** Both sides are authenticated. `features`: those that the other side announces. */
   readonly connected: (peer: ConnectedPeer, features: Features) => void;
   /**
-   * Exactly once for each `connected`, before the next one of that peer. `refused`: the link closed and a
-   * redial within a moment was refused, so nothing listens there any more.
+   * Exactly once for each `connected`, before the next one of that peer. `refused`: an immediate redial was refused, so
+   * the peer's process has stopped listening.
    */
   readonly disconnected: (peer: PeerId, refused: boolean) => void;
-  /** Bytes arrived on an up link; told before the messages in them, and every 20 ms at most. */
+  /** Bytes arrived on an established connection. Called before the messages in them, and at most every 20 ms. */
   readonly bytes: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
   readonly message: (from: PeerId, message: ProtocolMessage, key: PeerKey) => void;
-  /** The user of this peer does something just now; told a few times a second at most. */
+  /** A presence update, such as a typing indicator; rate-limited to a few a second. */
   readonly presence: (from: PeerKey, presence: Presence) => void;
-  /** Dialling goes on after this. DUPLICATE, SELF and JOINING are not reported. */
+  /** Dialling continues after this. DUPLICATE, SELF and JOINING are not reported. */
   readonly refused: (refused: ConnectionRefused) => void;
   /**
-   * A seed is of no use yet. Told once per seed until that changes. Dialling goes on. `why`: what the system said about one
-   * that is silent, for logs.
+   * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the system's
+   * error for a silent seed, for logs.
    */
   readonly seedUnreachable: (address: string, deadEnd: DeadEnd, why: string) => void;
-  /** Others find this peer at another address from now on. */
+  /** This peer's advertised address has changed. */
   readonly moved: (address: string) => void;
   /**
-   * This computer still lacks the address to listen on. Links wait for it, and nobody can call meanwhile. Left out,
-   * `listen` fails with BAD_OPTION.
+   * This machine does not have the listening address yet; until it does, no inbound connection is possible. Without
+   * this handler `listen` fails with BAD_OPTION instead.
    */
   readonly hostMissing?: (() => void) | undefined;
   /** See `found` in {@link TransportOwner}. */
   readonly found: TransportOwner['found'];
 }
 
-/** Takes the content of a frame of one feature; false if it does not decode, which ends the link. */
+/** Handles the content of a feature's frame. False means malformed, and closes the connection. */
 export type TakeFrame = (from: PeerId, content: Uint8Array) => boolean;
 
-/** Everything that links need to exist. */
 export interface ConnectionsOptions {
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };
   /** Identifies this process; a 32-bit number that differs at every start. */
   readonly nonce: number;
-  /** The group, or null for a fresh joiner, which learns it from the first seed that belongs to it. */
+  /** Null for a joining peer, which learns the group from the first seed that belongs to it. */
   readonly group: Group | null;
   /**
-   * The keys that open the door: ids of groups, and keys of codes. A fresh joiner tries them at a seed; a member answers to them.
+   * The KNOCK keys: group ids and the keys of join codes. A joining peer tries them at a seed; a member accepts them.
    * Must not reject.
    */
   readonly keys: () => Promise<readonly Uint8Array[]>;
-  /** The hash of the group's first entry, which proves to know its history; null as long as this peer has none. */
+  /** The hash of the group's first entry, which proves knowledge of its history; null while this peer has none. */
   readonly secret: () => Uint8Array | null;
-  /** The refusal for a peer of this other group with the same history; null if it is for the other side to refuse. */
+  /** The refusal for a peer in another fork of this group; null if the other side has to refuse. */
   readonly goneOnFrom: (group: Uint8Array) => Refusal | null;
-  /** The credentials of this peer for somebody who has knocked with this key. */
+  /** This peer's credentials for a connection whose KNOCK proved this key. */
   readonly credentials: (knock: Uint8Array) => Credentials;
-  /** Whether somebody who has proven its identity belongs to the group, or may join it; null lets it in. Must not reject. */
+  /** Checks that an authenticated peer belongs to the group or may join it; null accepts it. Must not reject. */
   readonly judge: (arrival: Arrival) => Promise<Refusal | null>;
-  /** Whether somebody who has proven its identity is a member, as far as this peer knows or is shown. */
+  /** Whether an authenticated peer is a member, by this peer's log or by the credentials shown. */
   readonly belongs: (arrival: Arrival) => boolean;
-  /** The promise to report in HELLO; must be durable. */
+  /** The promised epoch to report in HELLO; must be durable. */
   readonly promised: () => Epoch;
   /**
-   * Last word on a peer that has proven who it is, before its link comes up: null lets it in. Asked on
-   * both sides; the place for bindings of ids to keys (ID_TAKEN) and lower promises (ROLLED_BACK).
+   * The last check of an authenticated peer before its connection comes up; null accepts it. Called on both sides. It
+   * checks the binding of ids to keys (ID_TAKEN) and promises that have decreased (ROLLED_BACK).
    */
   readonly admit: (peer: ConnectedPeer) => Refusal | null;
-  /** True for a peer that the newest list of voters has. Asked when somebody else comes with the same id. */
+  /** Whether a peer is in the newest voter set. Decides between two identities that claim one id. */
   readonly hasVote: (key: PeerKey) => boolean;
-  /** True for a peer that has never had a vote: what it sends is read at a bounded pace. Asked at each read. */
+  /** Whether a peer has never been a voter; reading from such peers is throttled. Called at each read. */
   readonly isNewcomer: (key: PeerKey) => boolean;
-  /** False if this member says that it does not hear the other peer: then it is not asked to pass anything on. */
+  /** False if `member` reports that it can't reach `to`; then it is not asked to relay. */
   readonly mayReach: (member: PeerId, to: PeerId) => boolean;
   /** Interface to listen on; `0.0.0.0` and `::` mean all. */
   readonly host: string;
   /** 0 picks a free one. */
   readonly port: number;
-  /** Where to dial a peer instead of at its address; for tests that cut links. */
+  /** Addresses to dial instead of a peer's own; for tests that cut connections. */
   readonly dialOverrides: ReadonlyMap<PeerId, string>;
   readonly handlers: ConnectionHandlers;
-  /** The features that this program tells others in its HELLO. */
+  /** The features that this peer announces in its HELLO. */
   readonly features: Features;
-  /** Who takes the frames of a feature, by its number. Those of other features are ignored. */
+  /** Frame handlers by feature number. Frames of other features are ignored. */
   readonly frames: ReadonlyMap<number, TakeFrame>;
   readonly log: Logger;
 }
 
-/** Links to the peers of one group. Dialling starts with `listen`. */
+/** The connections to the peers of one group. Dialling starts with `listen`. */
 export interface Connections {
   /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
   readonly listen: () => Promise<Result<Listening, NodeError>>;
   /**
-   * Sends on the link to `to`, in order, or drops the message when there is none. Calls of one tick
-   * leave in one write. The message must not change afterwards: sent to several peers it is encoded
-   * once, recognised by identity.
+   * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
+   * message must not change afterwards: its encoding is cached by object identity.
    */
   readonly send: (to: PeerId, message: ProtocolMessage) => void;
-  /**
-   * Sends a frame of a feature, like {@link send}: dropped if the peer has no link or lacks the feature. All of one tick
-   * leave together.
-   */
+  /** Like {@link send}, for a feature's frame; also dropped if the peer lacks the feature. */
   readonly sendFrame: (to: PeerId, feature: number, content: Uint8Array) => void;
-  /** The same at once, for much that follows: resolves when the system has taken it. False if it was dropped. */
+  /**
+   * Like {@link sendFrame}, with backpressure for bulk data: resolves when the system has taken the frame. False if it
+   * was dropped.
+   */
   readonly handOver: (to: PeerId, feature: number, content: Uint8Array) => Promise<boolean>;
-  /** How long a linked peer takes to answer, milliseconds, behind all that waits for it; null if no answer comes. */
+  /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
   readonly ping: (to: PeerId) => Promise<number | null>;
-  /** Tells one linked peer, or all of them, what this peer's user does just now. */
+  /** Sends a presence update to one connected peer, or to all. */
   readonly sendPresence: (presence: Presence, to?: PeerId) => void;
-  /** Bytes sent to this peer that wait until it reads; 0 without a link. */
+  /** Bytes queued for this peer; 0 if it is not connected. */
   readonly waitingBytes: (to: PeerId) => number;
-  /** Links that do not lead from machine to machine. */
+  /** The connections that go through the DHT or a relay. */
   readonly farLinks: () => readonly FarLink[];
-  /** The peers to keep dialling, in place of the list before. A seed stays one until its id is in such a list. */
+  /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */
   readonly setAddresses: (members: readonly Member[]) => void;
-  /** These peers are up or needed: they are dialled as often as if they had just gone. */
+  /** Resets the long backoff for these peers, which are known to be up or are needed. */
   readonly expect: (ids: readonly PeerId[]) => void;
-  /** An extra address, `[ID:]HOST:PORT`, dialled until it is linked. Own addresses are ignored. */
+  /** An extra address, `[ID:]HOST:PORT`, dialled until it is connected. This peer's own addresses are ignored. */
   readonly addSeed: (address: string) => void;
-  /** Tells the peer why, then closes; `disconnected` follows. Redials seldom afterwards. */
+  /** Sends the refusal and closes; `disconnected` follows. The peer is then redialled with a long backoff. */
   readonly disconnect: (peer: PeerId, refusal: Refusal) => void;
-  /** Flushes what was sent (bounded), closes every link and the port. Idempotent. */
+  /** Flushes the send queues for a bounded time, then closes every connection and the port. Idempotent. */
   readonly close: () => Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** When whom is dialled, on a clock that the test turns. */
+/** The dialler's backoff, on a fake clock. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
@@ -51,7 +51,7 @@ function member(id: PeerId, address = `h${id}:1`): Member {
 const seed = (id: PeerId | null, host: string): SeedAddress => ({ id, host, port: 1 });
 const places = (): string[] => dialled.map(({ address }) => formatAddress(address));
 
-/** Lets every attempt fail until `ms` have passed; returns the waits between them. */
+/** Fails every attempt until `ms`; returns the delays between them. */
 function failUntil(made: Dialler, ms: number, refused = false): number[] {
   const begin = dialled.length;
   for (let at = Date.now(); at < ms; at = Date.now()) {
@@ -65,7 +65,7 @@ function failUntil(made: Dialler, ms: number, refused = false): number[] {
 }
 
 describe('a peer that does not answer', () => {
-  test('is dialled ever more seldom, to a limit', () => {
+  test('is dialled with exponential backoff, up to a cap', () => {
     const made = dialler();
     made.setPeers([member(2)]);
     const waits = failUntil(made, 20_000);
@@ -74,7 +74,7 @@ describe('a peer that does not answer', () => {
     expect(Math.max(...waits)).toBe(REDIAL_MAX_MS);
   });
 
-  test('is dialled at each of its addresses in turn before a wait', () => {
+  test('is dialled at each of its addresses before backing off', () => {
     const made = dialler();
     made.setPeers([member(2, 'a:1,b:1,c:1')]);
     const waits = failUntil(made, 1_000);
@@ -82,7 +82,7 @@ describe('a peer that does not answer', () => {
     expect(waits.slice(0, 4)).toEqual([0, 0, 50, 0]);
   });
 
-  test('is dialled in the public network beside its machine, after a moment and more seldom', () => {
+  test('is dialled through the DHT in parallel with TCP, later and with longer delays', () => {
     const made = dialler();
     const key = dhtAddress(keyOf(2)).host;
     made.setPeers([member(2, `a:1,${key}:1`)]);
@@ -96,7 +96,7 @@ describe('a peer that does not answer', () => {
     expect([waits[0], Math.max(...waits)]).toEqual([REDIAL_FAR_FIRST_MS, REDIAL_FAR_MAX_MS]);
   });
 
-  test('and gives a reason is left alone for longer', () => {
+  test('but refuses with a reason gets the long delay', () => {
     const made = dialler();
     made.setPeers([member(2)]);
     expect(failUntil(made, 25_000, true)[0]).toBe(REDIAL_REFUSED_MS);
@@ -113,10 +113,10 @@ describe('a peer that does not answer', () => {
   });
 });
 
-describe('a peer that stays away', () => {
+describe('a peer that stays offline', () => {
   const HOUR_MS = 3_600_000;
 
-  /** So many peers have been away for an hour, and every attempt fails at once. */
+  /** `count` peers have been offline for an hour, and every attempt fails at once. */
   function afterAnHour(count: number, seeds: readonly SeedAddress[] = []): Dialler {
     const made: Dialler = new Dialler(
       {
@@ -142,7 +142,7 @@ describe('a peer that stays away', () => {
     return places();
   }
 
-  test('is dialled once in minutes if many are away', () => {
+  test('is dialled once in minutes if many are offline', () => {
     afterAnHour(40);
     expect(callsWithin(REDIAL_AWAY_MAX_MS)).toHaveLength(40);
   });
@@ -162,33 +162,33 @@ describe('a peer that stays away', () => {
     clearInterval(expecting);
   });
 
-  test('is dialled at once from another network', () => {
+  test('is dialled at once after a network change', () => {
     afterAnHour(40, [seed(null, 'seed')]).expectAll();
     expect(callsWithin(0)).toHaveLength(41);
   });
 
-  test('is dialled often again after a link that it has made itself', () => {
+  test('gets the short backoff again after an inbound connection from it', () => {
     const made = afterAnHour(40);
     made.linked(7, null);
     made.lost(7, { good: true, refused: false });
     expect(callsWithin(2 * REDIAL_FIRST_MS)).toEqual(['h7:1', 'h7:1']);
   });
 
-  test('is dialled often by somebody who waits to be let in', () => {
+  test('is dialled often if it is the seed of a joining peer', () => {
     afterAnHour(0, [seed(null, 'seed')]);
     expect(callsWithin(5 * REDIAL_MAX_MS)).toHaveLength(5);
   });
 });
 
-describe('nobody is dialled', () => {
-  test('twice at a time', () => {
+describe('a peer is not dialled', () => {
+  test('twice concurrently', () => {
     const made = dialler();
     made.setPeers([member(2)]);
     vi.advanceTimersByTime(60_000);
     expect(places()).toEqual(['h2:1']);
   });
 
-  test('who is linked, until the link is lost', () => {
+  test('while it is connected', () => {
     const made = dialler();
     linked.add(2);
     made.setPeers([member(2)]);
@@ -200,7 +200,7 @@ describe('nobody is dialled', () => {
     expect(places()).toEqual(['h2:1']);
   });
 
-  test('who is no longer listed', () => {
+  test('once it is no longer listed', () => {
     const made = dialler();
     made.setPeers([member(2), member(3)]);
     made.setPeers([member(3)]);
@@ -208,7 +208,7 @@ describe('nobody is dialled', () => {
     expect(places()).toEqual(['h3:1']);
   });
 
-  test('after the end', () => {
+  test('after stop()', () => {
     const made = dialler();
     made.setPeers([member(2)]);
     made.stop();
@@ -249,7 +249,7 @@ describe('a seed', () => {
   });
 });
 
-test('an override replaces what a peer or a seed with its id says', () => {
+test('an override replaces the address of a peer, and of a seed with its id', () => {
   const made = dialler(new Map([[2, '127.0.0.1:9']]));
   made.setPeers([member(2)]);
   made.addSeed(seed(2, 'seed'));
@@ -258,7 +258,7 @@ test('an override replaces what a peer or a seed with its id says', () => {
   expect(made.overrideOf(2)).toMatchObject({ host: '127.0.0.1', port: 9 });
 });
 
-test('an address that led to somebody else is tried again seldom', () => {
+test('an address where another peer answered gets the long delay', () => {
   const made = dialler();
   made.setPeers([member(2)]);
   vi.advanceTimersByTime(0);

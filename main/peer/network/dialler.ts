@@ -1,7 +1,7 @@
 /**
- * When to dial whom: one target for each listed peer and each seed, attempts one after the other with
- * waits that double and vary, and none while the peer is linked. The wait for a peer that stays away grows to minutes.
- * It opens no socket and judges no peer; its owner reports how each attempt ended.
+ * Schedules outbound connection attempts: one target for each listed peer and each seed, one attempt at a time, with
+ * exponential backoff and jitter, and none while the peer is connected. The backoff for a peer that stays offline grows
+ * to minutes. It opens no sockets; its owner reports how each attempt ended.
  */
 import type { Timer } from '#platform/runtime';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
@@ -23,7 +23,7 @@ import {
   REDIAL_REFUSED_MS,
 } from './limits.ts';
 
-/** Somebody to dial until linked. */
+/** A peer or seed that is dialled until it is connected. */
 export interface Target {
   /** The peer at this address; for a seed, as far as it is known. */
   readonly id: PeerId | null;
@@ -34,18 +34,17 @@ interface Row {
   id: PeerId | null;
   readonly seed: boolean;
   addresses: readonly Address[];
-  /** Attempts since the last good link. */
+  /** Attempts since the last stable connection. */
   attempts: number;
-  /** The sum of the waits since there was a reason to expect an answer, milliseconds. */
+  /** The sum of the delays since the peer was last expected to answer, milliseconds. */
   awayMs: number;
-  /** The present wait is a long one, for a peer that stays away. */
+  /** The current delay is the long backoff for an offline peer. */
   isResting: boolean;
   /** An attempt is under way. */
   busy: boolean;
   timer: Timer | null;
 }
 
-/** What the dialler asks of its owner. */
 export interface DiallerOwner {
   /** No need to dial this peer now. */
   readonly linked: (id: PeerId) => boolean;
@@ -55,37 +54,38 @@ export interface DiallerOwner {
   readonly random: () => number;
 }
 
-/** Dials the peers that this one wants links with. */
 export class Dialler {
   readonly #owner: DiallerOwner;
   readonly #overrides: ReadonlyMap<PeerId, readonly Address[]>;
   readonly #peers = new Map<PeerId, Row>();
-  /** The same peers in the public network. It is tried beside their machines, which may take long not to answer. */
+  /**
+   * The DHT addresses of the same peers. They are dialled in parallel with TCP, whose attempts may take long to time
+   * out.
+   */
   readonly #far = new Map<PeerId, Row>();
   readonly #seeds = new Map<string, Row>();
   /** The peers to dial, with an address or without. */
   #listed: ReadonlySet<PeerId> = new Set();
   #running = false;
 
-  /** `overrides`: where to dial a peer whatever address it tells. */
+  /** `overrides`: addresses to dial instead of those that a peer advertises. */
   constructor(owner: DiallerOwner, overrides: ReadonlyMap<PeerId, string>) {
     this.#owner = owner;
     this.#overrides = new Map([...overrides].map(([id, text]) => [id, parseAddressList(text)]));
   }
 
-  /** Attempts may begin. */
   start(): void {
     this.#running = true;
     for (const row of this.#rows()) this.#schedule(row);
   }
 
-  /** Ends all waits; attempts under way are the owner's to end. */
+  /** Cancels all timers; the owner ends the attempts that are under way. */
   stop(): void {
     this.#running = false;
     for (const row of this.#rows()) clear(row);
   }
 
-  /** Replaces the list of peers to dial; what is known of those that stay is kept. */
+  /** Replaces the list of peers to dial. Those that stay keep their backoff. */
   setPeers(members: readonly Member[]): void {
     const listed = new Set(members.map((member) => member.id));
     this.#listed = listed;
@@ -127,7 +127,7 @@ export class Dialler {
     this.#schedule(row);
   }
 
-  /** These peers are up or needed: their long waits end, and their absence counts from now. */
+  /** These peers are up or needed: cancels their long backoff, and restarts their offline time. */
   expect(ids: readonly PeerId[]): void {
     for (const id of ids) {
       this.#expect(this.#peers.get(id));
@@ -135,7 +135,7 @@ export class Dialler {
     }
   }
 
-  /** The same for everybody, seeds included. */
+  /** {@link expect} for all peers and seeds. */
   expectAll(): void {
     for (const row of this.#rows()) this.#expect(row);
   }
@@ -146,7 +146,7 @@ export class Dialler {
     if (row.isResting) this.#restart(row);
   }
 
-  /** Adds a seed. The same again is dialled anew: a peer that has moved on since may be back there. */
+  /** Adding a known seed again restarts its attempts: a peer that had moved may be back at that address. */
   addSeed(seed: SeedAddress): void {
     const name = formatAddress(seed);
     const known = this.#seeds.get(name);
@@ -161,14 +161,14 @@ export class Dialler {
     this.#schedule(row);
   }
 
-  /** A target turned out to be somebody else, or this peer itself (`id` null): see what is left to dial. */
+  /** Records which peer answered at `address`. A null `id` means this peer itself, and drops the address. */
   learned(target: Target, id: PeerId | null, address: Address): void {
     const row = target as Row;
     if (id === null) row.addresses = row.addresses.filter((each) => !sameAddress(each, address));
     else if (row.seed) row.id = id;
   }
 
-  /** An attempt ended without a link; `refused`: for a reason that only a person can change. */
+  /** An attempt has failed. `refused`: for a reason that only a user can change. */
   failed(target: Target, refused: boolean): void {
     const row = target as Row;
     row.busy = false;
@@ -176,7 +176,7 @@ export class Dialler {
     this.#schedule(row, refused ? REDIAL_REFUSED_MS : this.#wait(row));
   }
 
-  /** A link with this peer is up; `target`: the attempt that made it, if this side dialled. */
+  /** A connection to this peer is up. `target`: the attempt that made it, if this side dialled. */
   linked(id: PeerId, target: Target | null): void {
     for (const row of this.#rows()) if (row.id === id) clear(row);
     if (target === null) return;
@@ -185,7 +185,7 @@ export class Dialler {
     if (row.id !== id) this.failed(target, true);
   }
 
-  /** The link is gone. `good`: it lived long enough to start again with the shortest wait. */
+  /** The connection has closed. `good`: it lasted long enough to reset the backoff. */
   lost(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
     for (const row of this.#rows()) {
       if (row.id !== id) continue;
@@ -197,7 +197,7 @@ export class Dialler {
     }
   }
 
-  /** Whether this attempt goes to the last of the places where a member may be reached. */
+  /** Whether this attempt goes to the last of a member's addresses. */
   isLast(target: Target): boolean {
     const { id, seed, addresses, attempts } = target as Row;
     if (seed || id === null) return false;
@@ -205,7 +205,7 @@ export class Dialler {
     return isLastWay && (attempts + 1) % addresses.length === 0;
   }
 
-  /** Where a peer is dialled first whatever it says; null without an override. */
+  /** The first override address of a peer; null if it has none. */
   overrideOf(id: PeerId): Address | null {
     return this.#overrides.get(id)?.[0] ?? null;
   }
@@ -220,7 +220,7 @@ export class Dialler {
     yield* this.#seeds.values();
   }
 
-  /** Doubles with each round through the addresses; half of it is left to chance. */
+  /** The backoff doubles with each round through the addresses; up to half of it is jitter. */
   #wait(row: Row): number {
     const count = Math.max(1, row.addresses.length);
     if (row.attempts % count !== 0) return 0;
@@ -236,9 +236,9 @@ export class Dialler {
     return wait;
   }
 
-  /** Grows with the absence of this peer, and with the number of those who are away. */
+  /** The backoff for an offline peer grows with its offline time, and with the number of offline peers. */
   #awayWait(row: Row): number {
-    // A peer that knows nobody yet is called by nobody.
+    // A joining peer has no members that would dial it, so it keeps dialling often.
     if (this.#listed.size === 0) return 0;
     const away = [...this.#listed].filter((id) => !this.#owner.linked(id)).length;
     const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, away) * REDIAL_AWAY_EACH_MS);

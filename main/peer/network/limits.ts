@@ -1,278 +1,284 @@
 /**
- * The limits of connections in one place: unit, why it has this value, and what happens when
- * it is reached. Nothing here depends on the protocol's timing, which is shared/protocol/config.ts.
+ * The limits of the network layer: each with its unit, the reason for its value, and what happens when it is reached.
+ * The protocol's timing is separate, in shared/protocol/config.ts.
  */
 
 /**
- * Largest payload of one frame, bytes: a batch of 192 KiB, 128 KiB of ids or addresses, or one body of
- * 64 KiB, and room. A longer one closes the connection. No heartbeat waits for long behind one.
+ * Largest frame payload, bytes: fits a batch of 192 KiB, 128 KiB of ids or addresses, or one body of 64 KiB, with
+ * headroom. A longer one closes the connection. Small enough not to delay heartbeats.
  */
 export const FRAME_BYTES_MAX = 256 * 1024;
 
 /**
- * Largest payload before the other side has proven who it is, bytes: a KNOCK with the most keys, or a HELLO
- * with the longest name and address. A longer one closes the connection.
+ * Largest payload before authentication, bytes: a KNOCK with the most keys, or a HELLO with the longest name and
+ * address. A longer one closes the connection.
  */
 export const UNPROVEN_FRAME_BYTES_MAX = 2 * 1024;
 
 /**
- * Largest payload behind the proof of an identity, bytes: the longest way from the founder to a member. A longer one
- * closes the connection.
+ * Largest payload after the PROOF, bytes: credentials with the longest invite chain. A longer one closes the
+ * connection.
  */
 export const CREDENTIALS_BYTES_MAX = 64 * 1024;
 
 /**
- * Strangers (connections whose other end has proven nothing yet) from one place at once. A group of 50 on one
- * machine that starts together stays below; beyond it the oldest is closed, and an honest peer dials again.
+ * Concurrent unauthenticated connections from one source. A group of 50 that starts together on one machine stays below
+ * it. Beyond it the oldest is closed, and an honest peer redials.
  */
 export const STRANGERS_AT_ONCE_FROM_ONE = 64;
 
-/** Strangers from all places at once: they take about 10 MB of memory. */
+/** Concurrent unauthenticated connections from all sources: about 10 MB of memory. */
 export const STRANGERS_AT_ONCE = 256;
 
 /**
- * Strangers from one place within a second. Each costs a key exchange, half a millisecond of a processor;
- * beyond this they are closed before it.
+ * New connections a second from one source. Each costs a key exchange, 0.5 ms of CPU; beyond the limit they are closed
+ * before it.
  */
 export const STRANGERS_A_SECOND_FROM_ONE = 100;
 
-/** Strangers from all places within a second: they cost at most a sixth of one core. */
+/** New connections a second from all sources: at most a sixth of one core. */
 export const STRANGERS_A_SECOND = 300;
 
 /**
- * Bytes that make as much work as one more call if a stranger sends them: ninety of the smallest pieces that TLS can have.
- * Whatever a stranger sends counts as {@link STRANGER_CALLS_MAX} calls at most.
+ * Bytes from an unauthenticated connection that cost as much CPU as one more attempt: ninety minimal TLS records. A
+ * connection is charged at most {@link UNAUTHENTICATED_TOKENS_MAX} attempts.
  */
 export const STRANGER_BYTES_A_CALL = 2 * 1024;
 export const STRANGER_CALLS_MAX = 32;
 
 /**
- * The share of {@link STRANGERS_A_SECOND} that is kept for members who come back: for addresses from which somebody has
- * proven who he is.
+ * The share of {@link HANDSHAKES_A_SECOND} that is reserved for addresses from which a peer has authenticated before.
  */
 export const KEPT_FOR_KNOWN = 50;
 
 /**
- * Calls that one place leaves to others at most. It leaves as many as it has made lately. If nobody else calls, it feels
- * nothing of that.
+ * A source must leave as many tokens in the shared bucket as it has made recent attempts, up to this many. Without
+ * competition this does not slow it down.
  */
 export const YIELDED_MAX = 200;
 
-/** Time after which a call counts a third, milliseconds: long enough to know a thousand addresses of one caller again. */
+/**
+ * Time constant of the decay of a source's attempts, milliseconds: long enough to recognise one attacker's thousand
+ * addresses.
+ */
 export const LATELY_MS = 10_000;
 
 /**
- * Time after the door, milliseconds, at which a channel that is still open belongs to somebody who has proven who he is:
- * all others are closed within {@link CLOSE_MS}.
+ * A connection that is still open this long after its handshake, milliseconds, has authenticated: all others are closed
+ * within {@link CLOSE_MS}.
  */
 export const KNOWN_AFTER_MS = 2_000;
 
-/** Addresses that are remembered: several for each person of the largest group. */
+/** Known addresses that are remembered: several for each member of the largest group. */
 export const KNOWN_PLACES_MAX = 1_000;
 
-/** Places whose calls are remembered, about 3 MB of memory. Beyond it the gate forgets the place that has been silent for longest. */
+/** Sources whose attempts are tracked, about 3 MB of memory. Beyond it the least recently seen is evicted. */
 export const PLACES_MAX = 10_000;
 
 /**
- * Bytes that this peer reads from all peers without a vote together within a second. They cost up to a tenth of one
- * processor. An honest newcomer sends a few kilobytes a second.
+ * Bytes a second that this peer reads from all peers together that have never been voters: up to a tenth of one core.
+ * An honest one sends a few kilobytes a second.
  */
 export const NEWCOMERS_BYTES_A_SECOND = 2 * 1024 * 1024;
 
-/** Weight of a frame in a newcomer's budget, bytes: each costs that much time, whatever is in it. */
+/** Weight of a frame in that budget, bytes: the fixed cost of handling one. */
 export const FRAME_COSTS_BYTES = 1024;
 
-/** Weight of a read in a newcomer's budget, bytes: a piece of one byte takes up to twenty microseconds. */
+/** Weight of a read in that budget, bytes: even a one-byte chunk takes up to 20 µs. */
 export const READ_COSTS_BYTES = 512;
 
 /**
- * Reads and frames that a peer takes from one link before the others have their turn. A link loses nothing by that while
- * the others are silent.
+ * Reads and frames that are processed from one connection before yielding to the event loop. That costs it nothing
+ * while the others are idle.
  */
 export const WORK_AT_ONCE = 256;
 
 /**
- * Reads on a connection whose other end has proven nothing yet, or is being sent away: no budget bounds them. An honest
- * peer needs ten, and as many as are under way when it is refused. With more the connection is cut.
+ * Reads allowed on a connection during its handshake and while it closes, when no budget applies. An honest peer needs
+ * ten, plus those in flight when it is refused. More close the connection.
  */
 export const UNPACED_READS_MAX = 1_000;
 
-/** Memory that a waiting piece takes, bytes, even if only one byte is in it. */
+/** Memory that a buffered chunk takes, bytes, even if it holds one byte. */
 export const PIECE_BYTES = 700;
 
 /**
- * Bytes that a socket reads ahead while its link rests: it stops at the first piece. The system has read up to 64 KiB at
- * once by then, and all of that comes.
+ * A socket's high-water mark, bytes, so that a paused one stops reading after the first chunk. By then the system has
+ * read up to 64 KiB at once, and all of that is still delivered.
  */
 export const READ_AHEAD_BYTES = 1;
 
-/** The most memory that these 64 KiB take, bytes: TLS puts 22 bytes around each piece. */
+/** The most memory that these 64 KiB take as chunks, bytes: a TLS record has 22 bytes of overhead. */
 export const RESTING_BYTES = 2 * 1024 * 1024;
 
 /**
- * The most memory of all links that rest at one time, bytes. Beyond it the link that has held some for the longest is
- * closed. Honest newcomers send a few kilobytes while they rest.
+ * Memory of all paused connections together, bytes. Beyond it the one that has held memory for longest is closed. An
+ * honest peer sends a few kilobytes during a pause.
  */
 export const RESTING_BYTES_MAX = 8 * RESTING_BYTES;
 
-/** How often a resting link looks at its memory, milliseconds. In this time the system can read for five links. */
+/**
+ * How often a paused connection's memory is measured, milliseconds. In this time the system can read for five
+ * connections.
+ */
 export const REST_LOOK_MS = 100;
 
 /**
- * Bytes of frames whose end has not arrived yet, on all links of this process: the longest frame from each voter of the
- * largest group. Beyond it the link whose frame has begun first is closed. Newcomers need many seconds to send that much.
+ * Bytes of incomplete frames on all connections of this process: the longest frame from each voter of the largest
+ * group. Beyond it the connection with the oldest incomplete frame is closed. Throttled peers need many seconds to send
+ * that much.
  */
 export const HALF_FRAMES_BYTES_MAX = 128 * FRAME_BYTES_MAX;
 
 /**
- * Frames that a peer takes from one read before a newcomer may have to rest. One read can bring thousands of the smallest
- * frames, and a peer hears nobody else meanwhile. These take it a millisecond.
+ * Frames processed from one read before the throttle is consulted. One read can hold thousands of minimal frames, which
+ * would block all other connections. This many take a millisecond.
  */
 export const FRAMES_AT_ONCE = 64;
 
 /**
- * Weight of a sent byte in a newcomer's budget; a byte that is read weighs 1. One small request for history has an answer
- * of 192 KiB: all newcomers together get 64 MB a second.
+ * Weight of a sent byte in the read budget, where a received byte weighs 1. A small history request has a response of
+ * 192 KiB; all throttled peers together are sent 64 MB a second.
  */
 export const SENT_COSTS = 1 / 32;
 
 /**
- * Frames of one link that say what its user does just now, within a second. An honest peer sends two or three; more than
- * this are dropped, so that nobody can keep the screens of others busy.
+ * Presence frames a second on one connection. An honest peer sends two or three; the excess is dropped, so that no peer
+ * can keep other users' screens busy.
  */
 export const PRESENCES_A_SECOND = 10;
 
-/** The shortest rest of a link, milliseconds: a few frames more or less are not worth a timer. */
+/** The shortest read pause, milliseconds: a few frames more or less are not worth a timer. */
 export const REST_MS_MIN = 20;
 
 /**
- * How often a peer looks whether its computer is in another network, milliseconds. A look takes
- * less than 0.3 ms. Others suspect a peer after 750 ms of silence at the earliest.
+ * How often the network interfaces are polled for changes, milliseconds. A poll takes less than 0.3 ms; other peers
+ * suspect this one after 750 ms of silence at the earliest.
  */
 export const NETWORK_LOOK_MS = 500;
 
-/** How long a machine may take to accept a connection, milliseconds; a LAN answers in one or refuses. */
+/** TCP connect timeout, milliseconds; in a LAN a host accepts or refuses within one. */
 export const CONNECT_MS = 1_500;
 
 /**
- * The same on Windows for a person who asks what is at a place, milliseconds: Windows tries a closed port three times, and says
- * after two seconds that nothing listens there.
+ * The connect timeout of a port probe on Windows, milliseconds: Windows tries a closed port three times, and reports
+ * the refusal after two seconds.
  */
 export const WINDOWS_CONNECT_MS = 3_500;
 
-/** How long an accepted connection may take to become a secret channel, milliseconds: one flight and a key exchange. */
+/** TLS handshake timeout, milliseconds: one round trip and a key exchange. */
 export const SECURE_MS = 3_000;
 
-/**
- * How long it may take to reach a peer behind a router, milliseconds: where two routers are hard to get through, it
- * takes about ten seconds to find that out.
- */
+/** Hole-punching timeout, milliseconds: with two restrictive NATs it takes about ten seconds to fail. */
 export const PUNCH_MS = 15_000;
 
-/** How often a peer looks whether the public network knows it, milliseconds. */
+/** How often a peer checks that it is announced in the DHT, milliseconds. */
 export const FOUND_LOOK_MS = 3_000;
 
 /**
- * Pause between two attempts to get through a router that takes random ports, milliseconds. Each attempt opens
- * hundreds of ways through this peer's own router. A second person who joins meanwhile waits for this long.
+ * Pause between two attempts to punch through a NAT that randomises ports, milliseconds. Each attempt opens hundreds of
+ * mappings in this peer's own NAT. A second peer that joins meanwhile waits this long.
  */
 export const RANDOM_PUNCH_MS = 5_000;
 
 /**
- * How long a secret channel may take to become a link, milliseconds: four flights, two signatures and one probe take a
- * fraction of it on any network that can chat. Then it is closed.
+ * Timeout of the peer handshake on an encrypted channel, milliseconds. Four flights, two signatures and one ping take a
+ * fraction of it on any network that is fit for chat.
  */
 export const HANDSHAKE_MS = 3_000;
 
 /**
- * Frames waiting for one slow peer, bytes. Beyond it the link is closed: the peer catches up from the
- * log later, and this process keeps its memory.
+ * The send queue for one slow peer, bytes. Beyond it the connection is closed, which bounds this process's memory; the
+ * peer catches up from the log later.
  */
 export const SEND_BUFFER_BYTES_MAX = 32 * 1024 * 1024;
 
-/** Bytes of a stream through a member that may be on the way before the other end has read them: 2 MB/s at 60 ms. */
+/** The flow-control window of a relayed stream, bytes: 2 MB/s at a round trip of 60 ms. */
 export const PASSED_BYTES_WAITING = 128 * 1024;
 
-/** Largest part of such a stream, bytes: no heartbeat of the member in between waits for long behind one. */
+/** Largest segment of a relayed stream, bytes: small enough not to delay the relay's heartbeats. */
 export const PASSED_BYTES_AT_ONCE = 16 * 1024;
 
 /**
- * Calls that a member passes on from one peer to another within a second. A peer answers a bounded number of calls through
- * each member, and no caller may use them all up.
+ * Calls a second that a relay forwards from one peer to another. The callee accepts a bounded number through each
+ * relay, and one caller must not use them all up.
  */
 export const PASSED_CALLS_A_SECOND = 2;
 
-/** With more bytes waiting for a slow peer, this one passes on nothing more to it: its own link with that peer comes first. */
+/** With more bytes queued for a slow peer, nothing more is relayed to it: the relay's own connection has priority. */
 export const PASSING_BUFFER_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Frames of one tick are copied into one write up to this many bytes; above, copying costs more. */
 export const GATHER_BYTES_MAX = 128 * 1024;
 
-/** How long an older link of the same peer may take to answer before a new one replaces it, ms. */
+/**
+ * How long an existing connection may take to answer a ping before a new one of the same peer replaces it,
+ * milliseconds.
+ */
 export const PROBE_MS = 500;
 
-/** How long a link through the internet may take to answer when this computer has come to another network, ms. */
+/** How long a connection through the DHT or a relay may take to answer a ping after a network change, milliseconds. */
 export const FAR_PROBE_MS = 1_500;
 
 /**
- * How often the core hears that bytes arrive on a link, milliseconds. That wakes it, and a file brings thousands of reads a
- * second. Messages are told at once, and the shortest silence that counts is much longer.
+ * How often activity on a connection is reported to the core, milliseconds. Each report wakes it, and a file transfer
+ * has thousands of reads a second. Messages are reported at once, and the core's shortest timeout is much longer.
  */
 export const BYTES_TOLD_MS = 20;
 
-/** Silence on an up link after which it is pinged, milliseconds. */
+/** Idle time after which an established connection is pinged, milliseconds. */
 export const QUIET_MS = 3_000;
 
 /**
- * Silence after which a link is closed, milliseconds. After a cut, TCP alone tries again ever more
- * seldom, for up to two minutes; dialling anew finds the peer within seconds.
+ * Idle time after which a connection is closed, milliseconds. After an outage TCP's own retransmission backs off for up
+ * to two minutes; redialling finds the peer within seconds.
  */
 export const SILENT_MS = 6_000;
 
 /**
- * {@link QUIET_MS} and {@link SILENT_MS} for links through the internet or through a member. A router that has got another
- * address, as in a train, tells nobody. Heartbeats come at least once a second, and a peer answers a ping at once, so these
- * are long enough.
+ * {@link QUIET_MS} and {@link SILENT_MS} for connections through the DHT or a relay, where a NAT may change its address
+ * without notice, as on a train. Heartbeats come at least once a second and pings are answered at once, so these are
+ * long enough.
  */
 export const FAR_QUIET_MS = 1_500;
 export const FAR_SILENT_MS = 3_000;
 
-/** First wait between two attempts to dial, milliseconds; doubles to {@link REDIAL_MAX_MS}. */
+/** The first redial delay, milliseconds; doubles up to {@link REDIAL_MAX_MS}. */
 export const REDIAL_FIRST_MS = 50;
 
-/** Longest wait for a peer that is expected, or was here a moment ago, milliseconds: it is found within two seconds. */
+/** The longest delay for a peer that is expected or was recently connected, milliseconds. */
 export const REDIAL_MAX_MS = 2_000;
 
-/** The wait for a peer that stays away, as a share of its absence. A peer that comes back calls the others itself. */
+/** The delay for an offline peer, as a share of its offline time. A peer that comes back dials the others itself. */
 export const REDIAL_AWAY_SHARE = 0.1;
 
 /**
- * That wait grows to this for each peer that is away, milliseconds. So a group costs about one call in this time, whatever
- * its size. And a small group soon finds a member whose own calls a firewall stops.
+ * The cap of that delay grows by this for each offline peer, milliseconds. So a group costs about one attempt in this
+ * time, whatever its size, and a small group soon finds a member whose outbound connections a firewall blocks.
  */
 export const REDIAL_AWAY_EACH_MS = 10_000;
 
-/** The longest wait of all, milliseconds. */
+/** The upper bound of that cap, milliseconds. */
 export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
 
 /**
- * The two waits for the public network, milliseconds. A call there costs kilobytes, and TCP gets a head start: where TCP
- * gets through, it is the better way.
+ * The first and the longest delay for the DHT, milliseconds. An attempt there costs kilobytes, and TCP gets a head
+ * start because it is the better route where it works.
  */
 export const REDIAL_FAR_FIRST_MS = 300;
 export const REDIAL_FAR_MAX_MS = 20_000;
 
-/** Wait after a refusal with a reason, milliseconds: only a person can change it. */
+/** The delay after a refusal that only a user can resolve, milliseconds. */
 export const REDIAL_REFUSED_MS = 10_000;
 
-/** A link that lived this long was a good one: the next wait is the first again, milliseconds. */
+/** A connection that lasted this long resets the backoff, milliseconds. */
 export const GOOD_LINK_MS = 1_000;
 
 /**
- * How long the end of a link may stay unreported while one redial finds out whether anything listens
- * there, milliseconds. A process that died refuses within one; silence tells nothing.
+ * How long the report of a closed connection may be held back while a redial checks whether the peer still listens,
+ * milliseconds. The port of a dead process refuses within one; a timeout proves nothing.
  */
 export const REDIAL_VERDICT_MS = 300;
 
-/** How long a closing connection may take to send what is queued, milliseconds; then it is cut. */
+/** How long a closing connection may take to flush its queue before it is destroyed, milliseconds. */
 export const CLOSE_MS = 500;

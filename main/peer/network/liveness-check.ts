@@ -1,41 +1,38 @@
 /**
- * Whether a peer whose link has just ended is still there. It is dialled once more at once: where nothing
- * listens any more the peer is gone, which the core may hear as a certainty. Anything else says nothing.
+ * Checks whether a peer whose connection has just closed is still running, by redialling it at once. If the connection
+ * is refused the process is gone, and the core may treat that as certain. Any other outcome proves nothing.
  */
 import type { Timer } from '#platform/runtime';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import type { Address } from './addresses.ts';
 import { GOOD_LINK_MS, REDIAL_VERDICT_MS } from './limits.ts';
 
-/** A process that died may still accept for a moment: so often it is dialled before we decide. */
+/** Redials before giving up: a dying process may still accept connections for a moment. */
 const TRIES = 8;
-/** Short-lived links in a row to one process before the next end is reported without a redial. */
+/** Consecutive short-lived connections to one process after which a close is reported without a redial. */
 const SHORT_LINKS_MAX = 3;
 
-/** What one more attempt has found. */
 export type Redialled =
   /** Nothing listens there. */
   | 'gone'
-  /** Accepted and cut: a process that is just dying, or one whose own redial came first. */
+  /** Accepted and then closed: by a dying process, or by one whose own redial came first. */
   | 'cut'
   | 'unknown';
 
-/** What verdicts ask and tell their owner. */
 export interface VerdictOwner {
-  /** Dials a peer whose link has ended; {@link Verdicts.redialled} says how it went. */
+  /** Dials the peer; the owner reports the outcome to {@link LivenessChecks.redialled}. */
   readonly redial: (id: PeerId, address: Address) => void;
-  /** The end of the link can be told. `short`: links in a row to this process that hardly lived. */
+  /** The close can be reported now. `short`: consecutive short-lived connections to this process. */
   readonly decided: (id: PeerId, isGone: boolean, short: number) => void;
 }
 
-/** A peer that is dialled once more. */
 interface Redial {
   readonly address: Address;
   readonly timer: Timer;
   tries: number;
 }
 
-/** The ends of links that are not reported yet. */
+/** Holds back the reports of closed connections until their checks are done. */
 export class Verdicts {
   readonly #owner: VerdictOwner;
   readonly #open = new Map<PeerId, Redial>();
@@ -45,12 +42,12 @@ export class Verdicts {
     this.#owner = owner;
   }
 
-  /** The end of a link to this peer is not reported yet. */
+  /** Whether a check of this peer is running. */
   has(id: PeerId): boolean {
     return this.#open.has(id);
   }
 
-  /** A link has ended that lived for `livedMs`; `address`: where to look, null for nowhere. */
+  /** Starts a check after a connection that lasted `livedMs`. A null `address` skips the redial. */
   begin(
     { id, nonce }: { readonly id: PeerId; readonly nonce: number },
     livedMs: number,
@@ -69,7 +66,6 @@ export class Verdicts {
     this.#owner.redial(id, address);
   }
 
-  /** How the redial went. */
   redialled(id: PeerId, found: Redialled): void {
     const redial = this.#open.get(id);
     if (redial === undefined) return;
@@ -83,7 +79,7 @@ export class Verdicts {
     }, redial.tries);
   }
 
-  /** Reports the end of a link, unless that was done. */
+  /** Ends the check and reports its result, unless that has happened already. */
   decide(id: PeerId, isGone: boolean): void {
     const redial = this.#open.get(id);
     if (redial === undefined) return;
@@ -92,7 +88,7 @@ export class Verdicts {
     this.#owner.decided(id, isGone, this.#short.get(id)?.count ?? 0);
   }
 
-  /** Nothing is reported any more. */
+  /** Cancels all checks without reporting them. */
   stop(): void {
     for (const { timer } of this.#open.values()) clearTimeout(timer);
     this.#open.clear();

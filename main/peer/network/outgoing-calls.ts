@@ -1,7 +1,7 @@
 /**
- * The calls of this side: whom it dials, which member it asks to pass bytes on to somebody whose places are silent, and what
- * has come of each call. Two parts decide more: dialler.ts when to call whom, liveness-check.ts whether a peer whose link has
- * ended is still there.
+ * Outbound connections: dials peers and seeds, falls back to a relay when none of a peer's addresses answers, and
+ * tracks the outcome of each attempt. dialler.ts schedules the attempts; liveness-check.ts checks a peer whose
+ * connection has closed.
  */
 import type { DeadEnd } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
@@ -22,23 +22,22 @@ import type { ConnectionsOptions, RefusalCode } from './connections.ts';
 import type { Relay } from './relay.ts';
 import { type Redialled, Verdicts } from './liveness-check.ts';
 
-/** Ends that happen in a healthy group and are nobody's business. */
+/** Refusals that occur in a healthy group, and are no errors. */
 export const QUIET: ReadonlySet<RefusalCode> = new Set(['DUPLICATE', 'SELF', 'JOINING', 'WAIT']);
 
-/** A link that is up. */
+/** A connection whose handshake is complete. */
 export interface Link {
   readonly connection: Connection;
   readonly peer: ConnectedPeer;
   readonly upAt: number;
 }
 
-/** What calls need of the links. */
 interface CallsOwner {
   readonly options: ConnectionsOptions;
   readonly carrier: Transport;
   readonly passing: Relay;
   readonly links: ReadonlyMap<PeerId, Link>;
-  /** Takes a channel; null once all links close. */
+  /** Starts the handshake on a channel; null during shutdown. */
   readonly connect: (channel: Channel) => Connection | null;
   readonly isClosing: () => boolean;
   /** This peer has no group yet. */
@@ -49,7 +48,7 @@ interface CallsOwner {
 /** Why this side dialled. */
 interface Call {
   readonly target: Target | null;
-  /** The peer whose link closed just before. */
+  /** For a liveness check: the peer whose connection has just closed. */
   readonly redial: PeerId | null;
   readonly address: Address;
 }
@@ -58,11 +57,11 @@ export class Calls {
   readonly #owner: CallsOwner;
   readonly #dialler: Dialler;
   readonly #verdicts: Verdicts;
-  /** The calls that were answered. */
+  /** The attempt behind each outbound connection. */
   readonly #answered = new WeakMap<Connection, Call>();
-  /** Peers that are being called through a member just now. */
+  /** Peers that are being dialled through a relay. */
   readonly #calling = new Set<PeerId>();
-  /** Why seeds are of no use yet, as it was told last. */
+  /** The last reported cause for each unusable seed. */
   readonly #deadEnds = new Map<string, DeadEnd>();
   readonly #seeds: SeedAddress[] = [];
 
@@ -86,7 +85,7 @@ export class Calls {
     });
   }
 
-  /** This peer listens: calls may begin. */
+  /** Call once this peer listens. */
   start(): void {
     this.#dialSeeds();
     this.#dialler.start();
@@ -115,7 +114,7 @@ export class Calls {
     this.#dialler.expect(ids);
   }
 
-  /** This computer is in another network, where others may be in reach and seeds may lead elsewhere. */
+  /** The network has changed: other peers may be reachable now, and seed addresses may lead to other machines. */
   moved(): void {
     this.#dialler.expectAll();
     if (this.#owner.isJoining()) this.#dialSeeds();
@@ -126,8 +125,8 @@ export class Calls {
   }
 
   /**
-   * Dials all seeds. Somebody who is invited may have the address that the inviting computer has in its own network. That is
-   * told if no seed leads elsewhere: all computers with Docker have an address in common, for example.
+   * Dials all seeds. An invited machine may have the same private address as the inviting one. That is reported only if
+   * no seed leads elsewhere, since all machines with Docker, for example, share an address.
    */
   #dialSeeds(): void {
     for (const seed of this.#seeds) this.#dialSeed(seed);
@@ -140,7 +139,7 @@ export class Calls {
     return listening !== null && isOwn(seed, listening);
   }
 
-  /** Linked without the help of a member. */
+  /** Connected, and not through a member's relay. */
   isWellLinked(id: PeerId): boolean {
     return this.#owner.links.get(id)?.connection.isPassed === false;
   }
@@ -159,7 +158,7 @@ export class Calls {
     if (connection !== null) this.#answered.set(connection, call);
   }
 
-  /** Asks linked members to pass bytes on to a peer that answers at none of its places. */
+  /** Asks connected members to relay to a peer that answers at none of its addresses. */
   async #seekPasser(target: Target, address: Address): Promise<void> {
     const { id } = target;
     if (id === null || !this.#dialler.isLast(target)) return;
@@ -171,9 +170,9 @@ export class Calls {
   }
 
   /**
-   * The members to ask, one after the other, until there is a link. A peer that never had a vote is not asked: somebody with
-   * an old invite could keep others apart by an answer that never comes. Each time this begins with another member: the
-   * first one may answer a call, and then pass on nothing.
+   * The members to try as relays, in turn, until the peer is connected. A peer that has never been a voter is skipped:
+   * the holder of an old invite could stall the attempt by never answering. The order starts at a random member,
+   * because one may answer the call and then forward nothing.
    */
   *#passersTo(id: PeerId): Iterable<PeerId> {
     const { isClosing, links, options } = this.#owner;
@@ -187,7 +186,7 @@ export class Calls {
     }
   }
 
-  /** Nobody answered a call. */
+  /** The transport could not open a channel. */
   #unreached({ address, redial, target }: Call, { kind, why }: DialFailure): void {
     this.#owner.options.log.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) {
@@ -200,7 +199,7 @@ export class Calls {
     this.#dialler.failed(target, false);
   }
 
-  /** Tells why a seed is of no use yet, once until that changes. */
+  /** Reports why a seed is unusable, once until the cause changes. */
   #tellDeadEnd(at: Address, deadEnd: DeadEnd, why = ''): void {
     const address = formatAddress(at);
     if (this.#owner.isClosing() || this.#deadEnds.get(address) === deadEnd) return;
@@ -213,22 +212,22 @@ export class Calls {
     return this.#answered.get(connection)?.target?.seed === true;
   }
 
-  /** Takes the id of the peer that has answered; null if it is this very peer. */
+  /** Records the id in the other side's HELLO; null if this peer has dialled itself. */
   greetedBy(id: PeerId | null, connection: Connection): void {
     const call = this.#answered.get(connection);
     if (call?.target) this.#dialler.learned(call.target, id, call.address);
   }
 
-  /** This connection becomes the link with a peer. */
+  /** The connection's handshake is complete. */
   linked(id: PeerId, connection: Connection): void {
     this.#verdicts.decide(id, false);
     const call = this.#answered.get(connection);
     if (call !== undefined) this.#deadEnds.delete(formatAddress(call.address));
-    // Where a member has to pass bytes on, this side goes on looking for a better way.
+    // While the connection is relayed, dialling continues in search of a direct one.
     if (!connection.isPassed) this.#dialler.linked(id, call?.target ?? null);
   }
 
-  /** A connection has ended without ever being a link. */
+  /** A connection has closed during its handshake. */
   failed(connection: Connection, ending: Ending): void {
     const call = this.#answered.get(connection);
     if (call === undefined || ending.stage === 'up') return;
@@ -244,7 +243,7 @@ export class Calls {
     this.#dialler.failed(target, refused || isOther);
   }
 
-  /** A link has ended. */
+  /** An established connection has closed. */
   lost({ connection, peer, upAt }: Link, { refusal }: Ending): void {
     if (refusal === null) {
       const livedMs = performance.now() - upAt;
@@ -255,14 +254,14 @@ export class Calls {
     this.#dialler.lost(peer.id, { good: false, refused: true });
   }
 
-  /** Where it was dialled just now, else where it says that it listens. */
+  /** The address that was dialled, or for an inbound connection one that the peer advertises. */
   #redialAddress(peer: ConnectedPeer, connection: Connection): Address | null {
     const override = this.#dialler.overrideOf(peer.id);
     if (override !== null) return override;
     const told = parseAddressList(
       connection.side === 'dialler' ? connection.address : peer.address,
     );
-    // The same private address belongs to other machines here.
+    // The peer is in another network: here its private address belongs to another machine.
     if (connection.way().kind !== 'direct') {
       return told.find((address) => dhtKeyOf(address) !== null) ?? null;
     }
@@ -271,12 +270,12 @@ export class Calls {
   }
 }
 
-/** Whether a peer that has answered a redial is about to end. */
+/** Classifies a redial that was accepted and then closed. */
 function foundBy({ stage, refusal }: Ending): Redialled {
   return stage === 'knock' && refusal === null ? 'cut' : 'unknown';
 }
 
-/** Why a seed that answered is of no use yet; null for what is reported otherwise. */
+/** Why a seed that answered is unusable; null for causes that are reported elsewhere. */
 function deadEndOf({ refusal, stage }: Ending, isJoining: boolean): DeadEnd | null {
   if (refusal === null) return stage === 'knock' ? 'silent' : null;
   if (refusal.code === 'JOINING') return 'joining';

@@ -5,7 +5,7 @@ import { Part } from './read-budget.ts';
 const second = NEWCOMERS_BYTES_A_SECOND;
 const nothing = { reads: 0, bytes: 0, frames: 0, sentBytes: 0 };
 
-test('a newcomer that sends little never waits', () => {
+test('a peer that sends little is never paused', () => {
   const part = new Part();
   for (let now = 0; now < 10_000; now += 250) {
     expect(part.use({ reads: 2, bytes: 300, frames: 2, sentBytes: 1_000 }, 9, now)).toBe(0);
@@ -17,7 +17,10 @@ test.each([
   ['many small pieces', { ...nothing, reads: second / 512 }],
   ['many frames', { ...nothing, frames: second / 1_024 }],
   ['questions with long answers', { ...nothing, sentBytes: 32 * second }],
-])('one that sends %s waits, the longer the more there are', (_what, traffic) => {
-  expect(new Part().use(traffic, 1, 0)).toBe(1_000);
-  expect(new Part().use(traffic, 5, 0)).toBe(5_000);
-});
+])(
+  'a peer that sends %s is paused, for longer the more peers share the budget',
+  (_what, traffic) => {
+    expect(new Part().use(traffic, 1, 0)).toBe(1_000);
+    expect(new Part().use(traffic, 5, 0)).toBe(5_000);
+  },
+);

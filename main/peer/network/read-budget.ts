@@ -1,6 +1,6 @@
 /**
- * A budget for reading from peers without a vote. Somebody with an old invite can send as much as the line carries. The
- * bytes beyond his part wait in his own computer, and everybody else goes on talking.
+ * Throttles reading from peers that have never been voters. The holder of an old invite can send at line rate;
+ * backpressure keeps what exceeds its share on the sender's machine, and other peers are unaffected.
  */
 import {
   FRAME_COSTS_BYTES,
@@ -10,7 +10,7 @@ import {
   SENT_COSTS,
 } from './limits.ts';
 
-/** The work that some reads have made: what they brought, and the bytes sent since the reads before. */
+/** The cost of some reads: what they received, and the bytes sent since the previous ones. */
 export interface Traffic {
   readonly reads: number;
   readonly bytes: number;
@@ -18,12 +18,12 @@ export interface Traffic {
   readonly sentBytes: number;
 }
 
-/** The part of one link in the budget that all newcomers share. */
+/** One connection's share of the budget. */
 export class Part {
-  /** Until then it has had its part. A monotonic clock, milliseconds. */
+  /** The time up to which its share is used up; monotonic milliseconds. */
   #until = 0;
 
-  /** Takes traffic of this link; `newcomers` share the budget. Returns how long this link has to rest, milliseconds. */
+  /** Charges traffic; `newcomers` connections share the budget. Returns how long to pause reading, milliseconds. */
   use({ reads, bytes, frames, sentBytes }: Traffic, newcomers: number, now: number): number {
     const work = reads * READ_COSTS_BYTES + frames * FRAME_COSTS_BYTES;
     const costs = bytes + work + sentBytes * SENT_COSTS;

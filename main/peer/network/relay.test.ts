@@ -1,4 +1,4 @@
-/** Two peers that do not reach each other, and a member that is linked with both. */
+/** Relayed connections: two peers that can't reach each other, and a member that is connected to both. */
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createGroup } from '../keys/group-id.ts';
@@ -25,7 +25,7 @@ afterEach(async () => {
   await Promise.all(opened.splice(0).map(({ links }) => links.close()));
 });
 
-/** Peers 1 and 3 have no way to each other. Nobody listens at `nowhere`. */
+/** Peers 1 and 3 dial each other at `nowhere`, where nothing listens. */
 async function apart(
   nowhere = '127.0.0.1:9',
   options: Partial<TestPeerOptions> = {},
@@ -39,7 +39,7 @@ async function apart(
   return [one, middle, three];
 }
 
-test('are linked through it, and proven to each other', async () => {
+test('two peers connect through a relay, and authenticate each other', async () => {
   const [one, middle, three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   expect(one.links.farLinks()).toEqual([{ to: 3, through: 2 }]);
@@ -49,14 +49,14 @@ test('are linked through it, and proven to each other', async () => {
   expect(up).toMatchObject({ peer: { key: three.identity.publicKey } });
 });
 
-test('send each other more than may be on the way at once, in order', async () => {
+test('more data than the flow-control window arrives in order', async () => {
   const [one, middle, three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   const messages = Array.from({ length: 20 }, (_, i) => fullMessage(i));
   for (const message of messages) one.links.send(3, message);
   for (const message of messages) three.links.send(1, message);
   await Promise.all(
-    // These are 8 MB through two sessions of TLS, one in the other.
+    // 8 MB through two nested TLS sessions.
     [one, three].map((peer) =>
       peer.until(() => peer.received.length === 20, 'all received', 25_000),
     ),
@@ -66,7 +66,7 @@ test('send each other more than may be on the way at once, in order', async () =
   expect(middle.received).toEqual([]);
 });
 
-test('lose each other with it, and are linked again when it is back', async () => {
+test('the connection closes with the relay, and is re-established when it is back', async () => {
   const [one, middle, three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   await middle.links.close();
@@ -75,7 +75,7 @@ test('lose each other with it, and are linked again when it is back', async () =
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
 });
 
-test('take a better way as soon as there is one', async () => {
+test('a direct connection replaces the relayed one as soon as it is possible', async () => {
   let isOpen = false;
   const way = createServer((from) => {
     if (!isOpen) {
@@ -97,7 +97,7 @@ test('take a better way as soon as there is one', async () => {
   way.close();
 });
 
-test('keep their link when a copy of one of them comes by a better way', async () => {
+test('a direct connection from a copy of a peer does not replace the relayed one', async () => {
   const [one, , three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   const copy = await listening({ id: 3, identity: three.identity });
@@ -107,7 +107,7 @@ test('keep their link when a copy of one of them comes by a better way', async (
   expect(one.links.farLinks()).toEqual([{ to: 3, through: 2 }]);
 });
 
-test('send each other no more history than the link with the member carries', async () => {
+test('a relayed connection’s queued bytes include those queued for the relay', async () => {
   const [one, , three] = await apart();
   await Promise.all([one.untilUp(three), three.untilUp(one)]);
   for (let i = 0; i < 8; i++) one.links.send(2, fullMessage(i));
@@ -118,7 +118,7 @@ test('send each other no more history than the link with the member carries', as
 test.each([
   ['has never had a vote', { isNewcomer: true }],
   ['says that it does not hear the other one', { mayReach: false }],
-])('do not ask somebody who %s', async (_why, options) => {
+])('a peer that %s is not used as a relay', async (_why, options) => {
   const [one, , three] = await apart('127.0.0.1:9', options);
   const tries = ({ logged }: TestPeer): number =>
     logged.filter((line) => line.includes('not-reached')).length;
@@ -126,7 +126,7 @@ test.each([
   expect([one.up, three.up]).toEqual([[2], [2]]);
 });
 
-test('do not ask the same member first each time: it may answer, and pass on nothing more', async () => {
+test('the first relay to try varies, since one may answer and then forward nothing', async () => {
   const first = new Set<PeerId | undefined>();
   vi.spyOn(Relay.prototype, 'dial').mockImplementation((to, members) => {
     const [asked] = members;
@@ -143,9 +143,9 @@ test('do not ask the same member first each time: it may answer, and pass on not
   await one.until(() => first.size === 2, 'asked both', 20_000);
 }, 25_000);
 
-test('wait for no answer any more when they close', async () => {
+test('close() aborts a pending relayed dial', async () => {
   const dial = vi.spyOn(Relay.prototype, 'dial');
-  // The member takes what it is to pass on, and keeps it.
+  // The relay drops what it should forward.
   const receive = vi.spyOn(Relay.prototype, 'receive').mockReturnValue(true);
   const [one] = await apart();
   await one.until(() => receive.mock.calls.some(([from]) => from === 1), 'asked');
@@ -154,7 +154,7 @@ test('wait for no answer any more when they close', async () => {
   expect(await dial.mock.results[asked]?.value).toBeNull();
 }, 2_500);
 
-/** One end of passed streams, with an owner that does nothing. */
+/** A `Relay` with a stub owner. */
 function end(owner: Partial<RelayOwner>): Relay {
   return new Relay({
     enter: () => null,
@@ -165,18 +165,18 @@ function end(owner: Partial<RelayOwner>): Relay {
   });
 }
 
-/** A member tells that this peer calls, or answers a call. */
+/** A forwarded `call` segment: a call from `peer`, or its answer. */
 function call(peer: PeerId, number = 1, isCaller = true): Uint8Array {
   const frame = passFrame(FRAME.passed, { peer, number, isCaller }, { kind: 'call' });
   return frame.subarray(HEADER_BYTES);
 }
 
-/** The number of a call: it stands behind the kind and the receiver. */
+/** The call number follows the frame's kind and the receiver's id. */
 function numberIn(frame: Uint8Array = new Uint8Array(0)): number {
   return Buffer.from(frame).readUInt32BE(HEADER_BYTES + 5);
 }
 
-test('leave the door open for others, also behind other members, however many a member says are calling', () => {
+test('a relay that invents callers does not lock out direct peers or other relays', () => {
   const gate = new ConnectionLimiter(() => 0);
   const entered: (Guest | null)[] = [];
   const enter = (from: string, close: () => void): Guest | null => {
@@ -193,11 +193,11 @@ test('leave the door open for others, also behind other members, however many a 
   called.lost(3);
 });
 
-test('are called through a member also while somebody else calls through it without end', () => {
+test('one caller’s flood through a relay does not block other callers', () => {
   const called: number[] = [];
   const middle = end({
     send: (to, frame) => {
-      // Behind the kind stands who calls.
+      // The caller's id follows the frame's kind.
       if (to === 3) called.push(Buffer.from(frame).readUInt32BE(HEADER_BYTES + 1));
     },
   });
@@ -211,7 +211,7 @@ test('are called through a member also while somebody else calls through it with
   expect(called.at(-1)).toBe(1);
 });
 
-test('are called anew by a process that has just started', async () => {
+test('a restarted process uses a new call number', async () => {
   const numbers = [1, 2].map(() => {
     const sent: Uint8Array[] = [];
     const caller = end({ send: (_to, frame) => sent.push(frame) });
@@ -222,13 +222,13 @@ test('are called anew by a process that has just started', async () => {
   expect(numbers[0]).not.toBe(numbers[1]);
 });
 
-test('give up their link where the one with the member is full', async () => {
+test('a relayed dial fails if the send queue for the relay is full', async () => {
   const sent: Uint8Array[] = [];
   const caller = end({ hasRoom: () => false, send: (_to, frame) => sent.push(frame) });
   const dialled = caller.dial(3, [2]);
   caller.receive(2, call(3, numberIn(sent[0]), false));
   await vi.waitFor(() => expect(sent.length).toBeGreaterThan(1));
-  // Only that it calls, and that it has given up.
+  // Only `call` and `cut` were sent, no data.
   expect(new Set(sent.map(({ length }) => length)).size).toBe(1);
   caller.lost(2);
   expect(await dialled).toBeNull();

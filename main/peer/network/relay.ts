@@ -1,7 +1,7 @@
 /**
- * Streams between two peers that do not reach each other, through a member that is linked with both. The member keeps
- * nothing of them: it sends each part on, with the name of its sender. The two ends talk TLS with each other and prove
- * who they are, as on any other channel, so the member in between can read and change nothing.
+ * Relays streams between two peers that can't reach each other, through a member that is connected to both. The relay
+ * keeps no stream data: it forwards each segment with its sender's id. The two ends run TLS and the usual handshake end
+ * to end, so the relay can neither read nor alter anything.
  */
 import { network } from '#platform/network';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
@@ -17,8 +17,8 @@ import { PASSED_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
 import { type Part, RelayedStream } from './relayed-stream.ts';
 
 /**
- * For the gate all callers through one member come from one place. Only this member says who calls, and it could make up
- * any number of names until nobody else gets in.
+ * The connection limiter counts all callers behind one relay as one source. Only the relay says who is calling, and it
+ * could invent callers until no other peer gets in.
  */
 function placeBehind(through: PeerId): string {
   return `behind peer ${through}`;
@@ -26,21 +26,20 @@ function placeBehind(through: PeerId): string {
 
 const PARTS = ['call', 'data', 'more', 'end', 'cut'] as const;
 
-/** What passing needs of the links. */
 export interface RelayOwner extends Pick<TransportOwner, 'enter' | 'accepted'> {
-  /** Sends a frame on the link with this peer, if there is one. */
+  /** Sends a frame to this peer, if it is connected. */
   readonly send: (to: PeerId, frame: Uint8Array) => void;
-  /** Whether the link with this peer can take frames of others, too. */
+  /** Whether the send queue for this peer has room for relayed frames. */
   readonly hasRoom: (to: PeerId) => boolean;
 }
 
-/** Which stream a part belongs to. */
+/** Identifies the stream of a segment. */
 interface Call {
   /** The peer at the other end. */
   readonly peer: PeerId;
-  /** Chosen by the caller, at random: a process that has just started must not take up a stream of the one before. */
+  /** Chosen by the caller at random, so that a restarted process does not continue a stream of its predecessor. */
   readonly number: number;
-  /** The part comes from the end that has called. */
+  /** The segment comes from the calling end. */
   readonly isCaller: boolean;
 }
 
@@ -49,11 +48,11 @@ interface End {
   readonly through: PeerId;
 }
 
-/** The streams of one peer, and what it passes on for others. */
+/** Both roles of one peer: an end of relayed streams, and a relay for others. */
 export class Relay {
   readonly #owner: RelayOwner;
   readonly #ends = new Map<string, End>();
-  /** Who calls whom through this peer. */
+  /** The rate limit of forwarded calls, by caller and callee. */
   readonly #callers = new Map<PeerId, Map<PeerId, TokenBucket>>();
   readonly #openTunnel = network.createTunnelOpener();
 
@@ -61,7 +60,7 @@ export class Relay {
     this.#owner = owner;
   }
 
-  /** Asks these members one after the other to pass bytes on to a peer. Null if none of them reaches it. */
+  /** Tries these members in turn as relays to a peer. Null if none of them reaches it. */
   async dial(to: PeerId, members: Iterable<PeerId>): Promise<Channel | null> {
     for (const through of members) {
       const channel = await this.#dial(to, through);
@@ -70,7 +69,7 @@ export class Relay {
     return null;
   }
 
-  /** Takes the payload of a PASS or PASSED frame from a linked peer. False if it does not decode. */
+  /** Handles the payload of a PASS or PASSED frame from a connected peer. False if it is malformed. */
   receive(from: PeerId, payload: Uint8Array): boolean {
     const r = new ByteReader(payload);
     const kind = r.u8();
@@ -82,7 +81,7 @@ export class Relay {
     return true;
   }
 
-  /** The link with this peer is gone, and with it all that it has passed on. */
+  /** The connection to this peer has closed: destroys all streams that it relayed. */
   lost(through: PeerId): void {
     for (const end of this.#ends.values()) if (end.through === through) end.stream.destroy();
     this.#callers.delete(through);
@@ -127,12 +126,12 @@ export class Relay {
     this.#send(through, call, { kind: 'call' });
   }
 
-  /** An end of a stream here; `call` is as this end writes it. */
+  /** Opens the local end of a stream; `call` is as this end sends it. */
   #open(through: PeerId, call: Call, closed: () => void): RelayedStream {
     const name = nameOf(through, call);
     const stream = new RelayedStream(this.#openTunnel, {
       send: (part) => {
-        // The other end may have said that it has read what has not even left.
+        // A hostile remote end may grant credit for bytes that have not even left.
         if (part.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
         else this.#send(through, call, part);
       },
@@ -169,7 +168,7 @@ export class Relay {
   }
 }
 
-/** The same call as the other end writes it. */
+/** The same call as the other end sends it. */
 function otherWay(call: Call): Call {
   return { ...call, isCaller: !call.isCaller };
 }
@@ -178,7 +177,7 @@ function nameOf(through: PeerId, { peer, number, isCaller }: Call): string {
   return [through, peer, number, isCaller].join(' ');
 }
 
-/** PASS or PASSED as a frame. */
+/** Encodes a PASS frame (to the relay) or a PASSED frame (from it). */
 export function passFrame(
   kind: typeof FRAME.pass | typeof FRAME.passed,
   { peer, number, isCaller }: Call,
@@ -196,7 +195,7 @@ export function passFrame(
   return sealFrame(w.take());
 }
 
-/** Null for a kind that is not known. */
+/** Null for an unknown kind. */
 function readPart(r: ByteReader): Part | null {
   const kind = PARTS[r.u8()];
   switch (kind) {

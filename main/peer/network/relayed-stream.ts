@@ -1,24 +1,24 @@
 /**
- * One end of a stream whose bytes a member passes on. A sender has at most {@link PASSED_BYTES_WAITING} on the way, and
- * sends more when the other end has read them: so a slow reader costs the member in between no memory.
+ * One end of a relayed stream, with credit-based flow control: a sender has at most {@link RELAY_WINDOW_BYTES} in
+ * flight, so a slow reader costs the relay no memory.
  */
 import { PASSED_BYTES_AT_ONCE, PASSED_BYTES_WAITING } from './limits.ts';
 import type { OpenTunnel, Tunnel } from './tunnel.ts';
 
-/** What one end tells the other. */
+/** What the two ends send each other. */
 export type Part =
-  /** Somebody wants to talk; the other end answers with the same. */
+  /** Opens the stream; the other end answers with the same. */
   | { readonly kind: 'call' }
   | { readonly kind: 'data'; readonly bytes: Uint8Array }
-  /** This many bytes were read since the last time: as many may follow. */
+  /** Credit: this many bytes have been read since the last grant. */
   | { readonly kind: 'more'; readonly count: number }
-  /** Nothing more comes from this end. */
+  /** Half-close: this end sends nothing more. */
   | { readonly kind: 'end' }
-  /** The stream is gone. */
+  /** Reset: the stream is destroyed. */
   | { readonly kind: 'cut' };
 
 interface RelayedStreamOwner {
-  /** Sends a part to the other end. */
+  /** Sends a segment to the other end. */
   readonly send: (part: Part) => void;
   readonly closed: () => void;
 }
@@ -29,10 +29,10 @@ export class RelayedStream {
   /** Called once, when the other end has answered the call. */
   onAnswered: (() => void) | null = null;
   readonly #sendPart: (part: Part) => void;
-  /** How many bytes may leave before the other end has read more. */
+  /** Bytes that may be sent before the other end grants more. */
   #credit = PASSED_BYTES_WAITING;
   #pendingWrite: { readonly bytes: Uint8Array; readonly done: () => void } | null = null;
-  /** Bytes that have come, and of which the other end has not been told yet that they were read. */
+  /** Bytes received for which no credit has been granted yet. */
   #unacknowledged = 0;
   #isCut = false;
 
@@ -56,7 +56,6 @@ export class RelayedStream {
     this.tunnel.destroy(error);
   }
 
-  /** The other end has told this. */
   receive(part: Part): void {
     switch (part.kind) {
       case 'call': {
@@ -96,7 +95,7 @@ export class RelayedStream {
     }
   }
 
-  /** Not for every few bytes: the other end has room left. */
+  /** Grants are batched: below a quarter of the window the sender still has credit. */
   #grantCredit(): void {
     if (this.#unacknowledged < PASSED_BYTES_WAITING / 4) return;
     this.#sendPart({ kind: 'more', count: this.#unacknowledged });

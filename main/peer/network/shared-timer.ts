@@ -1,11 +1,11 @@
 /**
- * Timers that all groups of this process share. A process that wakes up costs far more than what it then does, so it looks
- * after all of its groups at once, at the moment at which the heartbeats of quiet groups leave.
+ * Coalesced timers for all groups of this process. A wake-up costs far more than the work it does, so all groups are
+ * served in one, aligned with the heartbeats of idle groups.
  */
 import type { Timer } from '#platform/runtime';
 import { monotonicNow } from '../clock.ts';
 
-/** Calls its listeners one after the other, whenever the clock shows a multiple of so many milliseconds. */
+/** Calls its listeners in turn whenever the monotonic clock reaches a multiple of the interval. */
 export class SharedTimer {
   readonly #ms: number;
   readonly #listeners = new Set<() => void>();
@@ -15,7 +15,7 @@ export class SharedTimer {
     this.#ms = ms;
   }
 
-  /** Calls `listener` from now on; returns what ends that. */
+  /** Returns a function that removes the listener. */
   add(listener: () => void): () => void {
     if (this.#listeners.size === 0) this.#set();
     this.#listeners.add(listener);
@@ -25,7 +25,7 @@ export class SharedTimer {
     };
   }
 
-  /** A timer may ring a little early, so the next multiple is half an interval away at least. */
+  /** A timer may fire slightly early, so the next multiple is at least half an interval away. */
   #set(): void {
     const now = monotonicNow();
     const next = Math.ceil(now / this.#ms + 0.5) * this.#ms;

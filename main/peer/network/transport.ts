@@ -1,7 +1,7 @@
 /**
- * What carries links: it listens, dials and moves bytes. It knows nothing of peers, groups and frames. A
- * carrier must give secrecy: what goes through one of its channels can be read and changed by nobody but the
- * two programs at its ends. Who these are is proven above (handshake.ts), with the channel's `binding`.
+ * A transport listens, dials and moves bytes; it knows nothing of peers, groups or frames. Its channels must be
+ * confidential and tamper-proof between their two endpoints. handshake.ts authenticates the endpoints, using the
+ * channel's `binding`.
  */
 import type { PeerId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -12,66 +12,65 @@ import type { Guest } from './connection-limiter.ts';
 /** Length of {@link Channel.binding}, bytes. */
 export const BINDING_BYTES = 32;
 
-/** How bytes get to the other end of a channel. */
+/** The route of a channel's bytes. */
 export type Route =
-  /** From machine to machine. */
+  /** Plain TCP between the two machines. */
   | { readonly kind: 'direct' }
-  /** Through the routers between the two. */
+  /** Hole-punched through the DHT. */
   | { readonly kind: 'internet' }
-  /** The peer with this key in the public network passes them on. */
+  /** Through the DHT relay with this key. */
   | { readonly kind: 'relayed'; readonly key: string }
-  /** This member, which is linked with both, passes them on. */
+  /** Through this member, which is connected to both ends (relay.ts). */
   | { readonly kind: 'passed'; readonly by: PeerId };
 
-/** A stream of bytes to one other program. */
+/** An encrypted byte stream to an endpoint that is not authenticated yet. */
 export interface Channel<Stream extends ByteStream = ByteStream> {
-  /** Open; an `error` of it always has a listener. */
+  /** Open; its `error` event always has a listener. */
   readonly stream: Stream;
   /**
-   * {@link BINDING_BYTES} that both ends of this channel know, and that no other channel has. Somebody in
-   * between has two channels, and so two of these.
+   * The channel binding: {@link BINDING_BYTES} that both ends know and no other channel has. A man in the middle has
+   * two channels, and so two bindings.
    */
   readonly binding: Uint8Array;
-  /** Where it was dialled, or where it came from: `host:port`, or the peer's name for people where a member passes it on. */
+  /** The remote `host:port`, or a label such as `peer 3` if a member relays the channel. */
   readonly address: string;
-  /** The way that bytes take now; it may change. */
+  /** The current route; it may change. */
   readonly way: () => Route;
 }
 
-/** Why nobody was reached. */
 export interface DialFailure {
   readonly kind: /** Nothing listens there. */
     | 'refused'
-    /** Somebody listened, and hung up before a word was said. */
+    /** The remote end accepted, and closed before the channel was encrypted. */
     | 'cut'
     /** Another kind of program listens there. */
     | 'foreign'
-    /** No answer, or no way there. */
+    /** A timeout, or no route. */
     | 'silent';
-  /** What the system said, for logs. */
+  /** The system's error, for logs. */
   readonly why: string;
 }
 
-/** What a carrier needs of the peer that listens. */
+/** The callbacks of the peer that listens. */
 export interface TransportOwner<Stream extends ByteStream = ByteStream> {
   /**
-   * Somebody from this address (without a port) is about to come in. Null sends them away before they cost
-   * anything; else the guest leaves when it is gone, or when it has proven who it is.
+   * An inbound connection from this address (without a port) has arrived. Null refuses it before any key exchange;
+   * otherwise the slot is released when the connection closes or authenticates.
    */
   readonly enter: (from: string, close: () => void) => Guest | null;
   readonly accepted: (channel: Channel<Stream>, guest: Guest) => void;
   /**
-   * Whether people elsewhere can find this peer. Told as soon as it is known, and when it changes. `missing`: why the part of
-   * this program that it takes can't be loaded.
+   * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `missing`:
+   * why the DHT library could not be loaded.
    */
   readonly found: (isFound: boolean, missing?: string) => void;
-  /** This computer has come to another network: from now on others are told this address. */
+  /** The network has changed, and this is the address to advertise from now on. */
   readonly moved: (address: string) => void;
   /** Listening has failed after it had begun. */
   readonly failed: (why: string) => void;
   /**
-   * This computer still lacks the address to listen on. The carrier waits for it; until then nobody can call. Left out,
-   * such an address makes `listen` fail.
+   * This machine does not have the listening address yet; the transport waits for it. Without this callback `listen`
+   * fails instead.
    */
   readonly missing?: () => void;
 }
@@ -80,22 +79,21 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
 export interface Listening {
   readonly host: string;
   readonly port: number;
-  /** What other peers are told: `host:port`, IPv6 in brackets, comma-separated when there are several. */
+  /** The advertised address: `host:port`, IPv6 in brackets, comma-separated when there are several. */
   readonly address: string;
 }
 
-/** One way to reach other programs. */
 export interface Transport<Stream extends ByteStream = ByteStream> {
-  /** Starts to listen, once; resolves with the place, or the system's error. */
+  /** Call it once. */
   readonly listen: (
     at: Address,
     owner: TransportOwner<Stream>,
   ) => Promise<Result<Listening, SystemError>>;
-  /** Opens a channel. Never rejects. `linked`: where peers are that may pass bytes on. */
+  /** Opens a channel. Never rejects. `linked`: the addresses of connected peers, which may serve as relays. */
   readonly dial: (
     to: Address,
     linked?: readonly Address[],
   ) => Promise<Result<Channel<Stream>, DialFailure>>;
-  /** Stops to listen and gives up attempts under way. Open channels stay; resolves when they are gone too. */
+  /** Stops listening and aborts pending dials. Open channels stay open; resolves when they have closed too. */
   readonly close: () => Promise<void>;
 }

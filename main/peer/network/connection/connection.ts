@@ -1,8 +1,8 @@
 /**
- * One channel: KNOCK, HELLO, PROOF and CREDENTIALS, then frames both ways, within the limits. The side that dialled says
- * who it is first; the other side does so when its owner wants it. A connection knows whether the other side has proven its
- * identity; whether that peer is let in, and which of two connections of a pair lives, its owner decides. Whatever goes
- * wrong here ends this connection and nothing else.
+ * The state machine of one connection: the handshake (KNOCK, HELLO, PROOF, CREDENTIALS), then frames in both
+ * directions, within the limits. The dialler identifies itself first; the acceptor does so when its owner allows it.
+ * The connection authenticates the other side; its owner authorises it, and chooses between two connections of one
+ * pair. An error here closes only this connection.
  */
 import { runtime, type Timer } from '#platform/runtime';
 import type { ByteStream } from '../byte-stream.ts';
@@ -55,8 +55,8 @@ import { paddedFrame } from './padding.ts';
 import { Probes } from './pings.ts';
 
 /**
- * `knock`, `hello`, `proof` and `credentials` until the other side has sent these; `proven` until both have said WELCOME;
- * `up`; `closing` while the last words leave; `closed`.
+ * `knock`, `hello`, `proof` and `credentials` await that frame from the other side; `proven` lasts until both have sent
+ * WELCOME; `closing` until the last frames are flushed.
  */
 export type ConnectionState =
   | 'knock'
@@ -70,62 +70,60 @@ export type ConnectionState =
 
 /** How a connection ended. */
 export interface Ending {
-  /** Where it had got to. */
+  /** The state in which it ended. */
   readonly stage: ConnectionState;
   /** The reason that one side gave, if one did. */
   readonly refusal: Refusal | null;
   readonly by: 'them' | 'us';
-  /** The other side had proven its keys. */
+  /** The other side had authenticated. */
   readonly proven: boolean;
-  /** What the system or a limit said, for logs. */
+  /** The system's error or the limit that was hit, for logs. */
   readonly why: string;
 }
 
-/** What a connection asks and tells its owner. Told from events of the stream only, never from inside a call. */
+/** A connection's callbacks. Events come from the stream only, never from inside a call by the owner. */
 export interface ConnectionOwner {
   readonly identity: Identity;
-  /** The own HELLO of a new connection. */
+  /** Builds this side's HELLO. */
   readonly hello: () => Hello;
-  /** The keys with which this side knocks, or lets others in. */
+  /** The KNOCK keys that this side sends or accepts. */
   readonly keys: (side: Side) => Promise<readonly Uint8Array[]>;
-  /** The hash that proves to know the group's history; null while this side has none. */
+  /** The hash that proves knowledge of the group's history; null while this side has none. */
   readonly secret: () => Uint8Array | null;
-  /** The credentials of this side for somebody who has knocked with this key. */
+  /** This side's credentials for a connection whose KNOCK proved this key. */
   readonly credentials: (knock: Uint8Array) => Credentials;
-  /** A HELLO arrived: a reason to refuse it, or null to go on. */
+  /** A HELLO has arrived. Returns a refusal, or null to continue. */
   readonly greeted: (connection: Connection, hello: Hello) => Refusal | null;
   /**
-   * The other side has proven its identity and shown its credentials. The owner decides whether this side introduces itself
-   * and says WELCOME.
+   * The other side has authenticated and sent its credentials. The owner decides whether this side identifies itself
+   * and sends WELCOME.
    */
   readonly proven: (connection: Connection) => void;
-  /** The other side has said WELCOME. */
+  /** The other side has sent WELCOME. */
   readonly welcomed: (connection: Connection) => void;
-  /** Bytes arrive on an up connection; told every `BYTES_TOLD_MS` at most. */
+  /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
   readonly bytes: (connection: Connection) => void;
   readonly message: (connection: Connection, message: ProtocolMessage) => void;
   readonly presence: (connection: Connection, presence: Presence) => void;
-  /** A part of a stream that a member passes on. False if it does not decode. */
+  /** Handles a segment of a relayed stream. False if it is malformed. */
   readonly pass: (connection: Connection, payload: Uint8Array) => boolean;
-  /** A frame of a feature. False if it does not decode. The content is valid during the call only. */
+  /** Handles a feature's frame. False if it is malformed. `content` is valid only during the call. */
   readonly feature: (connection: Connection, feature: number, content: Uint8Array) => boolean;
-  /** A link has brought this traffic. Returns how long the link has to rest, milliseconds. */
+  /** Accounts for traffic. Returns how long to pause reading, milliseconds. */
   readonly read: (connection: Connection, traffic: Traffic) => number;
-  /** Exactly once; nothing comes after it. */
+  /** Called exactly once, and last. */
   readonly ended: (connection: Connection, ending: Ending) => void;
 }
 
-/** A channel and whom it belongs to. */
 export interface ConnectionOptions {
   readonly channel: Channel;
   readonly side: Side;
   readonly owner: ConnectionOwner;
 }
 
-/** One connection to one peer. */
 export class Connection {
   readonly side: Side;
-  /** Where it was dialled, or where it came from. */
+  /** The remote address. */
   readonly address: string;
   readonly way: Channel['way'];
   readonly #stream: ByteStream;
@@ -137,19 +135,18 @@ export class Connection {
   #timer: Timer | null = null;
   #keys: readonly Uint8Array[] = [];
   #secret: Uint8Array | null = null;
-  /** The key with which both sides have knocked. */
   #knock: Uint8Array | null = null;
   #credentials: Credentials | null = null;
   #own: Hello | null = null;
   #hello: Hello | null = null;
-  /** The payload of the other side's HELLO as it came. */
+  /** The raw payload of the other side's HELLO, which its PROOF signs. */
   #helloBytes: Uint8Array = new Uint8Array(0);
   #provenOnce = false;
   #welcomed = false;
   #agreed = false;
-  /** Frames of presence in the present second, and its beginning. */
+  /** Presence frames in the current one-second window, and the window's start. */
   #presences = { count: 0, since: 0 };
-  /** The last frame of a feature that the system has taken. */
+  /** The last feature frame that was flushed; its memory is reused. */
   #takenFrame: Uint8Array | null = null;
   readonly #probes = new Probes(() => this.#write(PING_FRAME));
 
@@ -178,7 +175,7 @@ export class Connection {
     });
     this.#stream.on('end', () => this.#finish({ why: 'closed by the other side' }));
     this.#stream.on('close', () => this.#finish({ why: 'closed' }));
-    // The acceptor may refuse with a long reason before anything else.
+    // The acceptor's first frame may be a long REFUSE.
     if (side === 'dialler') this.#reader.setLimit(CREDENTIALS_BYTES_MAX);
     this.#setTimer(HANDSHAKE_MS);
     void owner.keys(side).then((keys) => {
@@ -195,53 +192,53 @@ export class Connection {
     return this.#state;
   }
 
-  /** What the other side said about itself; proven from state `proven` on. */
+  /** The other side's HELLO; authenticated from state `proven` on. */
   get hello(): Hello | null {
     return this.#hello;
   }
 
-  /** Of two processes with one identity: this one has been up for longer. */
+  /** Whether this process has been up for longer than the other one; decides between two with one identity. */
   get older(): boolean {
     const [own, theirs] = [this.#own?.upMs ?? 0, this.#hello?.upMs ?? 0];
     return own > theirs || (own === theirs && this.side === 'acceptor');
   }
 
-  /** The key with which both sides have knocked. */
+  /** The key that both KNOCKs proved. */
   get knock(): Uint8Array | null {
     return this.#knock;
   }
 
-  /** What the other side has shown; there from state `proven` on. */
+  /** The other side's credentials; set from state `proven` on. */
   get credentials(): Credentials | null {
     return this.#credentials;
   }
 
-  /** This side has said WELCOME. */
+  /** This side has sent WELCOME. */
   get agreed(): boolean {
     return this.#agreed;
   }
 
-  /** The other side has said WELCOME. */
+  /** The other side has sent WELCOME. */
   get welcomed(): boolean {
     return this.#welcomed;
   }
 
-  /** A member passes its bytes on. */
+  /** Whether a member relays this connection. */
   get isPassed(): boolean {
     return this.way().kind === 'passed';
   }
 
-  /** Bytes that wait until the other side reads. */
+  /** Bytes in the send queue. */
   get waitingBytes(): number {
     return this.#writer.waitingBytes;
   }
 
-  /** Resolves once the system has taken what was sent before; false if the link has ended. */
+  /** Resolves once the system has taken all earlier writes; false if the connection has closed. */
   taken(): Promise<boolean> {
     return this.#writer.taken();
   }
 
-  /** When bytes came last, or could come last, milliseconds of `performance.now()`. */
+  /** See {@link FrameReader.lastReadAt}. */
   get lastReadAt(): number {
     return this.#reader.lastReadAt;
   }
@@ -253,7 +250,7 @@ export class Connection {
     return { id, key, name, address, promised, nonce };
   }
 
-  /** Says who this side is, and proves it, once. */
+  /** Sends HELLO, PROOF and CREDENTIALS, once. */
   introduce(): void {
     if (this.#own !== null || this.#knock === null || this.#over()) return;
     this.#own = this.#owner.hello();
@@ -268,14 +265,14 @@ export class Connection {
     this.#write(credentialsFrame(this.#owner.credentials(this.#knock)));
   }
 
-  /** Says WELCOME, once; the connection stays as it is until both have. */
+  /** Sends WELCOME, once; the state does not change until both sides have. */
   welcome(): void {
     if (this.#agreed || this.#state !== 'proven') return;
     this.#agreed = true;
     this.#write(WELCOME_FRAME);
   }
 
-  /** Both sides agree and the owner keeps this connection: frames may flow. */
+  /** Establishes the connection, after both sides have sent WELCOME. */
   open(): void {
     if (this.#state !== 'proven') return;
     this.#state = 'up';
@@ -284,19 +281,19 @@ export class Connection {
     this.#setTimer(null);
   }
 
-  /** Whether the program at the other end has a feature. */
+  /** Whether the other side has announced a feature. */
   #knows(feature: number): boolean {
     return hasFeature(this.#hello?.features ?? 0, feature);
   }
 
-  /** Queues a sealed frame; all of one tick leave together. Dropped unless up. */
+  /** Queues a sealed frame; those of one tick are written together. Dropped unless the connection is up. */
   send(frame: Uint8Array): void {
     if (this.#state === 'up') this.#write(frame);
   }
 
   /**
-   * Sends a frame of a feature, and resolves once the system has taken it; false if the link has ended. A file has thousands
-   * of frames, so their memory is used again: the more of it there is, the more often a peer stops to look for free memory.
+   * Sends a feature's frame and resolves once the system has taken it; false if the connection has closed. The frame's
+   * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
    */
   async handOver(feature: number, content: Uint8Array): Promise<boolean> {
     const frame = this.#knows(FEATURE.padding)
@@ -315,12 +312,12 @@ export class Connection {
     return this.#probes.probe(limitMs, () => this.lastReadAt);
   }
 
-  /** Asks the other side for bytes; see {@link lastReadAt}. */
+  /** Sends a keep-alive PING; its answer advances {@link lastReadAt}. */
   ping(): void {
     if (this.#state === 'up') this.#probes.ask();
   }
 
-  /** Tells the other side why, and closes. A stranger that has not even knocked is told nothing. */
+  /** Sends the refusal and closes. A client that sends garbage instead of a KNOCK gets no reply. */
   refuse(refusal: Refusal): void {
     if (this.#over()) return;
     const hasKnocked = this.side === 'dialler' || this.#state !== 'knock';
@@ -328,7 +325,7 @@ export class Connection {
     this.#finish({ refusal, by: 'us', why: refusal.message });
   }
 
-  /** An older program that has not heard who this is would take a long reason for damage. */
+  /** An older app that has not received this side's HELLO would reject a long REFUSE as oversized. */
   #refuseFrame(refusal: Refusal): Uint8Array {
     const frame = refuseFrame(refusal);
     const takesAll = this.#own !== null || this.#knows(FEATURE.longRefusals);
@@ -342,13 +339,13 @@ export class Connection {
     this.#finish({ why });
   }
 
-  /** Closes without another word. */
+  /** Closes without flushing. */
   destroy(why: string): void {
     this.#finish({ why });
     this.#stream.destroy();
   }
 
-  /** Resolves once the channel is gone, within {@link CLOSE_MS} of its end. */
+  /** Resolves once the stream has closed, at most {@link CLOSE_MS} after the connection's end. */
   gone(): Promise<void> {
     if (this.#stream.closed) return Promise.resolve();
     return new Promise((resolve) => this.#stream.once('close', () => resolve()));
@@ -445,8 +442,8 @@ export class Connection {
       const known = shared === null ? [key] : [shared, key];
       this.#write(knockFrame(known, this.side, this.#binding));
     }
-    // A peer with a history is the first to say who it is only where the other one has that history, too. One side always
-    // begins: of two with a history the caller, else whoever has none yet.
+    // A peer with a history identifies itself first only if the other side has proven the same history. One side always
+    // begins: the dialler if both have a history, otherwise the side that has none.
     if (this.#secret === null || (shared !== null && this.side === 'dialler')) this.introduce();
   }
 
@@ -495,7 +492,7 @@ export class Connection {
     if (this.waitingBytes > SEND_BUFFER_BYTES_MAX) this.destroy('the peer reads too slowly');
   }
 
-  /** Ends this connection, once. The owner hears of it later, so that no call of its own re-enters it. */
+  /** Ends this connection, once. The owner is notified on the next tick, to avoid re-entrancy. */
   #finish(how: { refusal?: Refusal; by?: 'them' | 'us'; why: string }): void {
     if (this.#over()) return;
     const stage = this.#state;
@@ -513,7 +510,7 @@ export class Connection {
     runtime.nextTick(() => {
       this.#writer.flush();
       this.#stream.end();
-      // Reads and drops the bytes that still arrive: unread ones would turn our last words into a reset.
+      // Drain incoming bytes: closing with unread data sends a TCP reset, which can discard the last frames.
       this.#stream.resume();
       this.#state = 'closed';
       this.#owner.ended(this, ending);

@@ -1,7 +1,7 @@
 /**
- * How a peer shows that it belongs to the group, or that it may join. A member shows who invited it, who invited them,
- * and so on, from the founder on. So a newcomer can check that the other end is a member, and so can a member that was
- * away when the other one came.
+ * The credentials with which a peer proves that it belongs to the group or may join it. A member shows its invite
+ * chain: the signed admissions that lead from the founder to it. So a joining peer can verify a member, and so can a
+ * member that was offline when the other one joined.
  */
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
@@ -18,32 +18,31 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { encodeRoots, groupOf, readRoots, type Roots } from '../../keys/group-id.ts';
 import { SIGNATURE_BYTES } from '../../keys/identity.ts';
 
-/** What a peer shows. */
 export type Credentials =
   | {
       readonly kind: 'member';
       readonly roots: Roots;
-      /** The number of the message that let it in; 0 if that is not final. */
+      /** The sequence number of its admission; 0 if that is not final. */
       readonly seq: Seq;
-      /** The admission of somebody whom the founder invited, and so on; its own comes last. */
+      /** The invite chain: it starts with an admission on the founder's invite, and ends with this peer's own. */
       readonly way: readonly Admission[];
-      /** The message by which a member let it in, for others who have not read it yet. */
+      /** The record by which a member admitted it, for peers that don't have it in their log yet. */
       readonly voucher?: Message;
     }
-  /** It comes with an invite link. */
+  /** A joining peer with an invite link. */
   | { readonly kind: 'invited'; readonly admission: Admission }
   /**
-   * The peer comes with a code. The maker of the code has the invite. This is the signature with the invite's private
-   * half.
+   * A joining peer with a join code. Only the code's creator has the invite, so this is just the signature by the
+   * invite's private key.
    */
   | { readonly kind: 'caller'; readonly signature: Uint8Array };
 
 const KINDS = ['member', 'invited', 'caller'] as const;
 
-/** The longest way from the founder to a member that is read. */
+/** The longest invite chain that is sent. */
 export const WAY_MAX = 250;
 
-/** Appends credentials. Those of a member whom no limit lets through are cut, and others may not believe them. */
+/** A chain longer than {@link INVITE_CHAIN_MAX} loses its beginning, and other peers may then fail to verify it. */
 export function writeCredentials(w: ByteWriter, credentials: Credentials): void {
   w.u8(KINDS.indexOf(credentials.kind));
   switch (credentials.kind) {
@@ -52,7 +51,7 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       w.u53(credentials.seq);
       w.u8(Math.min(WAY_MAX, credentials.way.length));
       for (const admission of credentials.way.slice(-WAY_MAX)) writeAdmission(w, admission);
-      // Older programs read no further.
+      // Older apps stop reading here.
       if (credentials.voucher !== undefined) writeMessages(w, [credentials.voucher]);
       return;
     case 'invited':
@@ -63,7 +62,7 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
   }
 }
 
-/** Credentials as they are kept on disk: as the payload of a frame, so that one decoder reads both. */
+/** The stored form is the payload of a CREDENTIALS frame, so that one decoder reads both. */
 export function encodeCredentials(credentials: Credentials): Uint8Array {
   const w = new ByteWriter();
   w.u8(0);
@@ -98,7 +97,7 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
   }
 }
 
-/** True if the roots are those of this group, and the way leads from its founder to `who`. */
+/** Whether the roots are this group's, and the invite chain leads from its founder to `who`. */
 export function leadsTo(
   { roots, way }: Extract<Credentials, { kind: 'member' }>,
   group: Uint8Array,
@@ -110,9 +109,8 @@ export function leadsTo(
 }
 
 /**
- * True if a chain of invites leads from a known member to the peer that is looked for: somebody who is known has
- * invited somebody, who has invited somebody, and so on. Signatures are checked from the known end on. So a long
- * chain that was made up is refused at its first step.
+ * Whether an invite chain leads from a known member to `who`. Signatures are verified from the known end, so a long
+ * forged chain fails at its first step.
  */
 export function leadsFrom(
   isKnown: (key: PeerKey) => boolean,

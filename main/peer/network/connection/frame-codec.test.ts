@@ -1,4 +1,4 @@
-/** Any split of a stream gives the same frames, and a bad header ends it. */
+/** Any split of a stream yields the same frames, and a bad header ends it. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FrameDecoder, HEADER_BYTES, sealFrame } from './frame-codec.ts';
@@ -10,7 +10,10 @@ function frameOf(payload: Uint8Array): Uint8Array {
   return sealFrame(frame);
 }
 
-/** All payloads of the stream when it arrives cut at these places. Those with an odd beginning are copied and given back. */
+/**
+ * Decodes the stream in chunks split at `cuts`. Payloads whose first byte is odd are copied, and their buffer is
+ * released.
+ */
 function decode(stream: Uint8Array, cuts: readonly number[], limit = 1_000): string[] {
   const decoder = new FrameDecoder(limit);
   const places = [0, ...cuts.map((c) => c % (stream.length + 1)).sort((a, b) => a - b)];
@@ -38,17 +41,17 @@ test('any split of the bytes decodes the same', () => {
   );
 });
 
-test('one byte at a time is a split like any other', () => {
+test('a stream that arrives byte by byte decodes the same', () => {
   const stream = Buffer.concat([frameOf(new Uint8Array(300).fill(1)), frameOf(Uint8Array.of(2))]);
   const everywhere = Array.from({ length: stream.length }, (_, i) => i);
   expect(decode(stream, everywhere)).toEqual(['01'.repeat(300), '02']);
 });
 
-test('half a frame takes memory for what has come, whatever its header says and however it comes', () => {
+test('an incomplete frame’s memory depends on the bytes received, not on its header or its chunks', () => {
   const frame = frameOf(new Uint8Array(FRAME_BYTES_MAX));
   const decoder = new FrameDecoder(FRAME_BYTES_MAX);
   for (let at = 0; at < 10_000; at++) {
-    // A read has a buffer of its own, which nothing may hold.
+    // Each read has its own buffer, which the decoder must not retain.
     decoder.push(frame.slice(at, at + 1));
     expect(decoder.next()).toBeNull();
     expect(decoder.heldBytes).toBeLessThanOrEqual(2 * (at + 1));
@@ -69,7 +72,7 @@ test('an empty frame ends the stream', () => {
   expect(decode(new Uint8Array(8), [])).toEqual(['empty frame']);
 });
 
-test('a limit that is raised holds for the next header', () => {
+test('a raised limit applies from the next header', () => {
   const decoder = new FrameDecoder(1);
   decoder.push(Buffer.concat([frameOf(Uint8Array.of(1)), frameOf(new Uint8Array(9))]));
   expect(decoder.next()).toEqual(Buffer.of(1));
@@ -77,7 +80,7 @@ test('a limit that is raised holds for the next header', () => {
   expect(decoder.next()?.length).toBe(9);
 });
 
-test('a frame that we could not read ourselves is never sent', () => {
+test('sealFrame rejects an empty or oversized payload', () => {
   expect(() => sealFrame(new Uint8Array(HEADER_BYTES))).toThrow('0 bytes');
   expect(() => sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX + 1))).toThrow('bytes');
 });

@@ -1,18 +1,17 @@
 /**
- * Frames in a stream of bytes: four bytes of length (big endian), then the payload. It decides where a
- * frame ends, however the stream was cut into reads, and nothing of what is inside. Touches no socket.
+ * Length-prefixed framing: a four-byte big-endian length, then the payload. It finds frame boundaries however the
+ * stream is split into chunks, and does no I/O.
  */
 import { assert } from '../../../../shared/assert.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
 
-/** Length of the header, bytes. */
 export const HEADER_BYTES = 4;
 
 const NOTHING = new Uint8Array(0);
 
 /**
- * Fills in the header of `frame`, whose payload starts after {@link HEADER_BYTES}. A payload that is
- * empty or too long is a bug of ours.
+ * Writes the header of `frame`, whose payload starts at {@link HEADER_BYTES}. Asserts that the payload is neither empty
+ * nor too long.
  */
 export function sealFrame(frame: Uint8Array): Uint8Array {
   const length = frame.length - HEADER_BYTES;
@@ -25,20 +24,20 @@ export function sealFrame(frame: Uint8Array): Uint8Array {
 }
 
 /**
- * Takes whole frames off a stream. The beginning of a frame is copied into one buffer, so that it holds no read in memory.
- * The buffer grows with what has arrived, whatever length the header claims.
+ * Splits a stream into frames. An incomplete frame is copied into one buffer, so that it retains no chunks. The buffer
+ * grows with the bytes received, not with the length that the header claims.
  */
 export class FrameDecoder {
   #limit: number;
   #chunk = NOTHING;
   #at = 0;
-  /** Begins with a frame whose end has not arrived, header included. */
+  /** The incomplete frame, header included. */
   #buffer = NOTHING;
-  /** How much of the buffer has arrived. */
+  /** Bytes of `#buffer` that are filled. */
   #held = 0;
-  /** Memory of a frame that nobody needs any more. */
+  /** A released buffer, for reuse. */
   #spare = NOTHING;
-  /** Where the last frame lies that came in several chunks. */
+  /** The buffer of the last frame, if that spanned several chunks. */
   #last = NOTHING;
   #error: string | null = null;
 
@@ -47,12 +46,12 @@ export class FrameDecoder {
     this.#limit = limit;
   }
 
-  /** What was wrong with the stream; nothing can be read after that. */
+  /** The framing error, after which nothing more is decoded. */
   get error(): string | null {
     return this.#error;
   }
 
-  /** Memory that the beginning of a frame takes until its end arrives, bytes. */
+  /** Memory held for an incomplete frame, bytes. */
   get heldBytes(): number {
     return this.#buffer.length;
   }
@@ -62,7 +61,7 @@ export class FrameDecoder {
     this.#limit = limit;
   }
 
-  /** Adds what one read brought. Call when `next` has returned null; the chunk must not change. */
+  /** Call only after `next` has returned null. The chunk must not change afterwards. */
   push(chunk: Uint8Array): void {
     assert(
       this.#at === this.#chunk.length || this.#error !== null,
@@ -72,7 +71,7 @@ export class FrameDecoder {
     this.#at = 0;
   }
 
-  /** The payload of the next whole frame; null when none is whole. It may be a view of what was pushed. */
+  /** The payload of the next complete frame, or null. It may be a view of a pushed chunk. */
   next(): Uint8Array | null {
     if (this.#error !== null) return null;
     this.#last = NOTHING;
@@ -89,7 +88,7 @@ export class FrameDecoder {
     return this.#nextAcross();
   }
 
-  /** A frame that comes in several chunks. */
+  /** Assembles a frame that spans several chunks. */
   #nextAcross(): Uint8Array | null {
     if (!this.#holdsUpTo(HEADER_BYTES)) return null;
     const length = this.#lengthIn(this.#buffer, 0);
@@ -101,12 +100,12 @@ export class FrameDecoder {
     return frame.subarray(HEADER_BYTES, HEADER_BYTES + length);
   }
 
-  /** Nobody needs the last frame any more. Its memory serves the next one: a file has thousands of the same length. */
+  /** Releases the last frame's buffer for the next one: a file has thousands of frames of the same length. */
   reuse(): void {
     this.#spare = this.#last;
   }
 
-  /** Copies what has come of the frame's first `end` bytes. True if these are complete. */
+  /** Copies the available part of the frame's first `end` bytes. True if they are complete. */
   #holdsUpTo(end: number): boolean {
     const from = this.#at;
     this.#at = Math.min(this.#chunk.length, from + Math.max(0, end - this.#held));
@@ -123,7 +122,7 @@ export class FrameDecoder {
     return held >= end;
   }
 
-  /** The checked length in a header; 0 with the error set if it is not one. */
+  /** The validated length in a header; 0, with the error set, if it is invalid. */
   #lengthIn(bytes: Uint8Array, at: number): number {
     const byte = (i: number): number => bytes[at + i] as number;
     const length = byte(0) * 0x100_0000 + ((byte(1) << 16) | (byte(2) << 8) | byte(3));

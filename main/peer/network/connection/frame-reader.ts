@@ -1,6 +1,6 @@
 /**
- * Takes the frames off one stream, within the limits. A link that sends much rests now and then, so that the others have
- * their turn. Meanwhile its frames wait in the computer of the sender.
+ * Reads frames from one stream, within the limits. For fairness a busy connection is paused now and then, and
+ * backpressure keeps its further frames at the sender.
  */
 import { runtime } from '#platform/runtime';
 import type { ByteStream } from '../byte-stream.ts';
@@ -21,21 +21,20 @@ import {
 } from '../limits.ts';
 import type { Traffic } from '../read-budget.ts';
 
-/** Of all groups of this process. */
+/** Shared by all groups of this process. */
 const halfFrames = new CommonLimit(HALF_FRAMES_BYTES_MAX);
 const resting = new CommonLimit(RESTING_BYTES_MAX);
 
-/** What a reader tells and asks its connection. */
 export interface Reading {
-  /** The payload of a whole frame. True if nobody needs it after the call. */
+  /** Handles a frame's payload. True if its memory may be reused after the call. */
   readonly frame: (payload: Uint8Array) => boolean;
-  /** Bytes arrive on an up link; told every {@link BYTES_TOLD_MS} at most. */
+  /** Bytes are arriving on an established connection; called at most every {@link ACTIVITY_REPORT_MS}. */
   readonly bytes: () => void;
-  /** An up link has brought this traffic. Returns how long it has to rest, milliseconds. */
+  /** Accounts for the traffic of an established connection. Returns how long to pause reading, milliseconds. */
   readonly pause: (traffic: Omit<Traffic, 'sentBytes'>) => number;
-  /** The stream has something else than frames. */
+  /** A framing error. */
   readonly damaged: (why: string) => void;
-  /** The other side makes much work before the link is up, or after its end. */
+  /** Too many reads during the handshake, or after the close. */
   readonly flooded: () => void;
 }
 
@@ -44,9 +43,9 @@ export class FrameReader {
   readonly #owner: Reading;
   readonly #decoder = new FrameDecoder(UNPROVEN_FRAME_BYTES_MAX);
   #state: 'early' | 'up' | 'over' = 'early';
-  /** Reads while the link is not up. */
+  /** Reads while the connection is not established. */
   #unpacedReads = 0;
-  /** Reads and frames since the other links had their turn. */
+  /** Reads and frames since this reader last yielded to the event loop. */
   #work = 0;
   #lastReadAt = 0;
   #bytesToldAt = -Infinity;
@@ -56,7 +55,7 @@ export class FrameReader {
     this.#owner = owner;
   }
 
-  /** When bytes came last, or could come last, milliseconds of `performance.now()`. */
+  /** The time of the last read or the end of the last pause, in milliseconds of `performance.now()`. */
   get lastReadAt(): number {
     return this.#lastReadAt;
   }
@@ -65,12 +64,12 @@ export class FrameReader {
     this.#stream.on('data', (chunk: Uint8Array) => this.#read(chunk));
   }
 
-  /** Allows payloads of so many bytes from the next frame on. */
+  /** Sets the largest payload, from the next frame on. */
   setLimit(bytes: number): void {
     this.#decoder.setLimit(bytes);
   }
 
-  /** The link is up. */
+  /** Call when the connection is established. */
   open(): void {
     this.#state = 'up';
     this.setLimit(FRAME_BYTES_MAX);
@@ -98,7 +97,7 @@ export class FrameReader {
     return this.#state === 'over';
   }
 
-  /** Takes all whole frames that have come, a few at a time. True if this link rests in between. */
+  /** Processes all complete frames, in batches. True if reading was paused. */
   #drain(arrived: Pick<Traffic, 'reads' | 'bytes'>): boolean {
     let traffic = { ...arrived, frames: 0 };
     while (!this.#isOver()) {
@@ -120,8 +119,8 @@ export class FrameReader {
   }
 
   /**
-   * Reads nothing for as long as the owner wants: further frames wait at the other side. If the owner wants no rest, the
-   * other links have their turn after {@link WORK_AT_ONCE}.
+   * Pauses reading for as long as the owner asks, or for one turn of the event loop after {@link WORK_AT_ONCE}. True if
+   * it paused.
    */
   #rests(traffic: Omit<Traffic, 'sentBytes'>): boolean {
     if (this.#state !== 'up') return false;
@@ -136,7 +135,7 @@ export class FrameReader {
     return true;
   }
 
-  /** A last read may bring thousands of pieces while this link rests, so it watches their memory. */
+  /** A read in progress may buffer thousands of chunks during the pause, so their memory is polled. */
   #restUntil(end: number): void {
     const ms = end - performance.now();
     if (ms <= 0) {
@@ -148,7 +147,7 @@ export class FrameReader {
     runtime.unref(setTimeout(() => this.#restUntil(end), Math.min(ms, REST_LOOK_MS)));
   }
 
-  /** After a rest: first what has come already. */
+  /** Resumes after a pause, starting with the frames already received. */
   #goOn(): void {
     resting.hold(this.#stream, 0);
     if (!this.#drain({ reads: 0, bytes: 0 })) this.#stream.resume();

@@ -1,4 +1,4 @@
-/** Writes frames to one stream. All of one tick leave together. */
+/** Writes frames to one stream, batching those of one tick into one write. */
 import { runtime } from '#platform/runtime';
 import type { ByteStream } from '../byte-stream.ts';
 import { GATHER_BYTES_MAX } from '../limits.ts';
@@ -18,19 +18,19 @@ export class FrameWriter {
     this.#stream = stream;
   }
 
-  /** Bytes that wait until the other side reads. */
+  /** Bytes queued here and in the stream. */
   get waitingBytes(): number {
     return this.#queuedBytes + this.#stream.writableLength;
   }
 
-  /** Bytes written since this was asked last. */
+  /** Bytes written since the last call. */
   takeSentBytes(): number {
     const bytes = this.#sentBytes;
     this.#sentBytes = 0;
     return bytes;
   }
 
-  /** Hides the lengths of frames from now on. The other side has to know `FEATURE.padding`. */
+  /** Pads all further writes. The other side must support `FEATURE.padding`. */
   pad(): void {
     this.#pads = true;
   }
@@ -54,7 +54,7 @@ export class FrameWriter {
     });
   }
 
-  /** Writes at once what waits for the end of the tick. Calls `taken` once the system has it, if there is any. */
+  /** Writes the queued frames now. If there are any, `taken` is called once the system has them. */
   flush(taken?: (error?: Error | null) => void): void {
     this.#isFlushing = false;
     const queue = this.#queue;

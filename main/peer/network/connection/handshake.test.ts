@@ -1,4 +1,4 @@
-/** What the first words on a channel must and must not let through. */
+/** Encoding and verification of the handshake frames. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HEADER_BYTES } from './frame-codec.ts';
@@ -46,13 +46,13 @@ describe('HELLO', () => {
     ['of a member', hello()],
     ['of a fresh joiner', hello({ group: null, promised: { number: 0, leader: 0 } })],
     ['of the greatest size', hello({ name: '€'.repeat(21), address: 'a'.repeat(400) })],
-  ])('%s comes back as it was', (_what, sent) => {
+  ])('%s round-trips', (_what, sent) => {
     const payload = payloadOf(helloFrame(sent));
     expect(payload.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
     expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
   });
 
-  test('of a later version, with more at its end, is read all the same', () => {
+  test('of a later version, with appended fields, is decoded', () => {
     const sent = hello({ versions: { lowest: 3, highest: 9 } });
     const payload = Buffer.concat([payloadOf(helloFrame(sent)), random(20)]);
     expect(decodeHello(payload)).toEqual({ ok: true, value: sent });
@@ -67,7 +67,7 @@ describe('HELLO', () => {
 
   const byte = fc.integer({ min: 1, max: 255 });
 
-  test('damaged anywhere is refused or says something else, and never throws', () => {
+  test('with any corrupt byte is rejected or decodes to other values, and never throws', () => {
     const filled = payloadOf(helloFrame(hello({ upMs: 77 })));
     const payload = filled.slice(0, filled.findLastIndex((one) => one !== 0) + 1);
     fc.assert(
@@ -99,7 +99,7 @@ test.each([
 describe('KNOCK', () => {
   const [key, other] = [random(32), random(32)];
 
-  test('with many keys opens the door that one of them fits', () => {
+  test('with many keys is accepted if one of them matches', () => {
     const keys = Array.from({ length: KNOCK_KEYS_MAX }, () => random(32));
     const knock = payloadOf(knockFrame([...keys.slice(1), key], 'dialler', binding));
     expect(knock.length).toBeLessThan(UNPROVEN_FRAME_BYTES_MAX);
@@ -111,7 +111,7 @@ describe('KNOCK', () => {
     ['no key', [], 'dialler', binding],
     ['the other side (a reflection)', [key], 'acceptor', binding],
     ['another channel (somebody in between)', [key], 'dialler', random(32)],
-  ] as const)('does not open it for %s', (_what, keys, side, channel) => {
+  ] as const)('is rejected for %s', (_what, keys, side, channel) => {
     const knock = payloadOf(knockFrame([key], 'dialler', binding));
     expect(knownKey(knock, keys, side, channel)).toBeNull();
   });
@@ -121,7 +121,7 @@ describe('PROOF', () => {
   const proven: Proven = { side: 'dialler', binding, hello: payloadOf(helloFrame(hello())) };
   const proof = payloadOf(proofFrame(identity, proven));
 
-  test('holds for what was proven', () => {
+  test('verifies for what was signed', () => {
     expect(verifyProof(proof, identity.publicKey, proven)).toBe(true);
   });
 
@@ -129,16 +129,16 @@ describe('PROOF', () => {
     ['the other side (a reflection)', { side: 'acceptor' }],
     ['another channel (a replay, or somebody in between)', { binding: random(32) }],
     ['another HELLO', { hello: payloadOf(helloFrame(hello({ id: 3 }))) }],
-  ])('does not hold for %s', (_what, change) => {
+  ])('fails for %s', (_what, change) => {
     expect(verifyProof(proof, identity.publicKey, { ...proven, ...change })).toBe(false);
   });
 
-  test('does not hold for another identity', () => {
+  test('fails for another identity', () => {
     expect(verifyProof(proof, createIdentity().publicKey, proven)).toBe(false);
     expect(verifyProof(proof, 'ff'.repeat(32), proven)).toBe(false);
   });
 
-  test('does not hold when any bit is changed, or cut', () => {
+  test('fails if it is corrupt or truncated', () => {
     for (let at = 1; at < proof.length; at++) {
       const damaged = proof.slice();
       damaged[at] = (damaged[at] as number) ^ 1;
@@ -157,7 +157,7 @@ test('SHA-256 is the standard one', () => {
   ]);
 });
 
-test('an identity is the same again from its private key', () => {
+test('an identity is restored from its private key', () => {
   const again = identityWith(identity.privateKey);
   expect(again.publicKey).toEqual(identity.publicKey);
   expect(again.sign(Buffer.of(1))).toEqual(identity.sign(Buffer.of(1)));

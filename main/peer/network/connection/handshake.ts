@@ -1,16 +1,15 @@
 /**
- * The first words on every channel, as bytes and checks, without a socket. The dialler KNOCKs with the id of its group,
- * and the acceptor answers with a KNOCK of its own. Then one side says HELLO, PROOF and CREDENTIALS. The other one says
- * them only to somebody who belongs to the group, or whose invite counts now. Both say WELCOME when they agree to a link.
- * REFUSE at any time ends it with a reason.
+ * The frames of the peer handshake and their verification, without I/O. The dialler sends a KNOCK for its group id, and
+ * the acceptor answers with its own. Then one side sends HELLO, PROOF and CREDENTIALS. The other side sends its own
+ * only to a member, or to the holder of a valid invite. Both send WELCOME to accept the connection; REFUSE ends it at
+ * any time, with a reason.
  *
- * A KNOCK proves that a side knows the group's id, its first entry, or a code for joining. Everybody who was ever given an
- * invite knows the id; only those who were let in know the entry. A newcomer is the first to say who it is, and of two
- * members the one that dialled. So nobody learns who a member is by taking another one's address.
+ * A KNOCK is an HMAC that proves knowledge of the group's id, its first entry, or a join code. Every invite contains
+ * the id; only admitted members know the entry. A joining peer identifies itself first, and of two members the dialler
+ * does. So an attacker who takes over a member's address does not learn who dials it.
  *
- * A PROOF signs the HELLO with the identity key. CREDENTIALS show that this identity belongs to the group, or may join it.
- * KNOCK and PROOF cover the binding of the channel, so neither is worth anything elsewhere, and somebody in between can
- * pass neither on.
+ * A PROOF signs the HELLO with the identity key. CREDENTIALS show that this identity belongs to the group or may join
+ * it. KNOCK and PROOF cover the channel binding, so they can't be replayed, nor forwarded by a man in the middle.
  */
 import { runtime } from '#platform/runtime';
 import type { Features } from '../../../../shared/features.ts';
@@ -37,10 +36,10 @@ import {
 import { type Credentials, writeCredentials } from './credentials.ts';
 import type { Refusal, RefusalCode } from '../connections.ts';
 
-/** What a frame of a feature has before its content, bytes. */
+/** The frame header, the kind and the feature number. */
 export const FEATURE_HEADER_BYTES = HEADER_BYTES + 2;
 
-/** First bytes of the links' own frames; protocol messages stay below 0xf0. */
+/** The first payload byte of the connection's own frames; protocol messages stay below 0xf0. */
 export const FRAME = {
   hello: 0xf0,
   proof: 0xf1,
@@ -52,34 +51,36 @@ export const FRAME = {
   credentials: 0xf7,
   pass: 0xf8,
   passed: 0xf9,
-  /** A frame of a feature: behind this byte stands the number of the feature (shared/features.ts). */
+  /** The next byte is the feature's number (shared/features.ts). */
   feature: 0xfa,
 } as const;
 
-/** Keys that one KNOCK may try: the groups of one user on one machine, or a group, its history, its codes and former ids. */
+/**
+ * Keys in one KNOCK: the groups of one user on one machine, or one group's id, first entry, join codes and former ids.
+ */
 export const KNOCK_KEYS_MAX = 60;
 /** The length of a HELLO is a multiple of this. */
 const HELLO_STEP_BYTES = 256;
 /** UTF-8 bytes of the message in a REFUSE. */
 const REASON_BYTES_MAX = 500;
 
-/** The side that dialled, or the one that accepted. They prove different bytes. */
+/** Part of every KNOCK and PROOF, against reflection attacks. */
 export type Side = 'dialler' | 'acceptor';
 
-/** The versions of the protocol that a program speaks, both included. */
+/** The range of protocol versions that an app supports, inclusive. */
 export interface Versions {
   readonly lowest: number;
   readonly highest: number;
 }
 
-/** The versions that this program speaks; they cover everything behind a KNOCK. */
+/** They cover everything after the KNOCK. */
 export const VERSIONS: Versions = { lowest: 4, highest: 4 };
 
-/** What a side says about itself. Later versions add fields at the end only, for which 0 means that they are missing. */
+/** A peer's self-description. Later versions only append fields, in which 0 means absent. */
 export interface Hello {
   readonly versions: Versions;
   readonly features: Features;
-  /** Null: a fresh joiner that learns its group from the other side. */
+  /** Null for a joining peer, which learns its group from the other side. */
   readonly group: Uint8Array | null;
   readonly id: PeerId;
   readonly name: string;
@@ -88,11 +89,10 @@ export interface Hello {
   readonly promised: Epoch;
   /** Identifies the process. */
   readonly nonce: number;
-  /** How long the process has been up, milliseconds: of two with one identity the younger yields. */
+  /** The process's uptime, milliseconds: of two processes with one identity the younger yields. */
   readonly upMs: number;
 }
 
-/** Makes a frame of the links' own: its kind and fields. */
 function frame(kind: number, write: (writer: ByteWriter) => void): Uint8Array {
   const writer = new ByteWriter();
   writer.reset(HEADER_BYTES);
@@ -103,21 +103,20 @@ function frame(kind: number, write: (writer: ByteWriter) => void): Uint8Array {
 
 const nothing = (): void => undefined;
 
-/** The frame that agrees to a link. */
+/** Accepts the connection. */
 export const WELCOME_FRAME = frame(FRAME.welcome, nothing);
-/** The frame that asks an up link for a {@link PONG_FRAME}. */
+/** Asks for a {@link PONG_FRAME} on an established connection. */
 export const PING_FRAME = frame(FRAME.ping, nothing);
-/** The answer to a {@link PING_FRAME}. */
 export const PONG_FRAME = frame(FRAME.pong, nothing);
 
-/** A frame of a feature. It is for peers only whose HELLO has the feature: others would close the link. */
+/** Send it only to peers whose HELLO announces the feature: older ones would close the connection. */
 export function featureFrame(feature: number, content: Uint8Array): Uint8Array {
   const frame = runtime.allocUnsafe(FEATURE_HEADER_BYTES + content.length);
   fillFeatureFrame(frame, feature, content);
   return frame;
 }
 
-/** Makes one in memory that is there. It is as long as that: what lies behind the content stays as it was. */
+/** Builds a feature frame in place. It takes all of `frame`; bytes after the content are left unchanged. */
 export function fillFeatureFrame(frame: Uint8Array, feature: number, content: Uint8Array): void {
   frame[HEADER_BYTES] = FRAME.feature;
   frame[HEADER_BYTES + 1] = feature;
@@ -129,7 +128,7 @@ function knockOf(key: Uint8Array, side: Side, binding: Uint8Array): Uint8Array {
   return hmac(key, concatBytes(encodeUtf8(`lockstep knock ${side}\0`), binding));
 }
 
-/** KNOCK as a frame, with up to {@link KNOCK_KEYS_MAX} ids of groups. */
+/** Keys beyond {@link KNOCK_KEYS_MAX} are left out. */
 export function knockFrame(
   keys: readonly Uint8Array[],
   side: Side,
@@ -158,7 +157,7 @@ export function knownKey(
   return null;
 }
 
-/** HELLO as a frame. Zeros fill it up, so that its length does not tell how long the name is. */
+/** Padded with zeros, so that its length does not reveal the name's. */
 export function helloFrame(hello: Hello): Uint8Array {
   const { length } = helloWith(hello, 0);
   return helloWith(hello, -length & (HELLO_STEP_BYTES - 1));
@@ -206,8 +205,8 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
 }
 
 /**
- * Why another program is refused for its versions; null if the two can talk, in the highest version that both
- * speak.
+ * The refusal for incompatible protocol versions; null if the ranges overlap, in which case the highest common version
+ * is used.
  */
 export function versionsApart(us: Versions, them: Versions): Refusal | null {
   const isTooOld = them.highest < us.lowest;
@@ -220,12 +219,12 @@ function rangeOf({ lowest, highest }: Versions): string {
   return lowest === highest ? `${highest}` : `${lowest}–${highest}`;
 }
 
-/** The refusal of bytes that are none of this protocol. */
+/** The refusal for a malformed frame. */
 export function badFrame(what: string): Refusal {
   return { code: 'BAD_FRAME', message: what };
 }
 
-/** Why a peer without a group turns a caller away. The caller tries again later. */
+/** The refusal of a peer that has no group yet. The dialler retries later. */
 export const joining: Refusal = {
   code: 'JOINING',
   message: 'this peer has not joined a group yet',
@@ -243,23 +242,21 @@ function provenBytes({ side, binding, hello }: Proven): Uint8Array {
   return concatBytes(encodeUtf8(`lockstep proof ${side}\0`), binding, hello);
 }
 
-/** PROOF as a frame. */
 export function proofFrame(identity: Identity, proven: Proven): Uint8Array {
   return frame(FRAME.proof, (w) => w.bytes(identity.sign(provenBytes(proven))));
 }
 
-/** Whether the payload of a PROOF frame proves that the holder of `key` said this HELLO on this channel. */
+/** Whether a PROOF's payload shows that the holder of `key` sent this HELLO on this channel. */
 export function verifyProof(payload: Uint8Array, key: PeerKey, proven: Proven): boolean {
   const signature = payload.subarray(1, 1 + SIGNATURE_BYTES);
   return verifySignature(key, provenBytes(proven), signature);
 }
 
-/** CREDENTIALS as a frame. */
 export function credentialsFrame(credentials: Credentials): Uint8Array {
   return frame(FRAME.credentials, (w) => writeCredentials(w, credentials));
 }
 
-/** Codes by byte; a byte never changes its meaning. */
+/** The index is the wire value, and must never change. */
 const CODES: readonly RefusalCode[] = [
   'TOO_OLD',
   'TOO_NEW',
@@ -282,7 +279,7 @@ const CODES: readonly RefusalCode[] = [
   'GONE_ON',
 ];
 
-/** REFUSE as a frame; a message that is too long is cut. */
+/** Truncates a message that is too long. */
 export function refuseFrame({ code, evidence, message }: Refusal): Uint8Array {
   return frame(FRAME.refuse, (w) => {
     w.u8(CODES.indexOf(code));
@@ -293,7 +290,7 @@ export function refuseFrame({ code, evidence, message }: Refusal): Uint8Array {
   });
 }
 
-/** Reads the payload of a REFUSE frame. A later version may know codes that this one does not. */
+/** An unknown code, from a later version, is read as BAD_FRAME. */
 export function decodeRefuse(payload: Uint8Array): Result<Refusal, string> {
   const r = new ByteReader(payload);
   r.u8();

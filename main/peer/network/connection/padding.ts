@@ -1,4 +1,4 @@
-/** How long the writes of a link are, so that nobody who watches the line reads the length of a text off them. */
+/** Pads writes to a few fixed sizes, so that a network observer can't infer the length of a message. */
 import { FEATURE } from '../../../../shared/features.ts';
 import { FEATURE_HEADER_BYTES, featureFrame, fillFeatureFrame } from './handshake.ts';
 
@@ -7,7 +7,7 @@ const STEP_BYTES = 128;
 
 const NOTHING = new Uint8Array(0);
 
-/** The frame that fills a write of `bytes` up to one of few lengths; null where none is needed. */
+/** The padding frame for a write of `bytes`; null if it needs none. */
 export function paddingFor(bytes: number): Uint8Array | null {
   const length = paddingBytes(bytes);
   if (length === 0) return null;
@@ -15,8 +15,8 @@ export function paddingFor(bytes: number): Uint8Array | null {
 }
 
 /**
- * A frame of a feature and the padding behind it, in one piece of memory: a file has thousands of frames, and each copy costs
- * time. `earlier` is memory that may be used again.
+ * A feature frame and its padding in one buffer, which saves a copy for each of a file's thousands of frames. `earlier`
+ * is reused if it has the right length.
  */
 export function paddedFrame(
   feature: number,
@@ -33,8 +33,8 @@ export function paddedFrame(
 }
 
 /**
- * The length of the frame that fills a write of `bytes`. The longer a write, the larger the steps, so padding adds an eighth
- * to a text of a few screens, and a thirtieth to a piece of a file.
+ * The length of the padding frame for a write of `bytes`. Steps grow with the length, so padding adds at most an eighth
+ * to a long text, and a thirtieth to a file chunk.
  */
 function paddingBytes(bytes: number): number {
   const doublings = Math.floor(Math.log2(bytes));

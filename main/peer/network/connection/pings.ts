@@ -1,7 +1,7 @@
-/** PINGs on one link, and who waits for their answers. These come in the order of the PINGs. */
+/** Matches the PINGs of one connection with their PONGs, which arrive in the same order. */
 import type { Timer } from '#platform/runtime';
 
-/** Somebody waits for the answer to the PING of this number. */
+/** A caller that awaits the PONG for the PING with this number. */
 interface Probe {
   readonly question: number;
   readonly settle: (isAnswered: boolean) => void;
@@ -9,7 +9,7 @@ interface Probe {
 
 export class Probes {
   readonly #sendPing: () => void;
-  /** PINGs sent, and PONGs that came. */
+  /** PINGs sent, and PONGs received. */
   #asked = 0;
   #answered = 0;
   #probes: readonly Probe[] = [];
@@ -18,16 +18,16 @@ export class Probes {
     this.#sendPing = sendPing;
   }
 
-  /** Asks for an answer for which nobody waits: it shows that the link carries bytes. */
+  /** Sends a keep-alive PING, whose PONG is not awaited. */
   ask(): void {
     this.#asked++;
     this.#sendPing();
   }
 
   /**
-   * How long the process at the other end takes to answer, milliseconds, however long that is while other bytes come. Null
-   * once none have come for `limitMs`. After an outage a system goes on sending what a process had left when it ended, so
-   * other bytes alone prove nothing. `lastReadAt`: when bytes came last.
+   * Resolves with the round-trip time in milliseconds, or with null once nothing has arrived for `limitMs`. Other bytes
+   * extend the wait but are no answer: after an outage the remote kernel keeps sending what a dead process had queued.
+   * `lastReadAt`: the time of the last read.
    */
   probe(limitMs: number, lastReadAt: () => number): Promise<number | null> {
     this.ask();
@@ -49,13 +49,13 @@ export class Probes {
     });
   }
 
-  /** A PONG has come. */
+  /** Call for each PONG. */
   answer(): void {
     if (this.#answered < this.#asked) this.#answered++;
     for (const { question, settle } of this.#probes) if (question <= this.#answered) settle(true);
   }
 
-  /** No answer comes any more. */
+  /** Fails all pending probes. */
   end(): void {
     for (const { settle } of this.#probes) settle(false);
   }

@@ -1,4 +1,4 @@
-/** What comes in pieces, or never ends, costs the process little, and nobody else anything. */
+/** Fragmented or endless input costs bounded memory and CPU, and does not starve other connections. */
 import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
@@ -42,7 +42,7 @@ async function link(peer: TestPeer, id: number): Promise<RawPeer> {
   return one;
 }
 
-test('where too many frames on all links have no end, the link that began first goes', async () => {
+test('over the limit for incomplete frames, the connection with the oldest one is closed', async () => {
   const half = sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX)).subarray(0, -1);
   const links: PassThrough[] = [];
   const gone: PassThrough[] = [];
@@ -65,7 +65,7 @@ test('where too many frames on all links have no end, the link that began first 
   await expect.poll(() => gone, { timeout: 10_000 }).toEqual([links[0]]);
 });
 
-test('a stranger whose words come in pieces without end is cut', async () => {
+test('an unauthenticated client that trickles bytes is disconnected', async () => {
   const peer = await listening();
   const stranger = await dial(peer, 2);
   let isCut = false;
@@ -80,7 +80,7 @@ test('a stranger whose words come in pieces without end is cut', async () => {
   expect(peer.logged.join('')).toContain('too many small pieces');
 });
 
-test('a member that sends thousands of frames at once lets others have their turn', async () => {
+test('a member that sends thousands of frames at once does not starve other connections', async () => {
   const peer = await listening();
   const [busy, other] = [await link(peer, 2), await link(peer, 3)];
   const frame = sealFrame(encodeMessage({ kind: 'leave' }, HEADER_BYTES));

@@ -1,6 +1,6 @@
 /**
- * A peer at the level of frames, for tests of what links do with others that are silent, broken
- * or hostile: it knows the handshake but does nothing by itself.
+ * A frame-level test peer, for playing a silent, broken or hostile remote. It implements the handshake, and takes each
+ * step only when the test asks.
  */
 import type { ByteStream } from '../byte-stream.ts';
 import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
@@ -36,18 +36,18 @@ export interface RawPeerOptions {
   /** The id of the group. */
   readonly group: Uint8Array;
   readonly port: number;
-  /** What it shows for its identity; nothing of use unless said otherwise. */
+  /** Its credentials; worthless ones by default. */
   readonly credentials?: (who: PeerKey) => Credentials;
   readonly identity?: Identity;
   readonly nonce?: number;
   readonly hello?: Partial<Hello>;
-  /** Whether it answers pings: with a PONG unless said otherwise, with this frame, or not at all. */
+  /** Its reply to pings: a PONG by default, this frame, or none if null. */
   readonly answer?: Uint8Array | null;
 }
 
 const useless: Credentials = { kind: 'caller', signature: new Uint8Array(64) };
 
-/** One connection to links under test, as its dialler. */
+/** Dials the peer under test. */
 export class RawPeer {
   readonly hello: Hello;
   readonly #stream: ByteStream;
@@ -60,7 +60,7 @@ export class RawPeer {
   #closed = false;
   #theirId = 0;
 
-  /** Opens the channel, and says nothing yet. */
+  /** Opens the channel without sending anything. */
   static async dial(options: RawPeerOptions): Promise<RawPeer> {
     const channel = await createTlsTransport().dial({ host: '127.0.0.1', port: options.port });
     if (!channel.ok) throw new Error(channel.error.why);
@@ -136,17 +136,17 @@ export class RawPeer {
     return this.#stream.writableLength;
   }
 
-  /** Ends the link with a reason. */
+  /** Sends a REFUSE. */
   refuse(refusal: Refusal): void {
     this.write(refuseFrame(refusal));
   }
 
-  /** Reads nothing any more. */
+  /** Stops reading. */
   pause(): void {
     this.#stream.pause();
   }
 
-  /** KNOCK with the id of the group; resolves with whether the door opened. */
+  /** Sends a KNOCK, by default for the group id; resolves with whether it was accepted. */
   async knock(key = this.#options.group): Promise<boolean> {
     this.write(knockFrame([key], 'dialler', this.#binding));
     const answer = await this.next();
@@ -155,7 +155,10 @@ export class RawPeer {
     return false;
   }
 
-  /** KNOCK, HELLO, PROOF and CREDENTIALS; `change` spoils what is proven. Resolves with whether the door opened. */
+  /**
+   * Sends KNOCK, HELLO, PROOF and CREDENTIALS; `change` corrupts what the PROOF signs. Resolves with whether the KNOCK
+   * was accepted.
+   */
   async introduce(change: Partial<Proven> = {}): Promise<boolean> {
     if (!(await this.knock())) return false;
     const own = helloFrame(this.hello);
@@ -172,7 +175,7 @@ export class RawPeer {
     return true;
   }
 
-  /** The same; resolves with whether the other side has said who it is, and proven it. */
+  /** Like {@link introduce}; resolves with whether the other side has sent a valid HELLO and PROOF. */
   async prove(change: Partial<Proven> = {}): Promise<boolean> {
     if (!(await this.introduce(change))) return false;
     const hello = await this.next();
@@ -202,7 +205,7 @@ export class RawPeer {
     return outcome;
   }
 
-  /** What the next frame says about the link. */
+  /** The next frame as `up`, a refusal code, or `closed`. */
   async outcome(): Promise<string> {
     const frame = await this.next();
     if (frame === null) return 'closed';
