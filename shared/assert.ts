@@ -1,10 +1,10 @@
 /**
- * Assertions are for our own bugs only: a state that the code promises never to reach. They stay on in
- * production, because a peer that goes on after a broken invariant can damage what others rely on.
- * Bad input from a peer, a person or the disk is never asserted; it is answered with a value (result.ts).
+ * Assertions, for internal bugs only: states that the code guarantees never to reach. They stay enabled in production,
+ * because a peer that continues after a broken invariant can corrupt shared state. Bad input from a peer, a user or the
+ * disk is never asserted; it yields an error value (result.ts).
  */
 
-/** The error of a broken invariant. The process that sees it logs it and ends. */
+/** A broken invariant. The process logs it and exits. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
@@ -20,7 +20,7 @@ export function must<T>(value: T | null | undefined, message: string): T {
   return value;
 }
 
-/** Closes a switch over a union: a new kind that is not handled is a compile error here. */
+/** Exhaustiveness check for a switch over a union: an unhandled kind is a compile error. */
 export function assertNever(value: never, what: string): never {
   throw new AssertionError(`unhandled ${what}: ${JSON.stringify(value)}`);
 }

@@ -1,12 +1,12 @@
 /**
- * Whether two names look the same though their letters differ: the Cyrillic “а” stands in place of a Latin one, or a
- * mathematical letter. Only for comparing: nobody is shown the result. Pure.
+ * Homoglyph detection for display names, such as a Cyrillic “а” or a mathematical letter in place of a Latin one. The
+ * result is only for comparison and is never displayed.
  */
 
 /**
- * Signs that look alike in many fonts; the first of each group stands for the others. They are facts of Unicode's
- * list of confusables (UTS #39, `confusables.txt`, version 14): those between single letters of alphabets that people
- * write their names in today, with the apostrophes, hyphens and brackets that names have.
+ * Groups of confusable characters; the first of each group represents the others. Taken from Unicode's confusables (UTS
+ * #39, `confusables.txt`, version 14): the single letters of scripts used in names today, plus the apostrophes, hyphens
+ * and brackets that names contain.
  */
 const GROUPS = `
 OΟОՕꓳ0 lI1|ƖǀΙІӀӏꓲ 2ꝚƧꙄ 3ꞫȜƷꝪЗӠ 4Ꮞ 5Ƽ 6бᏮ 8ȣȢ 9Ꝯ
@@ -29,10 +29,10 @@ const FIRST_OF_GROUP: ReadonlyMap<string, string> = new Map(
     }),
 );
 
-/** Letters of another style, which Unicode calls the same: mathematical, of full width, Roman numerals, ligatures. */
+/** Compatibility variants of letters: mathematical, full-width, Roman numerals, ligatures. */
 const STYLED = /[\u{1d400}-\u{1d7ff}\uff01-\uff5e\u2100-\u2138\u2160-\u217f\ufb00-\ufb06]/gu;
 
-/** The same for names that look the same. */
+/** The name's skeleton, which is equal for confusable names. */
 export function lookOf(name: string): string {
   const plain = name.replaceAll(STYLED, (sign) => sign.normalize('NFKC')).normalize('NFD');
   return Array.from(plain, (sign) => FIRST_OF_GROUP.get(sign) ?? sign).join('');

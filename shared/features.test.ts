@@ -4,7 +4,7 @@ import type { MemberEntry } from './model.ts';
 
 const member = { id: 1, key: 'a', name: 'Ada', address: '', voter: true };
 
-test('a feature is known by its number, up to the highest', () => {
+test('a feature is identified by its bit number, up to the highest', () => {
   expect([0, 1, 31].map((feature) => hasFeature(2 ** 31 + 1, feature))).toEqual([
     true,
     false,
@@ -12,7 +12,7 @@ test('a feature is known by its number, up to the highest', () => {
   ]);
 });
 
-test('those are named whose apps lack a feature, but nobody who is gone for good', () => {
+test('lists the members whose apps lack a feature, except former members', () => {
   const members: readonly MemberEntry[] = [
     { ...member, name: 'has it', features: 4 },
     { ...member, name: 'has another one', features: 2 },

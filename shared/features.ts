@@ -1,38 +1,38 @@
 /**
- * What apps can do beyond the first release. Each feature has a number, which never changes its meaning. It is a bit in the
- * HELLO of a link and in the record by which a member's app tells the group, also for the time when that member is away.
+ * Feature flags for capabilities added since the first release. Each feature has a fixed bit number. A peer advertises
+ * its bits in the HELLO of each connection, and in a log record so that they are known while it is offline.
  */
 import { belongs, type MemberEntry } from './model.ts';
 
-/** One bit for each feature that an app has. */
+/** A bit set of the features that an app supports. */
 export type Features = number;
 
-/** By name, with their numbers: 0 to 31. */
+/** Bit numbers, 0 to 31, by feature name. */
 export const FEATURE = {
-  /** Takes a REFUSE of `CREDENTIALS_BYTES_MAX` before it has heard who the other side is. */
+  /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,
-  /** Reads records that bring files, and passes the bytes on (files/frames.ts). */
+  /** Reads records with attachments, and transfers files (files/frames.ts). */
   files: 1,
-  /** Ignores the frames that fill writes up (main/peer/network/connection/padding.ts). */
+  /** Ignores padding frames (main/peer/network/connection/padding.ts). */
   padding: 2,
-  /** Shows previews of links. Other apps have a line for one that is not final, which only a newer version can read. */
+  /** Shows link previews. Older apps show a "needs a newer version" placeholder for one that is not final. */
   linkPreviews: 3,
-  /** Leaves out what an admin has hidden. Other apps go on showing it. */
+  /** Omits messages that an admin has hidden. Older apps keep showing them. */
   hidings: 4,
-  /** Shows lists, and lets people pick. Other apps have a line that only a newer version can read. */
+  /** Shows lists and lets users pick items. Older apps show a "needs a newer version" placeholder. */
   lists: 5,
-  /** Knows topics. Other apps show the messages of all topics together. */
+  /** Supports topics. Older apps show the messages of all topics together. */
   topics: 6,
 } as const;
 
-/** The features of this program. */
+/** The features of this build. */
 export const OWN_FEATURES =
   Object.values(FEATURE).reduce<number>((all, one) => all | (1 << one), 0) >>> 0;
 
-/** What is between two links only. Nobody else needs to know who has it. */
+/** Features that only concern a connection's two ends and need not be announced to the group. */
 const OF_LINKS = (1 << FEATURE.longRefusals) | (1 << FEATURE.padding);
 
-/** Of these, the ones without which an app can't read what others say. */
+/** The subset of `features` that an app needs to read other members' records. */
 export function readingIn(features: Features): Features {
   return (features & ~OF_LINKS) >>> 0;
 }
@@ -41,7 +41,7 @@ export function hasFeature(features: Features, feature: number): boolean {
   return (features & (1 << feature)) !== 0;
 }
 
-/** Those in the group whose apps lack a feature, whether they are here or away. */
+/** The members, online or offline, whose apps lack a feature. */
 export function membersWithout(
   feature: number,
   members: readonly MemberEntry[],

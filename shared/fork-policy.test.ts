@@ -1,11 +1,11 @@
-/** Whether a peer follows a group that is said to have gone on without it. */
+/** Whether a peer follows an announced fork. */
 import { expect, test } from 'vitest';
 import { type Offer, reactionTo, type Standpoint } from './fork-policy.ts';
 import { keyOf } from './protocol/testing/entries.ts';
 
 const NOW = 1_000_000;
 
-/** Peer 2 of five voters, after a long time with peer 1 alone. Peer 1 has gone on a moment ago. */
+/** Peer 2 of five voters, long connected to peer 1 only. Peer 1 has just forked the group. */
 function lonely(change: Partial<Standpoint> & { connected?: readonly number[] } = {}): Standpoint {
   const { connected = [], ...others } = change;
   const ids = [1, 2, 3, 4, 5];

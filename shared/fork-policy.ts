@@ -1,49 +1,49 @@
 /**
- * What a peer does when a member says that the group has gone on without it. A member can say so at any time and for any
- * reason. So only what this peer sees for itself counts: while its group can decide anything, nobody follows by themselves.
- * People are told all the same, or two parts of a group could go on side by side, and nobody would know.
+ * Decides how a peer reacts when a member announces that it has forked the group. Any member can claim that at any
+ * time, so only the peer's own observations count: it never follows automatically while its group has a quorum. The
+ * user is notified anyway, or two forks could continue side by side unnoticed.
  */
 import type { NodeStatus, PeerKey, Seq } from './model.ts';
 import { viewQuorum } from './quorum-view.ts';
 
 /**
- * After this long without a quorum a peer believes that members are missing, milliseconds. People whose computer changes
- * its network are back after 4 to 8 seconds.
+ * After this long without a quorum a peer treats the other voters as missing, milliseconds. A computer that changes
+ * networks is back after 4 to 8 seconds.
  */
 const MISSING_MS = 15_000;
 
-/**
- * If the member who has gone on was linked with this peer less than this time ago, the two are still together,
- * milliseconds.
- */
+/** The forking member still counts as present if it was connected less than this long ago, milliseconds. */
 const COMPANY_MS = 60_000;
 
-/** Members say at each call that the group has gone on. If none has said it for this long, it is forgotten, milliseconds. */
+/** Members repeat a fork announcement on every dial. It expires if it is not repeated for this long, milliseconds. */
 const OFFER_MS = 60_000;
 
-/** A group that has gone on, as one of its members has shown it. */
+/** A fork, as announced by one of its members. */
 export interface Offer {
-  /** Who has decided it. */
+  /** The member that created the fork. */
   readonly by: PeerKey;
-  /** The number with which it went on. */
+  /** The seq at which the fork begins. */
   readonly from: Seq;
-  /** When this peer heard of it first, and last, milliseconds of a monotonic clock. */
+  /** When this peer first and last received the announcement, monotonic milliseconds. */
   readonly since: number;
   readonly heardAt: number;
 }
 
-/** What a peer knows by itself. All times are milliseconds of one monotonic clock. */
+/** This peer's own observations. All times are milliseconds on one monotonic clock. */
 export interface Standpoint {
   readonly now: number;
-  /** Since when it sees no quorum; null while there is one. */
+  /** When this peer lost its quorum; null while it has one. */
   readonly withoutQuorumSince: number | null;
-  /** When the last link with the member who has gone on ended; null if there was none. */
+  /** When the last connection to the forking member closed; null if there was none. */
   readonly partedAt: number | null;
-  /** Asked only when it matters: while there is a quorum, members may repeat for hours that they have gone on. */
+  /** Evaluated lazily: while there is a quorum, members may repeat their announcement for hours. */
   readonly status: () => Pick<NodeStatus, 'commit' | 'id' | 'lists' | 'members' | 'peers'>;
 }
 
-/** `wait`: perhaps later; `ask`: its user decides; `come-along`: there is nothing to ask; `forget`: nobody says so any more. */
+/**
+ * `wait`: decide later; `ask`: the user decides; `come-along`: follow automatically; `forget`: the announcement has
+ * expired.
+ */
 export type Reaction = 'wait' | 'forget' | 'ask' | 'come-along';
 
 export function reactionTo(offer: Offer, standpoint: Standpoint): Reaction {
@@ -54,8 +54,8 @@ export function reactionTo(offer: Offer, standpoint: Standpoint): Reaction {
 }
 
 /**
- * True if this peer was with the voter who decided to go on, the two have no quorum together, and everything that is final
- * here stays as it is.
+ * True if this peer was connected to the forking voter, the two together are no quorum, and no local final entry would
+ * change.
  */
 function comesAlong({ by, from }: Offer, { now, partedAt, status }: Standpoint): boolean {
   const { commit, id, lists, members, peers } = status();

@@ -1,4 +1,7 @@
-/** Makes a tool at its first use. Those of `Intl` take up to 30 ms each, which a start should not wait for. */
+/**
+ * Lazy initialisation: creates the value on first use. `Intl` objects take up to 30 ms each, which should not delay
+ * startup.
+ */
 export function lazy<Tool>(make: () => Tool): () => Tool {
   let tool: Tool | undefined;
   return () => (tool ??= make());

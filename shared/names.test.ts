@@ -1,4 +1,4 @@
-/** The members that a text calls by name. */
+/** Mentions and the disambiguation of display names. */
 import { expect, test } from 'vitest';
 import type { MemberEntry } from './model.ts';
 import { mentionsIn, namesOf } from './names.ts';
@@ -63,7 +63,7 @@ test.each([
   ['German', 'Weiß', '@WEISS kommt'],
   ['German with a Latin name in Chinese', 'Jürgen', '请@Jürgen看一下'],
   ['decomposed letters', 'Zoë', '@Zoe\u0308!'],
-])('%s: @%s calls', (_language, name, text) => {
+])('%s: @%s is a mention', (_language, name, text) => {
   expect(mentionsIn(text, called('Ben', name)).map(({ who }) => who)).toEqual([name]);
 });
 
@@ -74,20 +74,20 @@ test.each([
   ['a quote', '> @Ben said so'],
   ['the beginning of a longer name', '@Bennet'],
   ['the beginning of a Thai letter', '@กา่'],
-])('a name in %s calls nobody', (_where, text) => {
+])('a name in %s is not a mention', (_where, text) => {
   expect(mentionsIn(text, called('Ben', 'กา'))).toEqual([]);
 });
 
-test('people whose names differ in upper case or accents only can each be called', () => {
+test('members whose names differ only in case or accents can each be mentioned', () => {
   const members = called('Max', 'max', 'Zoe', 'Zoë');
   for (const { key } of members) {
     expect(mentionsIn(`@${key}, look`, members).map(({ who }) => who)).toEqual([key]);
   }
-  // Who is meant by neither is the one who was there first.
+  // A spelling that matches neither exactly mentions the earlier member.
   expect(mentionsIn('@MAX', members)).toEqual([{ name: 'MAX', who: 'Max' }]);
 });
 
-test('a name keeps to the one who has had it for longest, as it looks', () => {
+test('among confusable names, the member who has held one longest keeps it', () => {
   const given = [
     ['Ann', undefined],
     ['Ann\u200b', 9],
@@ -109,7 +109,7 @@ test('a name keeps to the one who has had it for longest, as it looks', () => {
   ]);
 });
 
-/** What the second of two members is called, who has come later. */
+/** The display name of the later of two members. */
 function besides(first: string, second: string): string | undefined {
   const people = [first, second].map((name, i): MemberEntry => {
     return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
@@ -128,7 +128,7 @@ test.each([
   ['another apostrophe', 'O’Neil', 'O\u02bcNeil'],
   ['a Latin letter among Cyrillic ones', 'Анна', 'Aннa'],
   ['the Arabic letter in place of the Persian one', 'علی', 'علي'],
-])('a name that looks the same gets a number: %s', (_what, first, second) => {
+])('a confusable name gets a number: %s', (_what, first, second) => {
   expect(besides(first, second)).toMatch(/ \(2\)$/);
 });
 
@@ -152,7 +152,7 @@ test.each([
   ['דנה', 'דינה'],
   ['محمد', 'محمود'],
   ['Ada 🛶', 'Ada'],
-])('%s and %s are two names', (first, second) => {
+])('%s and %s are not confusable', (first, second) => {
   expect(besides(first, second)).toContain(second);
   expect(besides(first, second)).not.toContain('(2)');
 });

@@ -1,4 +1,6 @@
-/** What people are called on screen and in messages: so that nobody is taken for somebody else. Pure. */
+/**
+ * Display names and @-mentions. Equal or confusable names are disambiguated, so that no member can impersonate another.
+ */
 import { lookOf } from './confusables.ts';
 import {
   isThere,
@@ -14,35 +16,35 @@ import { parseText } from './markup/parse-text.ts';
 import { plainLetters } from './markup/fold-case.ts';
 import { BEGINNING, endBehind } from './markup/word-boundaries.ts';
 
-/** More people than this cannot be called by one message. */
+/** Limit on the mentions in one message. */
 export const MENTIONS_MAX = 32;
 
-/** The longest name behind an `@`: that of a member, with an id where others are called the same. */
+/** Longest name after an `@`: a member's name plus the suffix that disambiguates it. */
 export const MENTION_BYTES_MAX = 96;
 
-/** What stands for everybody behind an `@`. */
+/** The mention of all members. */
 const EVERYBODY = { name: 'all', who: null } as const satisfies Mention;
 
-/** The name of one member, whatever others are called. */
+/** A member's name without disambiguation. */
 export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string {
   return oneLine(name) || `Peer ${id}`;
 }
 
-/** Every row asks, and there may be many members: their names are made once for each status. */
+/** Cached per member list, because every row needs the names and there may be many members. */
 const known = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
 
 /**
- * “Ann”, and “Ann (2)” for the next one whose name looks the same. Names keep to those who have had them for longest: so
- * nobody is taken for somebody who comes later, and all members see the same.
+ * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
+ * longest keeps it, so a later one cannot take it over and all peers show the same names.
  */
 export function namesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
   const before = known.get(members);
   if (before !== undefined) return before;
   const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
   const byAge = members.toSorted((a, b) => sinceOf(a) - sinceOf(b) || (a.key < b.key ? -1 : 1));
-  /** What the names given so far look like. */
+  /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
-  /** How many have a name that looks like this: there may be many, and they come at every status. */
+  /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
   const namesakes = new Map<string, number>();
   const made = new Map<PersonKey, string>();
   for (const member of byAge) {
@@ -59,10 +61,10 @@ export function namesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey,
   return made;
 }
 
-/** The members who are there with others of the same name, made once for each status. */
+/** Cache of {@link namesakesIn}, per member list. */
 const shared = new WeakMap<readonly MemberEntry[], ReadonlySet<PersonKey>>();
 
-/** Those whose name another member has, too, or one that looks like it. People who have gone are not counted. */
+/** The members whose name equals, or is confusable with, another member's. Former members are ignored. */
 export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<PersonKey> {
   const before = shared.get(members);
   if (before !== undefined) return before;
@@ -76,7 +78,7 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
   return made;
 }
 
-/** Everybody who can be called, as people type it behind the `@`: without signs for the direction of writing. */
+/** All possible mentions, as typed after the `@`: without bidi control characters. */
 export function callable(members: readonly MemberEntry[]): readonly Mention[] {
   const names = [...namesOf(members)];
   return [
@@ -85,7 +87,7 @@ export function callable(members: readonly MemberEntry[]): readonly Mention[] {
   ];
 }
 
-/** A name with its letters as they are compared. */
+/** A mention with its name normalised for comparison. */
 interface Callable extends Mention {
   readonly plain: string;
 }
@@ -93,11 +95,11 @@ interface Callable extends Mention {
 const CALL = new RegExp(`${BEGINNING}@`, 'gu');
 
 /**
- * The members that the author of a text calls: a whole name follows an `@`. Upper case and accents count only between
- * people whose names differ in nothing else. Quotes, code and addresses call nobody.
+ * The mentions in a text: an `@` followed by a whole name. Case and accents matter only between members whose names
+ * differ in nothing else. Quotes, code and URLs contain no mentions.
  */
 export function mentionsIn(text: string, members: readonly MemberEntry[]): readonly Mention[] {
-  // The longest first: Ben Okafor is not Ben.
+  // Longest name first, so that "Ben Okafor" does not match as "Ben".
   const names = callable(members)
     .map((mention): Callable => ({ ...mention, plain: comparable(mention.name) }))
     .sort((a, b) => b.plain.length - a.plain.length);
@@ -112,10 +114,10 @@ export function mentionsIn(text: string, members: readonly MemberEntry[]): reado
   return [...found.values()];
 }
 
-/** Who is called at this place, by the name as it was typed there. */
+/** The mention at this offset, with the name as it was typed. */
 function mentionAt(text: string, from: number, names: readonly Callable[]): Mention | null {
   const longest = names[0]?.plain.length ?? 0;
-  /** Where each number of compared letters ends in the text. */
+  /** Maps each length of the normalised prefix to its end offset in the text. */
   const ends = new Map<number, number>();
   let plain = '';
   let end = from;
@@ -137,12 +139,12 @@ function mentionAt(text: string, from: number, names: readonly Callable[]): Ment
   return null;
 }
 
-/** Decomposed, so that it does not matter how a letter was typed. */
+/** Decomposed, so that precomposed and combining forms compare equal. */
 function comparable(name: string): string {
   return plainLetters(name).normalize('NFD');
 }
 
-/** Whether a name may end at this place. */
+/** Whether a name may end at this offset. */
 function endsAt(text: string, at: number): boolean {
   const end = new RegExp(endBehind(text.slice(at - 2, at)), 'uy');
   end.lastIndex = at;

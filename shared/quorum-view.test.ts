@@ -1,4 +1,4 @@
-/** Which absent voters a person is told about: compared with a search through all sets of voters. */
+/** Which absent voters the UI names, checked against a brute-force search of all subsets. */
 import { expect, test } from 'vitest';
 import type { PeerId, PeerView } from './model.ts';
 import { viewQuorum } from './quorum-view.ts';
@@ -18,14 +18,14 @@ function subsets(ids: readonly PeerId[]): readonly (readonly PeerId[])[] {
   );
 }
 
-/** The definition, word by word. */
+/** Reference implementation of the definition. */
 function isQuorum(some: readonly PeerId[], voters: readonly PeerId[]): boolean {
   const present = voters.filter((id) => some.includes(id));
   if (present.length * 2 !== voters.length) return present.length * 2 > voters.length;
   return present.includes(Math.max(...voters));
 }
 
-test('those voters are wanted that can help to complete the quorum', () => {
+test('names exactly the voters that can help to complete the quorum', () => {
   const listsOf = (n: number) => subsets([1, 2, 3, 4].slice(0, n)).filter((ids) => ids.length > 0);
   for (const before of listsOf(3)) {
     for (const lists of [[before], ...listsOf(4).map((now) => [before, now])]) {

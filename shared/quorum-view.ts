@@ -1,18 +1,18 @@
 /**
- * What people see of the quorum: which voters are connected, whether they suffice, who could complete them.
- * The rule itself is the protocol's (protocol/quorum.ts).
+ * The quorum as the UI explains it: which voters are connected, whether they suffice, and which absent voters could
+ * complete it. The quorum rule itself is in protocol/quorum.ts.
  */
 import type { NodeStatus, PeerId } from './model.ts';
 import { isQuorum } from './protocol/quorum.ts';
 
 export interface QuorumView {
-  /** All voters of the lists in effect, by id. */
+  /** Ids of all voters in the active voter sets. */
   readonly members: readonly PeerId[];
-  /** The lists of voters in effect, newest last. There are two while a change of the voters is not final. */
+  /** The active voter sets, newest last; two during joint consensus. */
   readonly lists: readonly (readonly PeerId[])[];
   readonly connected: readonly PeerId[];
   readonly absent: readonly PeerId[];
-  /** The connected voters are a quorum of every list in effect. */
+  /** The connected voters are a quorum of every active voter set. */
   readonly isQuorum: boolean;
   /** Any one of these voters alone would complete the quorum. Empty when it is complete, or when one is not enough. */
   readonly anyOneOf: readonly PeerId[];
@@ -20,14 +20,14 @@ export interface QuorumView {
   readonly wanted: readonly PeerId[];
 }
 
-/** Whether these peers are a quorum of each list. Without a list there is no quorum. */
+/** Whether these peers are a quorum of each voter set; false if there is none. */
 function isQuorumOfEach(some: readonly PeerId[], lists: readonly (readonly PeerId[])[]): boolean {
   const there = new Set(some);
   const voters = lists.map((list) => list.map((id) => ({ id })));
   return lists.length > 0 && voters.every((list) => isQuorum(list, ({ id }) => there.has(id)));
 }
 
-/** What a peer knows of the voters. */
+/** The status fields needed to evaluate the quorum. */
 interface Standpoint extends Pick<NodeStatus, 'id' | 'lists' | 'stale'> {
   readonly peers: readonly Pick<NodeStatus['peers'][number], 'id' | 'connected' | 'suspected'>[];
 }
@@ -58,8 +58,8 @@ type Standing = Pick<QuorumView, 'connected' | 'absent' | 'lists'>;
 
 function wantedOf(standing: Standing): readonly PeerId[] {
   const { absent, lists } = standing;
-  // Two voters that are in the same lists, and the highest of the same lists, can help equally. So one of each
-  // such kind is tried, and there are only a few kinds.
+  // Voters that are in the same sets, and highest in the same sets, are interchangeable. So only one of each
+  // equivalence class is tried, and there are few classes.
   const kindOf = (id: PeerId): string =>
     lists.map((list) => (Math.max(...list) === id ? 2 : list.includes(id) ? 1 : 0)).join(' ');
   const examples = new Map(absent.map((id) => [kindOf(id), id]));
@@ -74,9 +74,9 @@ function canHelp(id: PeerId, { connected, absent, lists }: Standing): boolean {
   const completes = (some: readonly PeerId[]): boolean =>
     isQuorumOfEach([...connected, ...some], lists);
   const others = absent.filter((other) => other !== id);
-  // From all others, take away one after the other as long as the rest still completes the quorum with this
-  // one. What is left shows whether this one is needed. With two lists the result depends on the order: one
-  // voter may be enough for both lists, or two others for one list each. So the search runs from both ends.
+  // Greedily remove the other absent voters while the rest, with this one, still complete the quorum; the remainder
+  // shows whether this one is needed. With two voter sets the result depends on the order (one voter may serve both
+  // sets, or two others one set each), so the search runs from both ends.
   return [others, others.toReversed()].some((order) => {
     let beside = others;
     for (const other of order) {

@@ -1,10 +1,9 @@
 /**
- * A seeded pseudo random number generator (xoshiro128**, Blackman and Vigna 2018; seeded by splitmix32).
- * It is the only source of chance in the protocol core and in the simulator, so that a seed repeats a run.
- * It must never make keys or identifiers that have to be unguessable.
+ * A seeded pseudo-random number generator (xoshiro128**, Blackman and Vigna 2018; seeded by splitmix32). It is the only
+ * source of randomness in the protocol core and the simulator, so a seed reproduces a run. Not cryptographically
+ * secure: never use it for keys or unguessable identifiers.
  */
 
-/** A stream of reproducible numbers. */
 export class Random {
   #a: number;
   #b: number;
@@ -60,7 +59,7 @@ export class Random {
     return this.unit() < probability;
   }
 
-  /** One element of a list that is not empty. */
+  /** A uniformly chosen element of a non-empty list. */
   pick<T>(list: readonly T[]): T {
     return list[this.below(list.length)] as T;
   }

@@ -1,4 +1,4 @@
-/** Names as others may have chosen them, and what is left of them in a line of ours. */
+/** Untrusted names and their sanitised forms. */
 import { expect, test } from 'vitest';
 import { oneLine } from './sanitize-line.ts';
 

@@ -1,25 +1,26 @@
 /**
- * Names and addresses of other people as a part of our own sentences. They may be any text: nothing in them may
- * break a line, reach beyond it, turn our words round, or look like somebody else's name. Pure.
+ * Sanitises untrusted names and addresses for embedding in the app's own sentences. The result cannot break the line,
+ * overflow into other lines, reorder the surrounding text (bidi spoofing) or imitate another name with invisible
+ * characters.
  */
 
-/** All that leaves a gap or ends a line. */
+/** Whitespace, line breaks and control characters. */
 const BLANKS = /[\s\p{Cc}\u2800]+/gu;
 
 /**
- * What is not seen: commands for the direction of writing, and signs that make two names differ in secret. First those
- * that are missed where they are missing: they hold an emoji together, and part the letters of Persian names.
+ * Invisible characters: bidi controls, and characters that make two names differ invisibly. The first alternative
+ * matches the joiners that must be kept, in emoji sequences and Persian names.
  */
 const UNSEEN =
   /((?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}\ufe0f])\u200d(?=\p{Extended_Pictographic})|(?<=\p{Extended_Pictographic})\ufe0f|(?<=\p{Script=Arabic})\u200c(?=\p{Script=Arabic}))|[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu;
 
-/** Accents in a heap, more than any language has, would cover the lines around them. */
+/** Stacks of more combining marks than any language uses ("Zalgo" text), which would cover adjacent lines. */
 const HEAPS = /(\p{M}{4})\p{M}+/gu;
 
-/** Letters that are written from right to left; in the middle of a sentence they would take its figures along. */
+/** Right-to-left letters, which would reorder adjacent digits in the surrounding sentence. */
 const LEFTWARD = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
-/** The text as a part of a line, isolated from what stands beside it; empty if nobody would see anything. */
+/** The text as a sanitised, bidi-isolated part of a line; empty if nothing visible remains. */
 export function oneLine(text: string): string {
   const line = text
     .replaceAll(UNSEEN, '$1')
@@ -31,7 +32,7 @@ export function oneLine(text: string): string {
   return isolated(line);
 }
 
-/** The same text, so that its direction changes nothing beside it. */
+/** Bidi-isolates the text, so that its direction does not affect its surroundings. */
 export function isolated(text: string): string {
   return LEFTWARD.test(text) ? `\u2068${text}\u2069` : text;
 }

@@ -1,9 +1,9 @@
 /**
- * What people can do from everywhere in the app: menus, shortcuts and the palette offer the same list, in the same words
- * (`t.commands`). The page carries it out (renderer/store/ui-commands.ts). Pure.
+ * The app-wide UI commands. Menus, keyboard shortcuts and the command palette share this list and its labels
+ * (`t.commands`). The renderer executes them (renderer/store/ui-commands.ts).
  */
 
-/** The keys of each. `Mod` is Cmd on macOS and Ctrl elsewhere. The first is the one that is shown. */
+/** Shortcuts of each command; the first is the one displayed. `Mod` is Cmd on macOS and Ctrl elsewhere. */
 const KEYS = {
   palette: ['Mod+K'],
   search: ['Mod+F'],

@@ -1,8 +1,8 @@
-/** Relations between the numbers of a configuration. */
+/** Validation of the constraints between protocol parameters. */
 import { expect, test } from 'vitest';
 import { configFor, defaultConfig, validateConfig } from './config.ts';
 
-test('the default holds', () => {
+test('the default configuration is valid', () => {
   expect(validateConfig(defaultConfig)).toEqual({ ok: true, value: defaultConfig });
 });
 
@@ -17,7 +17,7 @@ test.each([
   [{ evictAfterMs: 3_000 }, 'evictAfterMs'],
   [{ batchBytes: 256 * 1024 }, 'batchBytes'],
   [{ farBehindEntries: 10 }, 'farBehindEntries'],
-])('%j breaks a rule that is named', (change, name) => {
+])('%j is rejected with the name of the violated constraint', (change, name) => {
   const result = validateConfig({ ...defaultConfig, ...change });
   expect(result).toMatchObject({ ok: false, error: expect.stringContaining(name) });
 });
@@ -27,11 +27,11 @@ test.each([
   [250, 30_000],
   [1_000, 30_000],
   [250, 900_000],
-])('heartbeats of %i ms and eviction after %i ms hold', (heartbeatMs, evictAfterMs) => {
+])('heartbeats of %i ms with eviction after %i ms are valid', (heartbeatMs, evictAfterMs) => {
   expect(validateConfig(configFor(heartbeatMs, evictAfterMs)).ok).toBe(true);
 });
 
-test('a slower heartbeat makes everything that waits for a round trip slower, a faster one nothing', () => {
+test('a slower heartbeat scales the round-trip timeouts up, a faster one leaves them unchanged', () => {
   const { lookMs, prepareMs, syncMs, reprepareMs } = defaultConfig;
   expect(configFor(500, 30_000)).toMatchObject({
     heartbeatMs: 500,

@@ -1,11 +1,11 @@
-/** The texts that scripts do not show; the others are in every script. */
+/** The formats that no protocol script covers. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeEntries, describeMessage, describeWriteOp, shortId } from './describe.ts';
 import { arbitraryProtocolMessage } from './testing/arbitrary-messages.ts';
 import { chain, epoch, idOf, memberOf, messageOf } from './testing/entries.ts';
 
-test('entries of several epochs, and of many places', () => {
+test('formats entries of several epochs, and abbreviates long ranges', () => {
   const first = chain(epoch(0, 1), [[1]]);
   const rest = chain(
     epoch(2, 3),

@@ -1,4 +1,4 @@
-/** Frames that are well laid out and make no sense: from a member, the worst that they may do is nothing. */
+/** Well-formed but malicious or nonsensical frames from a member must have no harmful effect. */
 import { expect, test } from 'vitest';
 import { VOTERS_MAX } from '../model.ts';
 import { decodeMessage, encodeMessage } from './wire/codec.ts';
@@ -20,12 +20,12 @@ function groupOfThree(config: Partial<ProtocolConfig> = {}): Stage {
     stage.run(4_000);
   }
   expect(stage.replica(3).inspect().leading).not.toBeNull();
-  // The frames of these tests lie about histories: an alarm about them is no false one.
+  // These tests forge histories, so a divergence alarm is not a false positive.
   for (const host of stage.hosts) host.folder = 'spoilt';
   return stage;
 }
 
-/** The next entry, rightly chained: a message that always has the same id. */
+/** The next entry with a valid chain hash: a message that always has the same id. */
 function next(stage: Stage, { seq, epoch }: Position, hash: Uint8Array): Entry {
   const id = '01890000-0000-7000-8000-0000000000aa';
   const body = new Uint8Array([65]);
@@ -41,7 +41,7 @@ function next(stage: Stage, { seq, epoch }: Position, hash: Uint8Array): Entry {
   return { ...entry, kind: 'message', hash: stage.chainHash(hash, { ...entry, kind: 'message' }) };
 }
 
-/** A sign of life of somebody who hears 1 and 3. */
+/** A heartbeat from a peer that hears 1 and 3. */
 function heartbeatOf(change: Partial<Heartbeat>): Heartbeat {
   return {
     kind: 'heartbeat',
@@ -63,7 +63,7 @@ function heartbeatOf(change: Partial<Heartbeat>): Heartbeat {
   };
 }
 
-test('an ACCEPT that has one message twice is not taken', () => {
+test('an ACCEPT that contains one message twice is rejected', () => {
   const stage = groupOfThree();
   const { last, entryAt } = stage.replica(1).inspect();
   const first = next(stage, last, (entryAt(last.seq) as Entry).hash);
@@ -73,7 +73,7 @@ test('an ACCEPT that has one message twice is not taken', () => {
   expect(stage.replica(1).inspect().last.seq).toBe(last.seq);
 });
 
-test('an ACCEPT with a list that nobody can read is not taken', () => {
+test('an ACCEPT with an undecodable voter set is rejected', () => {
   const stage = groupOfThree();
   const { last, entryAt } = stage.replica(1).inspect();
   const message = next(stage, last, (entryAt(last.seq) as Entry).hash);
@@ -85,7 +85,7 @@ test('an ACCEPT with a list that nobody can read is not taken', () => {
   expect(stage.replica(1).inspect().last.seq).toBe(last.seq);
 });
 
-test('one voter who says that this history is the wrong one stops nobody, and a quorum does', () => {
+test('a peer stops when a quorum reports divergence, but not for a single voter', () => {
   const stage = groupOfThree();
   stage.input(stage.host(1), { kind: 'refused-as-diverged', by: 2 });
   expect(stage.replica(1).status().diverged).toBe(false);
@@ -101,7 +101,7 @@ test('only the leader that was asked can refuse a JOIN', () => {
   expect(stage.transcript.takeLines()).toEqual([]);
 });
 
-test('an epoch that leaves no room for another is refused with its frame', () => {
+test('a frame with an epoch that would exhaust the number range is rejected', () => {
   const epoch = { number: 2 ** 48 + 1, leader: 2 };
   expect(decodeMessage(encodeMessage({ kind: 'prepare', epoch }))).toEqual({
     ok: false,
@@ -109,7 +109,7 @@ test('an epoch that leaves no room for another is refused with its frame', () =>
   });
 });
 
-test('a leader makes nothing final because somebody says that it is', () => {
+test('a leader does not commit because of a commit index that another peer claims', () => {
   const stage = groupOfThree();
   stage.cut(3, 1);
   stage.cut(3, 2);
@@ -123,13 +123,13 @@ test('a leader makes nothing final because somebody says that it is', () => {
   expect(stage.replica(3).inspect().commitIndex).toBe(mark);
 });
 
-/** Somebody with an old invite is linked with these peers. */
+/** Connects the holder of an old invite to these peers. */
 function letIn(stage: Stage, id: number, to: readonly number[], promised = EPOCH_ZERO): void {
   const peer = { ...memberOf(id), promised, nonce: 1 };
   for (const at of to) stage.input(stage.host(at), { kind: 'link-up', peer });
 }
 
-test('without a quorum a voter follows no stranger, who would keep its messages to himself', () => {
+test('without a quorum a voter does not follow a non-voter, which could withhold its messages', () => {
   const stage = groupOfThree();
   letIn(stage, 9, [1]);
   for (const id of [2, 3]) stage.crash(stage.host(id), { power: false, survivors: 0 });
@@ -140,7 +140,7 @@ test('without a quorum a voter follows no stranger, who would keep its messages 
   expect(stage.replica(1).inspect().role.kind).toBe('leading-provisionally');
 });
 
-test('whom a voter has listed is believed no longer than that voter belongs to the group', () => {
+test('a voter set reported by a voter is trusted only while that voter is a member', () => {
   const stage = groupOfThree();
   letIn(stage, 9, [1]);
   const [voter, friend] = [stage.host(2).self, memberOf(9)];
@@ -164,7 +164,7 @@ test('whom a voter has listed is believed no longer than that voter belongs to t
   expect(isAnswered()).toBe(false);
 });
 
-test('one who comes under ever new names leaves a bounded trace', () => {
+test('a peer that keeps changing its identity leaves bounded state', () => {
   const stage = groupOfThree();
   const leader = stage.host(3);
   const kept = (): number => leader.disk.load(0).known.length;
@@ -178,7 +178,7 @@ test('one who comes under ever new names leaves a bounded trace', () => {
   expect(stage.replica(3).status().members.length).toBeLessThan(300);
 });
 
-test('a stranger who has promised much leaves numbers for those whose clocks are wrong', () => {
+test('an untrusted peer with a huge promise leaves epoch numbers for peers with wrong clocks', () => {
   const stage = groupOfThree();
   letIn(stage, 9, [1, 2], { number: 2 ** 32, leader: 9 });
   stage.crash(stage.host(3), { power: false, survivors: 0 });
@@ -186,7 +186,7 @@ test('a stranger who has promised much leaves numbers for those whose clocks are
   expect(stage.replica(2).inspect().leading?.number).toBeLessThan(2 ** 32);
 });
 
-test('many strangers at once make room for the next', () => {
+test('too many non-voter connections evict one for the next', () => {
   const stage = groupOfThree();
   for (let id = 100; id < 400; id++) letIn(stage, id, [3]);
   stage.run(5_000);
@@ -198,7 +198,7 @@ test('many strangers at once make room for the next', () => {
   expect(ids.at(-1)).toBe(399);
 });
 
-test('nobody gets heartbeats without end by asking for them', () => {
+test('a peer cannot request an unbounded heartbeat rate', () => {
   const stage = groupOfThree();
   letIn(stage, 9, [1]);
   const replica = stage.replica(1);
@@ -216,7 +216,7 @@ test('nobody gets heartbeats without end by asking for them', () => {
   expect(heartbeats).toBeLessThanOrEqual(1_000 / HEARTBEAT_MS_MIN);
 });
 
-test('strangers who write without end get a small part of the order', () => {
+test('flooding non-voters are rate limited', () => {
   const stage = groupOfThree();
   letIn(stage, 9, [3]);
   const before = stage.replica(3).inspect().last.seq;
@@ -231,9 +231,9 @@ test('strangers who write without end get a small part of the order', () => {
   expect(taken * body.length).toBeLessThan(10 * 1024 * 1024);
 });
 
-test('an entry that is no message is given to nobody as one', () => {
+test('an entry of another kind is never served as a message', () => {
   const stage = groupOfThree({ tailEntries: 1 });
-  // Old entries leave memory a few at a time.
+  // Old entries are evicted from memory in batches.
   for (let n = 0; n < 20; n++) stage.send(1, `m${n}`, 1);
   stage.run(1_000);
   letIn(stage, 9, [1]);
@@ -252,7 +252,7 @@ test('an entry that is no message is given to nobody as one', () => {
   expect(replica.takeReady().sends.filter(({ to }) => to === 9)).toEqual([]);
 });
 
-test('strangers who write without end do not silence a newcomer', () => {
+test('flooding non-voters do not starve a joining peer', () => {
   const stage = groupOfThree();
   letIn(stage, 8, [3]);
   letIn(stage, 9, [3]);
@@ -266,7 +266,7 @@ test('strangers who write without end do not silence a newcomer', () => {
   expect(entryAt(last.seq + 1)).toMatchObject({ id: messageOf(1_001, 8).id });
 });
 
-test('short texts of strangers count as much as they cost', () => {
+test('short messages of non-voters are charged a minimum cost', () => {
   const stage = groupOfThree();
   letIn(stage, 9, [3]);
   const before = stage.replica(3).inspect().last.seq;

@@ -1,4 +1,4 @@
-/** Each invariant is broken once on purpose: a checker that cannot fail checks nothing. */
+/** Violates each invariant once, to show that its checker can fail. */
 import { describe, expect, test } from 'vitest';
 import { InvariantWatch, checkDelta, checkState, snapshotOf } from './invariants.ts';
 import type { Inspection } from './ready.ts';
@@ -19,7 +19,7 @@ const log = [
   ...chain(epoch(1, 1), ['leader', messageOf(1, 1), messageOf(2, 1, 1)], first[0]),
 ];
 
-/** What a replica with this log and these pending messages lets one see. */
+/** The inspection of a replica with this log and these pending messages. */
 function inspection(
   entries: readonly Entry[] = log,
   pending: readonly Message[] = [],
@@ -72,7 +72,7 @@ const behind = (contents: Parameters<typeof chain>[1], of = epoch(1, 1)): Entry[
   ...chain(of, contents, log.at(-1)),
 ];
 
-test('a sound state breaks nothing', () => {
+test('a valid state violates no invariant', () => {
   expect(
     checkState(inspection(log, [messageOf(3, 1, 2), messageOf(4, 2)]), readableHash),
   ).toBeNull();
@@ -101,28 +101,28 @@ test.each<[string, Inspection]>([
   ['I14', inspection(log, [], { lists: unsorted })],
   ['I15', inspection(log, [], { ...leading(2), promised: epoch(2, 1) })],
   ['I15', inspection(log, [], leading(9))],
-])('%s is noticed', (name, state) => {
+])('%s is detected', (name, state) => {
   expect(checkState(state, readableHash)).toMatch(new RegExp(`^${name}:`));
 });
 
 test.each<[string, Partial<Inspection>]>([
   ['I2', { promised: epoch(1, 1), durablePromised: epoch(1, 1) }],
   ['I3', { commitIndex: 1 }],
-])('%s is noticed across a step', (name, after) => {
+])('%s is detected across a step', (name, after) => {
   const high = { promised: epoch(2, 1), durablePromised: epoch(2, 1) };
   const before = snapshotOf(inspection(log, [], high));
   expect(checkDelta(before, inspection(log, [], { ...high, ...after }))).toMatch(`${name}:`);
   expect(checkDelta(before, inspection(log, [], high))).toBeNull();
 });
 
-test('I4 is noticed across a step: another entry where one was final', () => {
+test('I4 is detected across a step: a final entry was replaced', () => {
   const [other] = chain(epoch(1, 1), [messageOf(7, 1)], first[0]);
   const before = snapshotOf(inspection());
   expect(checkDelta(before, inspection(log.with(1, other as Entry)))).toMatch('I4:');
 });
 
-describe('a watch', () => {
-  test('follows a log through appends and cuts', () => {
+describe('the incremental checker', () => {
+  test('follows a log through appends and truncations', () => {
     const watch = new InvariantWatch(readableHash);
     expect(watch.check(inspection())).toBeNull();
     expect(watch.check(inspection(behind([messageOf(3, 1, 2)])))).toBeNull();
@@ -130,7 +130,7 @@ describe('a watch', () => {
     expect(watch.check(inspection(other, [messageOf(2, 1, 1)]))).toBeNull();
   });
 
-  test('notices a message that a cut lost together with one that follows it', () => {
+  test('detects a message lost by a truncation while its successor remains', () => {
     const watch = new InvariantWatch(readableHash);
     expect(watch.check(inspection(log, [messageOf(3, 1, 2)]))).toBeNull();
     const cut = inspection(log.slice(0, 3), [messageOf(3, 1, 2)]);
@@ -139,7 +139,7 @@ describe('a watch', () => {
     );
   });
 
-  test('says nothing of what is older than memory', () => {
+  test('ignores entries that were evicted from memory', () => {
     const tail = { tailFrom: 4, entryAt: (seq: number) => (seq < 4 ? undefined : log[seq - 1]) };
     expect(new InvariantWatch(readableHash).check(inspection(log, [], tail))).toBeNull();
   });

@@ -1,4 +1,4 @@
-/** The tail of the log in memory: places, cuts, lists, heads of authors, trimming. */
+/** The in-memory log tail: positions, truncation, voter sets, each author's last message, and eviction. */
 import { describe, expect, test } from 'vitest';
 import { Log } from './log.ts';
 import {
@@ -21,7 +21,7 @@ const second = chain(
 );
 const entries = [...first, ...second];
 
-describe('places', () => {
+describe('positions', () => {
   test('of an empty log', () => {
     const log = new Log(durable([], 0));
     expect([log.last, log.first, log.lastHash, log.lists]).toEqual([
@@ -34,7 +34,7 @@ describe('places', () => {
     expect(log.positionAt(1)).toBeUndefined();
   });
 
-  test('of a full one', () => {
+  test('of a log with entries', () => {
     const log = new Log(durable(entries, 3));
     expect(log.last.seq).toBe(6);
     expect(log.at(3)).toBe(entries[2]);
@@ -45,7 +45,7 @@ describe('places', () => {
     expect(() => log.slice(2, 7)).toThrow('in memory');
   });
 
-  test('before a tail are known, older ones are not', () => {
+  test('the one just before the tail is known, older ones are not', () => {
     const [, prev] = entries;
     const place = { position: { epoch: epoch(1, 1), seq: 2 }, hash: prev?.hash ?? hashZero };
     const log = new Log({ ...durable(entries.slice(2), 3), tailPrev: place });
@@ -54,7 +54,7 @@ describe('places', () => {
   });
 });
 
-describe('what may be appended', () => {
+describe('append accepts', () => {
   test('only the next seq', () => {
     const log = new Log(durable(first, 1));
     expect(() => log.append(entries[2] as (typeof entries)[0])).toThrow('without a gap');
@@ -73,8 +73,8 @@ describe('what may be appended', () => {
   });
 });
 
-describe('heads of authors', () => {
-  test('are the last message of each', () => {
+describe('the head of each author', () => {
+  test('is its last message', () => {
     const log = new Log(durable(entries, 3));
     expect([log.headOf(keyOf(1)), log.headOf(keyOf(2)), log.headOf(keyOf(3))]).toEqual([
       idOf(2),
@@ -83,7 +83,7 @@ describe('heads of authors', () => {
     ]);
   });
 
-  test('go back with a cut', () => {
+  test('is rolled back by a truncation', () => {
     const log = new Log(durable(entries, 1));
     log.cut(3);
     expect([log.headOf(keyOf(1)), log.headOf(keyOf(2))]).toEqual([idOf(1), null]);
@@ -97,8 +97,8 @@ describe('heads of authors', () => {
   });
 });
 
-describe('lists', () => {
-  test('come with entries and go with cuts', () => {
+describe('voter sets', () => {
+  test('are added by entries and removed by truncation', () => {
     const log = new Log(durable(entries, 1));
     const one = { seq: 1, voters: [memberOf(1)] };
     const both = [one, { seq: 6, voters: [memberOf(1), memberOf(2)] }];
@@ -118,7 +118,7 @@ describe('trimming', () => {
     ),
   ];
 
-  test('keeps the mark, what is behind it, and about as many as asked for', () => {
+  test('keeps the commit index, all later entries, and about as many earlier ones as requested', () => {
     const log = new Log(durable(many, 90));
     log.trim(90, { entries: 20, bytes: 1e9 });
     expect(log.first).toBe(71);
@@ -127,20 +127,20 @@ describe('trimming', () => {
     expect(log.last.seq).toBe(100);
   });
 
-  test('by bytes stops at the mark', () => {
+  test('by bytes stops at the commit index', () => {
     const log = new Log(durable(many, 90));
     log.trim(90, { entries: 1_000, bytes: 0 });
     expect(log.first).toBe(91);
     expect(log.hashAt(90)).toBe(many[89]?.hash);
   });
 
-  test('waits until it is worth the trouble', () => {
+  test('is deferred until enough entries can be evicted', () => {
     const log = new Log(durable(many, 90));
     log.trim(90, { entries: 80, bytes: 1e9 });
     expect(log.first).toBe(1);
   });
 
-  test('an author whose last message may be older is not known to have none', () => {
+  test('reports the head of an author as unknown if it may have been evicted', () => {
     const log = new Log(durable(many, 90));
     log.trim(90, { entries: 20, bytes: 1e9 });
     expect([log.headOf(keyOf(1)), log.headOf(keyOf(2))]).toEqual([idOf(99), undefined]);

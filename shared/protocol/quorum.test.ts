@@ -1,4 +1,4 @@
-/** Quorum arithmetic against a dumb twin, and the property on which agreement rests. */
+/** Quorum arithmetic against a reference implementation, and the intersection property on which agreement rests. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isQuorum, quorumSeq } from './quorum.ts';
@@ -25,7 +25,7 @@ describe('isQuorum', () => {
     expect(isQuorum(list(members), ({ id }) => there.includes(id))).toBe(expected);
   });
 
-  test('refuses an empty list', () => {
+  test('rejects an empty voter set', () => {
     expect(() => isQuorum([], () => true)).toThrow('never empty');
     expect(() => quorumSeq([], () => 1)).toThrow('never empty');
   });
@@ -33,14 +33,14 @@ describe('isQuorum', () => {
 
 const ids = fc.uniqueArray(fc.integer({ min: 1, max: 1_000 }), { minLength: 1, maxLength: 9 });
 
-/** The definition, word by word. */
+/** Reference implementation of the definition. */
 function isQuorumByDefinition(members: readonly number[], there: ReadonlySet<number>): boolean {
   const present = members.filter((id) => there.has(id));
   if (present.length > members.length / 2) return true;
   return present.length === members.length / 2 && present.includes(Math.max(...members));
 }
 
-test('agrees with the definition, whatever the order of the list', () => {
+test('agrees with the definition, whatever the order of the voters', () => {
   fc.assert(
     fc.property(ids, fc.func(fc.boolean()), (members, has) => {
       const there = new Set(members.filter((id) => has(id)));
@@ -52,7 +52,7 @@ test('agrees with the definition, whatever the order of the list', () => {
   );
 });
 
-test('any two quorums of one list intersect, and of a set and its complement one at most is one', () => {
+test('any two quorums intersect, and a subset and its complement are never both quorums', () => {
   for (let size = 1; size <= 7; size++) {
     const members = Array.from({ length: size }, (_, i) => i + 1);
     const quorums: number[] = [];
@@ -60,7 +60,7 @@ test('any two quorums of one list intersect, and of a set and its complement one
       const has = ({ id }: { id: number }): boolean => (set & (1 << (id - 1))) !== 0;
       if (isQuorum(list(members), has)) quorums.push(set);
     }
-    // Linear voting decides every split: exactly one side of each can go on.
+    // Linear voting decides every partition: exactly one side has a quorum.
     expect(quorums.length).toBe(2 ** (size - 1));
     for (const a of quorums) for (const b of quorums) expect(a & b).not.toBe(0);
   }

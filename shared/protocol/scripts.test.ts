@@ -1,6 +1,6 @@
 /**
- * Runs every protocol script under testdata/ and compares it, rendered anew, with the file itself.
- * `vitest -u` rewrites the expectations; read the difference before committing it.
+ * Golden-file tests: runs every protocol script under testdata/ and compares its re-rendered text with the file.
+ * `vitest -u` rewrites the expectations; review the diff before committing it.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

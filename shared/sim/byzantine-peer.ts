@@ -1,7 +1,7 @@
 /**
- * A hostile program. Its machine takes part like any other, so that others link and hear it; besides, it sends
- * frames of every kind: true ones with fields changed, old ones again, and ones that are made up. All of them are
- * frames that the receiver's decoder accepts. It hears no votes, so that it never wins an election.
+ * A Byzantine peer. Its host runs a normal replica, so other peers connect to it, and it also injects frames of every
+ * kind: mutated, replayed and fabricated. All of them pass the recipient's decoder. It receives no votes, so it never
+ * wins an election.
  */
 import { decodeMessage, encodeMessage, encodeVoters } from '../protocol/wire/codec.ts';
 import { PEER_ID_MAX } from '../model.ts';
@@ -26,38 +26,38 @@ import type { RefusalReason } from './host.ts';
 
 type Kind = ProtocolMessage['kind'];
 
-/** Frames of one kind that it remembers. */
+/** Frames remembered per kind, for replay. */
 const REMEMBERED = 16;
 
-/** Reasons that end nobody who has a vote. */
+/** Refusal reasons that do not stop a voter. */
 const HARMLESS_REASONS = ['REMOVED', 'DIVERGED', 'CROWDED', 'ID_TAKEN', 'ID_CLASH'] as const;
 
 /**
- * Reasons that end whoever believes them. A voter is believed: it may be the only one who knows that a folder is an old
- * copy. So a member whose program lies can end the others, and no group withstands that.
+ * Refusal reasons that stop a peer that trusts the sender. Voters are trusted, because one may be alone in knowing that
+ * a folder is an old copy. A Byzantine voter can therefore stop other peers; the protocol does not tolerate that.
  */
 const FATAL_REASONS = ['ROLLED_BACK', 'ID_IN_USE'] as const;
 
 const chainHash = cheapChainHash(32);
 
-/** What it knows when it makes something up. */
+/** What the Byzantine peer knows when it fabricates a frame. */
 interface Knowledge {
   readonly self: Member;
   readonly look: Inspection;
   readonly isVoter: boolean;
-  /** The ids of all others. */
+  /** The ids of all other peers. */
   readonly ids: readonly PeerId[];
-  /** Up to here the history of another peer is final. */
+  /** Another peer's commit index. */
   readonly finalAt: (id: PeerId) => Seq;
 }
 
-/** A frame that came from somebody. */
+/** A received frame and its sender. */
 interface Question {
   readonly from: PeerId;
   readonly message: ProtocolMessage;
 }
 
-/** What answers a frame. */
+/** The kinds of reply to each kind of frame. */
 const ANSWERS: { readonly [K in Kind]?: readonly Kind[] } = {
   election: ['answer', 'support', 'refuse'],
   prepare: ['promise', 'reject'],
@@ -69,24 +69,24 @@ const ANSWERS: { readonly [K in Kind]?: readonly Kind[] } = {
   join: ['join-refused'],
 };
 
-/** The frames that one hostile program has seen. */
+/** Generates one Byzantine peer's frames from those that it has observed. */
 export class Liar {
   readonly #seen = new Map<Kind, ProtocolMessage[]>();
-  /** What it was asked last. */
+  /** The latest request received. */
   #question: Question | null = null;
-  /** Who has asked it for entries, and waits. */
+  /** The latest unanswered FETCH. */
   #fetch: Question | null = null;
-  /** The number from which on the group has gone on with it, as it said last. */
+  /** The seq at which this peer last claimed to have forked the group. */
   goneOnFrom: Seq = 1;
 
-  /** A frame has come. */
+  /** Records a received frame. */
   hear(question: Question): void {
     this.note(question.message);
     if (question.message.kind in ANSWERS) this.#question = question;
     if (question.message.kind === 'fetch') this.#fetch = question;
   }
 
-  /** A frame that it got, or that it sent as everybody would. */
+  /** Remembers a frame that was received, or honestly sent, for later mutation or replay. */
   note(message: ProtocolMessage): void {
     const seen = this.#seen.get(message.kind) ?? [];
     this.#seen.set(message.kind, seen);
@@ -94,7 +94,7 @@ export class Liar {
     if (seen.length > REMEMBERED) seen.shift();
   }
 
-  /** The next frame that it sends: its payload, and to whom. Often it answers what it was asked. */
+  /** The next frame to inject and its recipient; often a reply to the latest request. */
   nextFrame(random: Random, knowledge: Knowledge): { to: PeerId; frame: Uint8Array } {
     const fetch = this.#fetch;
     this.#fetch = null;
@@ -110,20 +110,20 @@ export class Liar {
     }
   }
 
-  /** Why it refuses somebody, without any reason. */
+  /** Picks a false reason for refusing a peer. */
   nextRefusal(random: Random, { isVoter }: Knowledge): RefusalReason {
     return random.pick(isVoter || random.chance(0.5) ? HARMLESS_REASONS : FATAL_REASONS);
   }
 
-  /** A frame in which some fields are those of a true one: all, most, or none. */
+  /** A frame that keeps all, most or none of the fields of a real one. */
   #tell(kind: Kind, random: Random, fancy: Fancy): ProtocolMessage {
     const invented = INVENT[kind](fancy);
     const seen = this.#seen.get(kind);
-    // Somebody waits for these entries: an old answer would be no answer.
+    // The requester awaits these entries, and would ignore a replayed reply.
     if (seen === undefined || kind === 'entries') return invented;
     const truth = new Map(Object.entries(random.pick(seen)));
     const share = random.pick([0, 0.5, 0.8, 1]);
-    // Entries make sense only behind the place that they follow.
+    // Entries are only meaningful together with their `prev` position.
     const keepsEntries = random.chance(share);
     const fields = Object.entries(invented).map(([name, value]) => {
       const keeps = name === 'prev' || name === 'entries' ? keepsEntries : random.chance(share);
@@ -134,23 +134,23 @@ export class Liar {
 }
 
 /**
- * What no group withstands yet. Votes that count must be true, because two quorums may have only this voter in
- * common. So must the history that a voter serves, and its mark, because others take them over. It may serve another one
- * only where the receiver's is final. And a member can lead like anyone else: then it decides what is final. Everything
- * else may be a lie.
+ * True for lies that the protocol does not tolerate. Counted votes must be honest, because two quorums may share only
+ * this voter. So must the history and commit index that a voter serves, because other peers adopt them; it may serve a
+ * different history only where the recipient's is final. A member can also lead, and then decides what is final.
+ * Everything else may be a lie.
  */
 function isBeyondLimits(
   message: ProtocolMessage,
   to: PeerId,
   { finalAt, isVoter, look, self }: Knowledge,
 ): boolean {
-  // A peer with an old invite is believed nothing.
+  // The holder of an old invite is not trusted, so it may send anything.
   if (!isVoter) return false;
   switch (message.kind) {
     case 'promise':
       return true;
     case 'ack':
-      // What is final is no secret, but a leader who was replaced may have other entries there.
+      // Acknowledging final entries is harmless, except to a replaced leader that may have other entries there.
       return message.seq > look.commitIndex || compareEpochs(message.epoch, look.last.epoch) < 0;
     case 'entries':
       return (
@@ -173,7 +173,7 @@ function isIn(look: Inspection, { seq, hash }: Entry): boolean {
   return own !== undefined && bytesEqual(own.hash, hash);
 }
 
-/** Null for a frame that nobody would decode. */
+/** Encodes a frame; null if the decoder would reject it. */
 function inBytes(message: ProtocolMessage): Uint8Array | null {
   try {
     const frame = encodeMessage(message);
@@ -246,11 +246,11 @@ const INVENT: { readonly [K in Kind]: (fancy: Fancy) => Extract<ProtocolMessage,
 
 const KINDS = Object.keys(INVENT) as Kind[];
 
-/** Values of every type that a frame has: mostly close to what is true, at times far from it. */
+/** Fuzzer for frame fields: mostly near the true values, sometimes far off. */
 class Fancy {
   readonly random: Random;
   readonly knowledge: Knowledge;
-  /** What the frame answers, if anything. */
+  /** The request being answered, if any. */
   readonly #question: ProtocolMessage | null;
 
   constructor(random: Random, knowledge: Knowledge, question: ProtocolMessage | null) {
@@ -283,13 +283,13 @@ class Fancy {
   seq(): Seq {
     const { look } = this.knowledge;
     const { random } = this;
-    // Now and then a history ends, or differs, anywhere in what is final.
+    // Occasionally end or diverge anywhere within the final entries.
     const from = random.pick([look.commitIndex, look.last.seq]);
     if (random.chance(0.05)) return random.below(from + 1);
     return Math.max(0, from + random.pick(random.chance(0.1) ? FAR : NEAR));
   }
 
-  /** The number of what it was asked. */
+  /** The round or request number of the request being answered. */
   round(): number {
     const question = this.#question;
     if (question?.kind === 'election') return question.round;
@@ -360,7 +360,7 @@ class Fancy {
     return Array.from({ length: this.random.between(1, 4) }, () => this.messageId());
   }
 
-  /** Somebody else's as it is, or one of its own with any content. */
+  /** Another author's message unchanged, or an own message with arbitrary content. */
   message(): Message {
     const { random } = this;
     const { self, look } = this.knowledge;
@@ -389,13 +389,13 @@ class Fancy {
     return Array.from({ length: this.random.between(1, 3) }, () => this.message());
   }
 
-  /** Entries of its own log and forged ones behind them, rightly chained. */
+  /** Entries from the own log followed by forged ones, with a valid hash chain. */
   batch(): { readonly prev: Position; readonly entries: readonly Entry[] } {
     const { look } = this.knowledge;
     const { random } = this;
     const question = this.#question;
     const from = question?.kind === 'fetch' ? question.after.seq : look.last.seq;
-    // Perhaps from an earlier place than it was asked for, so that the rest would replace what is there.
+    // Possibly start before the requested position, so that the rest would overwrite existing entries.
     const earlier = question?.kind === 'fetch' && random.chance(0.5) ? 0 : random.below(6);
     const before = look.entryAt(Math.max(1, from - earlier));
     if (before === undefined) return { prev: this.position(), entries: [] };
@@ -423,6 +423,6 @@ class Fancy {
   }
 }
 
-/** How far a number is from a true one. */
+/** Offsets from a true value. */
 const NEAR = [-3, -1, 0, 0, 0, 1, 1, 2, 5];
 const FAR = [-1_000_000, 1_000, 1_000_000, 2 ** 32 - 2, 2 ** 48 - 100];

@@ -1,11 +1,11 @@
 /**
- * A chain hash for simulation: eight mixed bytes instead of SHA-256, because a run hashes every entry at
- * every peer. It covers every field of an entry, so that two histories that differ have different
- * hashes unless chance (1 in 2^64) says otherwise. It must never leave the simulator.
+ * A non-cryptographic 64-bit chain hash for simulation, where every peer hashes every entry and SHA-256 would be too
+ * slow. It covers every field of an entry, so different histories collide only with probability 1 in 2^64. Never use it
+ * outside the simulator.
  */
 import type { ChainHash } from '../protocol/types.ts';
 
-/** A chain hash with this many bytes of output, at least 8; what is beyond is zero. */
+/** A chain hash of `length` bytes, at least 8; the bytes after the first 8 are zero. */
 export function cheapChainHash(length: number): ChainHash {
   return (previous, entry) => {
     let a = word(previous, 0) ^ 0x9e37_79b9;

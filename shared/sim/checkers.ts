@@ -1,7 +1,7 @@
 /**
- * The guarantees of the protocol as checks on a run. They look at what peers deliver, send and store,
- * never at how the core came to it, and use none of its arithmetic: a second, dumb opinion. Every check
- * is incremental, because it runs after every event. A broken rule is thrown as a Violation.
+ * The simulator's test oracle: checks the protocol's guarantees during a run. The checkers observe only what peers
+ * deliver, send and store, and share no arithmetic with the core, so they are an independent reference. Every check is
+ * incremental, because it runs after every event. A broken rule throws a Violation.
  */
 import { describeEntry } from '../protocol/describe.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
@@ -25,50 +25,50 @@ import type { Host } from './host.ts';
 import type { Partings } from './departures.ts';
 import { violated } from './violation.ts';
 
-/** One message that a person wrote. */
+/** A message submitted by a simulated user. */
 export interface Submission {
   readonly id: MessageId;
   readonly author: PeerKey;
-  /** Process that took it. */
+  /** The process that received the submission. */
   readonly process: number;
-  /** Order of writing, over all authors. */
+  /** Submission order across all authors. */
   readonly index: number;
   readonly body: Uint8Array;
   accepted: boolean;
-  /** Its data folder was thrown away: nothing is promised about it any more. */
+  /** The author's data folder was discarded, so no guarantee covers the message any more. */
   void: boolean;
 }
 
-/** The order of one provisional run, as far as anybody was told of it. */
+/** The order of one provisional run, as far as any peer has emitted it. */
 interface ProvisionalRun {
   readonly ids: Map<number, MessageId>;
   readonly places: Map<MessageId, number>;
 }
 
-/** The one history, and everything that must agree with it. */
+/** Holds the reference history and checks every peer against it. */
 export class Checkers {
   readonly canonical: Entry[] = [];
   readonly finalIds = new Map<MessageId, Seq>();
   readonly submissions = new Map<MessageId, Submission>();
-  /** Accepted, promised to become final, and not final yet. */
+  /** Accepted messages that are guaranteed to become final and are not yet. */
   readonly open = new Map<MessageId, Submission>();
-  /** The newest final list. */
+  /** The newest final voter set. */
   list: VoterList = { seq: 0, voters: [] };
   readonly #chainHash: ChainHash;
   readonly #groupHash: Uint8Array;
   readonly #hosts: readonly Host[];
-  /** Process that led an epoch. */
+  /** The process that led each epoch. */
   readonly #leaders = new Map<string, number>();
   /** Index of the last final message of an author, by its key. */
   readonly #lastFinal = new Map<string, number>();
-  /** What has a place in a provisional run, by the run. */
+  /** The provisional positions, by run. */
   readonly #runs = new Map<string, ProvisionalRun>();
   readonly #partings: Partings;
-  /** Those whom a final message removes. */
+  /** Keys removed by a final message. */
   readonly #removed = new Set<PeerKey>();
-  /** Folders that were lost, by the keys of their owners. */
+  /** Lost data folders, by their owner's key. */
   readonly #lost = new Map<PeerKey, Disk>();
-  /** Keys that ids are bound to. */
+  /** The key to which each id is bound. */
   readonly #bound = new Map<PeerId, PeerKey>();
 
   constructor(
@@ -85,13 +85,13 @@ export class Checkers {
     this.#partings = group.partings;
   }
 
-  /** The first list of a group, which nobody has voted for. */
+  /** Starts the history with the group's first voter set, which needs no votes. */
   begin(entry: Entry): void {
     this.canonical.push(entry);
     this.#noteList(entry);
   }
 
-  /** The group goes on with this entry. Messages that were final beyond it wait again. */
+  /** Forks the history at this entry. Messages that were final beyond it become pending again. */
   goOn(entry: Entry): void {
     for (const { id } of this.canonical.splice(entry.seq - 1)) {
       this.finalIds.delete(id);
@@ -99,7 +99,7 @@ export class Checkers {
       if (submission?.void === false) this.open.set(id, submission);
     }
     this.#lastFinal.clear();
-    // Its epochs are not those of the old group.
+    // The fork's epochs are independent of the old group's.
     this.#leaders.clear();
     this.#removed.clear();
     this.#bound.clear();
@@ -112,27 +112,27 @@ export class Checkers {
     this.begin(entry);
   }
 
-  /** True if somebody with this key was there when the run began. */
+  /** True if this key was a member when the run began. */
   isFounder(key: PeerKey): boolean {
     return this.founding(key) !== undefined;
   }
 
-  /** A member as it was on the first list. */
+  /** A member as listed in the first voter set. */
   founding(key: PeerKey): Member | undefined {
     return membersOf(this.canonical[0] as Entry).find((member) => member.key === key);
   }
 
-  /** True if the id was ever in a final list. */
+  /** True if the id was ever in a final voter set. */
   isBound(id: PeerId): boolean {
     return this.#bound.has(id);
   }
 
-  /** True if a final list has bound this id to this key. */
+  /** True if a final voter set has bound this id to this key. */
   isBoundTo({ id, key }: Pick<Member, 'id' | 'key'>): boolean {
     return this.#bound.get(id) === key;
   }
 
-  /** A person at `host` writes. */
+  /** Records a message submitted at `host`. */
   onSubmit(host: Host, message: { readonly id: MessageId; readonly body: Uint8Array }): void {
     this.submissions.set(message.id, {
       id: message.id,
@@ -160,7 +160,7 @@ export class Checkers {
     if (!submission.void && !this.finalIds.has(message.id)) this.open.set(message.id, submission);
   }
 
-  /** G4: what was accepted is there when its process starts again. */
+  /** G4: accepted messages are still on disk when their process restarts. */
   onStart({ disk, folder, self }: Host): void {
     if (folder !== 'own') return;
     for (const { id, author } of this.open.values()) {
@@ -185,7 +185,7 @@ export class Checkers {
     }
   }
 
-  /** An entry that no peer has delivered before. */
+  /** Extends the reference history with an entry that no peer has delivered before. */
   #extend(host: Host, entry: Entry): void {
     const last = this.canonical.at(-1);
     if (entry.seq !== this.canonical.length + 1) violated('order', 'delivered past the history');
@@ -209,7 +209,7 @@ export class Checkers {
 
   /** G3 and G5. */
   #checkMessage(entry: Entry): void {
-    // What a hostile program does to its own messages is its own business.
+    // No guarantee covers a Byzantine peer's own messages.
     if (this.#hosts.some(({ liar, self }) => liar !== null && self.key === entry.author)) return;
     const submission = this.submissions.get(entry.id);
     if (submission === undefined || submission.author !== entry.author) {
@@ -228,11 +228,11 @@ export class Checkers {
   }
 
   /**
-   * Final means on the disks of a quorum of every list that was in effect. Somebody who is removed by then has no part in
-   * it (S9).
+   * A final entry must be on the disks of a quorum of every voter set that was active. Members already removed do not
+   * count (S9).
    */
   #checkStored(host: Host, entry: Entry): void {
-    // Only a leader's open lists count: those in a follower's tail may be about to be cut.
+    // Only a leader's uncommitted voter sets count: those in a follower's tail may be about to be truncated.
     const open = host.led === null ? [] : host.listsAtMark;
     const lists = open.filter(({ seq }) => seq > this.list.seq && seq !== entry.seq);
     if (this.list.seq > 0) lists.push(this.list);
@@ -247,7 +247,7 @@ export class Checkers {
     }
   }
 
-  /** A machine's folder is gone for good. Leaders may still count what it has told them to have. */
+  /** Records the permanent loss of a data folder. Leaders may still count what it had acknowledged. */
   lose({ disk, self }: { readonly disk: Disk; readonly self: Member }): void {
     this.#lost.set(self.key, disk);
   }
@@ -259,18 +259,18 @@ export class Checkers {
     return this.#hosts.some((host) => {
       // Looked up by key: a peer that took another id after its ACK still has what it stored.
       if (host.folder === 'copied') return false;
-      // The machine's own folder comes back: what it holds was counted before an old copy took its place.
+      // The original folder will return, and its entries were counted before an old copy replaced it.
       const folders = host.ownFolder === null ? [host] : [host.ownFolder, host];
       const folder = folders.find(({ self }) => self.key === member.key);
       if (folder === undefined) return false;
       const stored = folder.disk.log[entry.seq - 1];
       if (stored === undefined) return false;
-      // What was falsified was counted before, and counts until a peer notices.
+      // A corrupted entry was counted before the corruption, and counts until a peer detects it.
       return host.folder === 'spoilt' || bytesEqual(stored.hash, entry.hash);
     });
   }
 
-  /** An id stays with its key for good, unless that peer itself has gone on under another. */
+  /** An id stays bound to its key, unless that peer has rejoined under another id. */
   #noteList(entry: Entry): void {
     const members = membersOf(entry);
     const stranger = this.#hosts.find(
@@ -295,11 +295,11 @@ export class Checkers {
     this.#bound.set(id, key);
   }
 
-  /** Follows the lists in a queued log. */
+  /** Tracks the voter sets in a host's queued log. */
   onWrite(host: Host, ops: readonly WriteOp[]): void {
     host.listsAtMark = [];
     for (const op of ops) {
-      // What was appended behind the first move of the mark was not there when it was decided.
+      // Entries appended after the first advance of the commit index played no part in that decision.
       if (op.kind === 'mark' && host.listsAtMark.length === 0) host.listsAtMark = host.openLists;
       if (op.kind === 'cut') host.openLists = host.openLists.filter(({ seq }) => seq <= op.after);
       if (op.kind !== 'append') continue;
@@ -311,7 +311,7 @@ export class Checkers {
     }
   }
 
-  /** Nothing leaves before what it reports is on disk. */
+  /** Persist-before-send: whatever a frame reports must already be on disk. */
   onSend(host: Host, message: ProtocolMessage): void {
     switch (message.kind) {
       case 'promise':
@@ -354,7 +354,7 @@ export class Checkers {
   #needOwn(host: Host, messages: readonly Message[]): void {
     for (const message of messages) {
       if (message.author !== host.self.key) continue;
-      // One of a forgotten life is somebody else's.
+      // A message from a lost data folder no longer counts as this peer's own.
       const submission = this.submissions.get(message.id);
       if (submission === undefined || submission.void) continue;
       if (!host.disk.holds(message.id)) {
@@ -363,7 +363,7 @@ export class Checkers {
     }
   }
 
-  /** What must hold after every event. */
+  /** Checks the invariants that must hold after every event. */
   afterEvent(host: Host, look: Inspection): void {
     if (compareEpochs(look.promised, host.promised) < 0) {
       violated('promise', `the promise of host ${host.name} went down`);
@@ -385,15 +385,15 @@ export class Checkers {
   }
 
   /**
-   * V5: a run gives each message one place and each place to one message. V1: its leader gives none while
-   * the author's message before it waits without a place, or with a later one.
+   * V5: within a run, messages and positions map one to one. V1: the leader assigns no position while the author's
+   * previous message is pending without one, or with a later one.
    */
   onProvisional(host: Host, { id, after }: Message, look: Inspection): void {
     const { role } = look;
     const n = look.pendingPlace(id);
     if (n === null || !('run' in role)) return;
     const { run: of } = role;
-    // A hostile leader may give everybody another order.
+    // A Byzantine leader may give each follower a different order.
     if (this.#hosts.some(({ id, liar }) => liar !== null && id === of.leader)) return;
     const name = `${role.run.leader}.${role.run.nonce}.${role.run.counter}`;
     let run = this.#runs.get(name);
@@ -413,7 +413,7 @@ export class Checkers {
     }
   }
 
-  /** G6, first half; a process that restarts must not go on in an epoch it led (S6). */
+  /** G6, first half: one leader per epoch. A restarted process must not resume an epoch that it led (S6). */
   #onLeading(host: Host, epoch: Epoch): void {
     const name = `${epoch.number}.${epoch.leader}`;
     const before = this.#leaders.get(name);
@@ -423,7 +423,7 @@ export class Checkers {
     this.#leaders.set(name, host.process);
   }
 
-  /** S8: a peer differs from the others only if it holds a falsified history, and nobody else stops. */
+  /** S8: only a corrupted history causes divergence, and only the corrupted peer stops. */
   onDiverged(host: Host, peer: PeerId, stopped: boolean): void {
     if (host.folder === 'spoilt' || host.liar !== null) return;
     const isSpoilt = this.#hosts.some(
@@ -435,8 +435,8 @@ export class Checkers {
   }
 
   /**
-   * A machine is about to follow somebody who says that the group has gone on with him from this number on. That is wrong
-   * while it hears a leader with a quorum, and wherever it would lose something final.
+   * A host is about to follow a fork that starts at `from`. That is a violation while it hears a leader with a quorum,
+   * or if it would lose a final entry.
    */
   onComingAlong(host: Host, from: Seq): void {
     if (host.replica?.status().established === true) {
@@ -447,7 +447,7 @@ export class Checkers {
     }
   }
 
-  /** The data folder with these accepted messages will never be seen again. */
+  /** Exempts from the guarantees the accepted messages whose data folder is permanently lost. */
   forget(lost: (submission: Submission) => boolean): void {
     for (const submission of this.open.values()) {
       if (!lost(submission)) continue;
@@ -456,7 +456,7 @@ export class Checkers {
     }
   }
 
-  /** An old copy of its data goes on in place of its own: its author knows nothing of what he has written since. */
+  /** An old copy replaces the author's data: exempts the messages written since the copy was taken. */
   forgetSince(author: PeerKey, copy: Disk): void {
     for (const submission of this.submissions.values()) {
       if (submission.author !== author || copy.holds(submission.id)) continue;
@@ -465,7 +465,7 @@ export class Checkers {
     }
   }
 
-  /** G4, G7 and G8, once everything has come to rest. */
+  /** Checks G4, G7 and G8 once the group has converged. */
   atRest(hosts: readonly Host[]): void {
     const living = new Set(hosts.map(({ process }) => process));
     for (const submission of this.submissions.values()) {
@@ -487,7 +487,7 @@ export class Checkers {
   }
 }
 
-/** The definition of a quorum, word by word. */
+/** Reference implementation of the quorum definition. */
 export function isQuorum(members: readonly Member[], has: (member: Member) => boolean): boolean {
   const having = members.filter(has);
   if (having.length * 2 !== members.length) return having.length * 2 > members.length;

@@ -1,7 +1,6 @@
 /**
- * The protocol core as the simulator sees it: something that steps, hands out what is ready, and can be
- * looked into. It is an argument of every run, because the same simulator also runs cores that were
- * broken on purpose, to prove that its checkers notice.
+ * The simulator's interface to the protocol core. The core is a parameter of every run, so that the simulator can also
+ * run mutants and show that its checkers catch them.
  */
 import type { ReplicaStatus } from '../model.ts';
 import type {
@@ -22,11 +21,11 @@ export interface ReplicaUnderTest {
   takeReady(): Ready;
   status(): ReplicaStatus;
   inspect(): Inspection;
-  /** True if enough voters are left for a quorum without this one, and without those who have left for good. */
+  /** True if the voters other than `who` and the former members still form a quorum. */
   canDecideWithout(who: PeerKey): boolean;
-  /** True if this is something that its sender may say: nothing else has to be looked at. */
+  /** True if the sender is entitled to this message. If not, the host need not examine it further. */
   heeds(from: PeerId, message: ProtocolMessage): boolean;
-  /** Why a peer that has proven who it is must not be linked; null lets it in. */
+  /** Why a connection to this authenticated peer is refused; null if it is allowed. */
   refusalOf(peer: ConnectedPeer): Disconnect['reason'] | null;
 }
 
@@ -43,9 +42,9 @@ export interface CoreUnderTest {
       readonly groupHash: Uint8Array;
     },
   ) => Entry;
-  /** Whether the node ends if the holder of `key` refuses it; unless given, if that one has had a vote. */
+  /** Whether the node stops when the holder of `key` refuses it; by default, if that peer has been a voter. */
   readonly mayStop?: (key: PeerKey, self: PeerKey, known: Known) => boolean;
 }
 
-/** What a peer remembers of others. */
+/** The peer's stored records of other peers. */
 export type Known = ReadonlyMap<PeerKey, KnownPeer>;

@@ -1,6 +1,6 @@
 /**
- * What a run has met, as counters: a simulator that never elects a second leader proves nothing, so the
- * command that runs it prints these.
+ * Coverage counters: which situations a run has reached. The simulator's command prints them, because a run that never
+ * elects a second leader proves nothing.
  */
 
 /** Counters of one run, or the sums of many. */
@@ -16,25 +16,25 @@ export interface Coverage {
   traps: number;
   joined: number;
   left: number;
-  /** For good. */
+  /** Permanent departures. */
   departed: number;
   removed: number;
-  /** Groups that had lost their quorum for good, and went on with those who were left. */
+  /** Forks after the permanent loss of a quorum. */
   wentOn: number;
   restored: number;
-  /** Old copies that went on as another voter. */
+  /** Old copies that rejoined as a new voter. */
   cameBack: number;
   refused: number;
-  /** Peers whose id turned out to be somebody else's. */
+  /** Peers that changed their id after a clash. */
   moved: number;
   deadLinks: number;
-  /** Frames of hostile programs. */
+  /** Frames injected by Byzantine peers. */
   lies: number;
-  /** Refusals of theirs, for no reason. */
+  /** False refusals by Byzantine peers. */
   falseRefusals: number;
-  /** Runs in which one has taken somebody along. */
+  /** Runs in which an honest peer followed a Byzantine peer's fork. */
   tookAlong: number;
-  /** Times that one has come again under another name. */
+  /** Times that a Byzantine peer returned under a new identity. */
   cameAgain: number;
 }
 

@@ -1,40 +1,39 @@
 /**
- * Who is out of the group for good, as far as each machine has heard. A member says that it never comes back, or an admin
- * removes somebody. In the app such a message is a signed record; here a table says what it means. A machine knows what
- * it has heard since it started, and what is on its disk.
+ * Tracks permanent departures and removals, as far as each host knows them. In the app these are signed records; here a
+ * table maps message ids to their meaning. A host knows the messages on its disk and those received since it started.
  */
 import type { Message, MessageId, PeerKey } from '../protocol/types.ts';
 import type { Checkers } from './checkers.ts';
 import type { Host } from './host.ts';
 
-/** What a message says of somebody. */
+/** The departure or removal that a message announces. */
 export interface Parting {
   readonly kind: 'departure' | 'removal';
   readonly who: PeerKey;
 }
 
-/** Everything that was said in one run. */
+/** All departures and removals of one run. */
 export class Partings {
   readonly #said = new Map<MessageId, Parting>();
 
-  /** From now on this message means that. */
+  /** Registers the meaning of a message. */
   note(id: MessageId, parting: Parting): void {
     this.#said.set(id, parting);
   }
 
-  /** Whom this message removes. */
+  /** The key that this message removes, if any. */
   removedBy(id: MessageId): PeerKey | null {
     const parting = this.#said.get(id);
     return parting?.kind === 'removal' ? parting.who : null;
   }
 
-  /** A process starts: it reads its disk. */
+  /** Loads the departures on a starting process's disk. */
   onStart(host: Host): void {
     const stored = [...this.#said].filter(([id]) => host.disk.holds(id));
     host.partings = stored.map(([, parting]) => parting);
   }
 
-  /** A process reads these messages; true if one of them says something new of somebody. */
+  /** Applies the departures among these messages; true if any is new to the host. */
   hear(host: Host, messages: readonly Pick<Message, 'id'>[]): boolean {
     if (this.#said.size === 0) return false;
     const news = messages.flatMap(({ id }) => this.#said.get(id) ?? []);
@@ -44,14 +43,14 @@ export class Partings {
     return true;
   }
 
-  /** The group has heard for good that this one never comes back. */
+  /** True if the departure of `who` is final. */
   isFinal(who: PeerKey, { finalIds }: Pick<Checkers, 'finalIds'>): boolean {
     return [...this.#said].some(([id, parting]) => parting.who === who && finalIds.has(id));
   }
 
   /**
-   * Those who never come back. A removal counts if somebody who is left has it. An admin that crashes before it is on
-   * disk has removed nobody.
+   * The members that will never return. A removal counts only if a remaining host has it; if the admin crashes before
+   * persisting it, it never happened.
    */
   goneFrom(hosts: readonly Host[]): ReadonlySet<PeerKey> {
     const said = [...this.#said];
@@ -70,12 +69,12 @@ export class Partings {
   }
 }
 
-/** This host has heard that an admin has removed the one with this key. So it talks with them no more. */
+/** True if this host knows that an admin removed this key, and so refuses its connections. */
 export function isRemoved({ partings }: Host, key: PeerKey): boolean {
   return partings.some(({ kind, who }) => kind === 'removal' && who === key);
 }
 
-/** Everybody of whom this host has heard that they never come back. */
+/** The keys that this host knows to have departed or been removed. */
 export function goneAt({ partings }: Host): ReadonlySet<PeerKey> {
   return new Set(partings.map(({ who }) => who));
 }

@@ -1,6 +1,6 @@
 /**
- * Inputs and what is ready as stable lines of text, for the log of a run. The text is made only when
- * somebody reads it, because it costs more than the run.
+ * Formats inputs and `Ready` outputs as stable lines for a run's log. Formatting costs more than the run itself, so it
+ * happens only when the log is requested.
  */
 import {
   describeEntries,
@@ -12,7 +12,6 @@ import {
 } from '../protocol/describe.ts';
 import type { Input, Read, Ready } from '../protocol/ready.ts';
 
-/** One input. */
 export function describeInput(input: Input): string {
   switch (input.kind) {
     case 'message':
@@ -45,7 +44,7 @@ export function describeInput(input: Input): string {
   }
 }
 
-/** Everything in a Ready that is not empty, in the order in which it is carried out. */
+/** The non-empty parts of a `Ready`, in processing order. */
 export function describeReady(ready: Ready): string[] {
   const lines: string[] = [];
   const { write } = ready;

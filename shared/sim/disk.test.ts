@@ -1,4 +1,4 @@
-/** The simulated disk keeps writes whole and in order, and holds the core to the rules of the store. */
+/** The simulated disk applies writes atomically and in order, and enforces the real store's rules. */
 import { describe, expect, test } from 'vitest';
 import type { Write, WriteOp } from '../protocol/ready.ts';
 import type { Entry } from '../protocol/types.ts';
@@ -52,7 +52,7 @@ describe('Disk', () => {
     expect(() => disk.apply(write(2, ...ops))).toThrow(Violation);
   });
 
-  test('loads the open end whole and as much of the final part as asked for', () => {
+  test('loads all uncommitted entries and as many final ones as requested', () => {
     const disk = new Disk(HASH);
     disk.apply(write(1, ...promised(entry(1), entry(2), entry(3)), { kind: 'mark', seq: 2 }));
     const { tail, tailPrev, commitIndex: mark } = disk.load(1);

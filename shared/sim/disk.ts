@@ -1,8 +1,7 @@
 /**
- * A simulated disk: what a peer's database holds, and the one queue of writes in front of it. Writes
- * become durable in order and each as a whole, some time after they were queued; a crash keeps a prefix
- * of the queue. It also holds the core to the rules of the real store: an append-only log, no cut at or
- * below the commit mark, unique message ids, never an entry above the stored promise.
+ * A simulated disk: a peer's database and the write queue in front of it. Writes become durable atomically and in
+ * order, after a delay; a crash keeps a prefix of the queue. It also enforces the real store's rules on the core: an
+ * append-only log, no truncation of final entries, unique message ids, and no entry above the stored promise.
  */
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { knownInBranch } from '../protocol/membership/known-peers.ts';
@@ -25,7 +24,7 @@ import {
 } from '../protocol/types.ts';
 import { violated } from './violation.ts';
 
-/** What is durable. */
+/** One peer's durable state. */
 export class Disk {
   promised: Epoch = EPOCH_ZERO;
   mark: Seq = 0;
@@ -34,9 +33,9 @@ export class Disk {
   pending = new Map<MessageId, Message>();
   lastOwn: MessageId | null = null;
   readonly known = new Map<PeerKey, KnownPeer>();
-  /** Where the group has gone on without some of its members: lists before this entry don't count any more. */
+  /** Seq of the entry at which the group forked; earlier voter sets no longer apply. */
   listsFrom: Seq = 1;
-  /** It has the mark of a backup (S12). */
+  /** The data are flagged as a backup (S12). */
   isStale = false;
   /** Seqs of the `voters` entries in the log. */
   readonly listSeqs: Seq[] = [];
@@ -62,7 +61,7 @@ export class Disk {
     return copy;
   }
 
-  /** Makes another history of everything from `seq` on, in itself consistent. */
+  /** Replaces the log from `seq` on with a different but self-consistent history. */
   falsify(seq: Seq, chainHash: ChainHash): void {
     for (let i = seq - 1; i < this.log.length; i++) {
       const entry = this.log[i] as Entry;
@@ -75,8 +74,8 @@ export class Disk {
   }
 
   /**
-   * The group goes on with another entry `from`, which this disk may not have yet. What has a number from there on waits
-   * for another one, final or not.
+   * Prepares for a fork at entry `from`, which this disk may not have yet. All messages from there on become pending
+   * again, even final ones.
    */
   branch(from: Seq): void {
     const keep = Math.min(this.mark, from - 1);
@@ -91,7 +90,7 @@ export class Disk {
     }
   }
 
-  /** Carries out one atomic write. */
+  /** Applies one atomic write. */
   apply(write: Write): void {
     for (const op of write.ops) this.#applyOp(op);
     const last = this.log.at(-1);
@@ -169,7 +168,7 @@ export class Disk {
     for (const [id, message] of before) this.pending.set(id, message);
   }
 
-  /** What a replica starts from, with at most `behind` final entries before the mark. */
+  /** The state that a replica starts from, with at most `behind` final entries before the commit index. */
   load(behind: number): DurableState {
     const before = Math.max(0, this.mark - behind);
     const prev = this.log[before - 1];
@@ -192,12 +191,12 @@ export class Disk {
     };
   }
 
-  /** True if the message is stored, waiting or in the log. */
+  /** True if the message is stored, as pending or in the log. */
   holds(id: MessageId): boolean {
     return this.pending.has(id) || this.seqs.has(id);
   }
 
-  /** The last two lists of voters in the log. */
+  /** The last two voter sets in the log. */
   lists(): readonly VoterList[] {
     const counting = this.listSeqs.filter((seq) => seq >= this.listsFrom);
     return counting.slice(-2).map((seq) => ({
@@ -206,14 +205,14 @@ export class Disk {
     }));
   }
 
-  /** The lists of which this disk's owner needs quorums. */
+  /** The active voter sets according to this disk. */
   listsInEffect(): readonly VoterList[] {
     const lists = this.lists();
     const newest = lists.at(-1);
     return newest !== undefined && newest.seq <= this.mark ? [newest] : lists;
   }
 
-  /** The answer to a read of now. */
+  /** Executes a read against the current contents. */
   answer(read: Read): Input {
     const { request } = read;
     if (read.kind === 'find-ids') {
@@ -222,7 +221,7 @@ export class Disk {
     return { kind: 'entries-read', request, entries: this.readEntries(read) };
   }
 
-  /** Those of the ids that stand in the stored log. */
+  /** The given ids that are in the stored log. */
   findIds(ids: readonly MessageId[]): MessageId[] {
     return ids.filter((id) => this.seqs.has(id));
   }
@@ -262,12 +261,12 @@ interface QueuedRead {
   readonly behind: number;
 }
 
-/** The one FIFO queue of one process in front of its disk. */
+/** One process's FIFO queue of disk writes and reads. */
 export class DiskQueue {
   readonly disk: Disk;
   readonly #writes: Write[] = [];
   readonly #reads: QueuedRead[] = [];
-  /** Answers of the reads under way; null while there are none. */
+  /** Results of the reads in progress; null while there are none. */
   #answers: readonly Input[] | null = null;
   /** Number of the last write queued. */
   #lastQueued = 0;
@@ -284,12 +283,12 @@ export class DiskQueue {
     return this.#inFlight > 0;
   }
 
-  /** Writes wait that are in no transaction yet. */
+  /** Some queued writes are not in a transaction yet. */
   get waiting(): boolean {
     return this.#writes.length > this.#inFlight;
   }
 
-  /** One of those that wait must not wait longer than it has to. */
+  /** One of those writes is urgent. */
   get urgent(): boolean {
     return this.#urgent;
   }
@@ -313,13 +312,13 @@ export class DiskQueue {
     if (write.urgent) this.#urgent = true;
   }
 
-  /** Queues a read; it does not wait for writes that nobody hurries. */
+  /** Queues a read; it does not wait for writes that are not urgent. */
   queueRead(read: Read): void {
     this.#reads.push({ read, behind: this.#lastQueued });
     if (this.waiting) this.#urgent = true;
   }
 
-  /** Starts a transaction of the writes that wait, of the first `most` at most. */
+  /** Starts a transaction with up to `most` of the queued writes. */
   begin(most = Infinity): void {
     this.#inFlight = Math.min(most, this.#writes.length);
     this.#urgent = false;
@@ -333,7 +332,7 @@ export class DiskQueue {
     return (done.at(-1) as Write).number;
   }
 
-  /** Starts the reads that nothing is queued before: they see what is on disk now. False if there are none. */
+  /** Starts the reads that have no writes ahead of them, against the current contents. False if there are none. */
   beginReads(): boolean {
     const first = this.#writes[0]?.number ?? Infinity;
     let count = 0;
@@ -343,7 +342,7 @@ export class DiskQueue {
     return true;
   }
 
-  /** The reads under way are done. Returns their answers. */
+  /** Completes the reads in progress and returns their results. */
   endReads(): readonly Input[] {
     const answers = this.#answers ?? [];
     this.#answers = null;
@@ -355,7 +354,7 @@ export class DiskQueue {
     return this.#answers !== null;
   }
 
-  /** The process is gone: the first `survivors` of the queued writes still reach the disk. */
+  /** Simulates a crash: only the first `survivors` queued writes reach the disk. */
   crash(survivors: number): void {
     for (const write of this.#writes.splice(0, survivors)) this.disk.apply(write);
     this.#writes.length = 0;

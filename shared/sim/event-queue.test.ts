@@ -1,4 +1,4 @@
-/** The agenda against a dumb twin: a list that is sorted for every question. */
+/** The event queue against a reference model: a list that is sorted for every query. */
 import { describe, expect, test } from 'vitest';
 import { Random } from '../random.ts';
 import { EventQueue, type Timed } from './event-queue.ts';
@@ -12,7 +12,7 @@ function item(name: number): Item {
 }
 
 describe('EventQueue', () => {
-  test('serves by time, and equal times in the order of scheduling', () => {
+  test('pops by time, and ties in scheduling order', () => {
     const queue = new EventQueue<Item>();
     const [a, b, c] = [item(1), item(2), item(3)];
     queue.schedule(a, 5);
@@ -21,7 +21,7 @@ describe('EventQueue', () => {
     expect([queue.pop(), queue.pop(), queue.pop(), queue.pop()]).toEqual([b, a, c, undefined]);
   });
 
-  test('agrees with sorting after any mix of scheduling, moving, cancelling and serving', () => {
+  test('agrees with sorting after any mix of scheduling, moving, cancelling and popping', () => {
     const random = new Random(7);
     const queue = new EventQueue<Item>();
     const items = Array.from({ length: 40 }, (_, name) => item(name));

@@ -1,21 +1,20 @@
 /**
- * The simulator's agenda: what happens next, and in which order. Each actor (a link's direction, a
- * host's timer, a disk) stands in it at most once and is moved in place, so that nothing stale is ever
- * popped and nothing is allocated. Equal times are served in the order in which they were scheduled,
- * which keeps a run reproducible. It decides order only; it never runs anything.
+ * The priority queue of the discrete-event simulation. Each actor (one direction of a connection, a host's timer, a
+ * disk) is queued at most once and rescheduled in place, so there are no stale entries and no allocations. Ties are
+ * broken by scheduling order, which keeps a run deterministic. The caller runs the events.
  */
 
-/** Something that happens at a time. Only the queue writes these fields. */
+/** A schedulable item. Only the queue writes these fields. */
 export interface Timed {
   /** Simulated milliseconds. */
   at: number;
   /** Breaks ties of `at`. */
   order: number;
-  /** Place in the heap, -1 while it is not scheduled. */
+  /** Index in the heap; -1 while not scheduled. */
   slot: number;
 }
 
-/** A binary heap in which every item knows its place. */
+/** An indexed binary heap. */
 export class EventQueue<T extends Timed> {
   readonly #heap: T[] = [];
   #orders = 0;
@@ -30,7 +29,7 @@ export class EventQueue<T extends Timed> {
     return this.#heap[0];
   }
 
-  /** Reserves a place behind everything scheduled so far, for {@link schedule}. */
+  /** Reserves the next tie-break number, for {@link schedule}. */
   nextOrder(): number {
     return this.#orders++;
   }
@@ -49,7 +48,7 @@ export class EventQueue<T extends Timed> {
     this.#down(item);
   }
 
-  /** Takes `item` off the agenda, if it is on it. */
+  /** Removes `item` if it is scheduled. */
   cancel(item: T): void {
     const { slot } = item;
     if (slot < 0) return;

@@ -1,7 +1,7 @@
 /**
- * Carries operations out on the simulated machines. An operation that makes no sense now does nothing,
- * because a list from which some were left out must still be playable. Faults that nobody could tell
- * from a sound peer, and that the specification therefore excludes, are not carried out either.
+ * Fault injection: applies operations to the simulated hosts. An operation that does not apply in the current state is
+ * a no-op, so that a shrunk list stays replayable. Faults that are indistinguishable from a correct peer, and that the
+ * specification therefore excludes, are skipped too.
  */
 import { decodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
@@ -14,29 +14,29 @@ import { memberFor } from './machines.ts';
 import { isRemoved } from './departures.ts';
 import type { Simulation } from './simulation.ts';
 
-/** By what is on this disk, the host decides without anybody else. */
+/** According to this disk, the host alone is a quorum. */
 function isQuorumAlone({ id }: Host, disk: Disk): boolean {
   return disk.lists().some(({ voters }) => isQuorum(voters, (member) => member.id === id));
 }
 
-/** A hostile program comes under no more names once there are so many machines: each costs time. */
+/** A Byzantine peer takes no more new identities once there are this many hosts, because each slows the run. */
 const MACHINES_MAX = 16;
 
 type Trap = Extract<Act, { kind: 'trap' }>;
 
-/** A trap that waits. */
+/** An armed trap: a fault that a matching frame triggers. */
 interface SetTrap {
   readonly trap: Trap;
   left: number;
 }
 
-/** What happens to the machines of one run. */
+/** Injects the faults of one run. */
 export class Faults {
   readonly #sim: Simulation;
-  /** An operation follows from what happened. */
+  /** Schedules a follow-up operation. */
   readonly #follow: (operation: Operation) => void;
   #traps: SetTrap[] = [];
-  /** The first who removes somebody; others can't. If two admins remove each other, the records decide, not the core. */
+  /** The first peer to remove another; no other may. Mutual removals are resolved by the records, not by the core. */
   #admin: PeerKey | null = null;
   readonly #departed = new Set<PeerKey>();
 
@@ -45,7 +45,6 @@ export class Faults {
     this.#follow = follow;
   }
 
-  /** Carries one operation out. */
   apply(act: Act): void {
     const sim = this.#sim;
     switch (act.kind) {
@@ -160,18 +159,18 @@ export class Faults {
     }
   }
 
-  /** No trap springs any more. */
+  /** Disarms all traps. */
   disarm(): void {
     this.#traps = [];
   }
 
-  /** Starts a process again, on the machine's own folder. */
+  /** Restarts a process on the host's original data folder. */
   start(host: Host): void {
     if (this.#departed.has(host.self.key)) return;
     if (host.running || host.folder === 'copied' || host.folder === 'moved') return;
     const { ownFolder } = host;
     if (ownFolder !== null && host.folder === 'empty' && this.#sim.checkers.isBoundTo(host.self)) {
-      // The new key was listed before the old one: what lies in the cupboard is of no use any more.
+      // The new key became a voter before the old one did, so the original folder is now useless.
       this.#sim.checkers.forget(({ author }) => author === ownFolder.self.key);
       host.ownFolder = null;
       host.folder = 'own';
@@ -202,7 +201,7 @@ export class Faults {
     if (whom === undefined || host.state !== 'up' || host.folder !== 'own') return;
     const who = whom.self.key;
     if (who === by || isRemoved(host, who)) return;
-    // The node asks the same before it says so.
+    // The real node makes the same check before it writes such a record.
     if (host.replica?.canDecideWithout(who) !== true) return;
     this.#admin ??= by;
     if (this.#admin !== by) return;
@@ -212,7 +211,7 @@ export class Faults {
   }
 
   #join({ id, seeds, name }: Extract<Act, { kind: 'join' }>): void {
-    // A peer that remembers nothing would help an old copy to promises that nobody can tell from its own.
+    // A peer with a wiped disk could grant an old copy promises that are indistinguishable from legitimate ones.
     if (this.#sim.hosts.some(({ folder }) => folder === 'old')) return;
     const sim = this.#sim;
     sim.coverage.joined++;
@@ -223,7 +222,7 @@ export class Faults {
   #lie(host: Host, to: PeerId, frame: Uint8Array): void {
     const message = decodeMessage(frame);
     if (host.state !== 'up' || !message.ok) return;
-    // A newcomer believes the first history that it is told, which is a limit of the protocol.
+    // Known limit of the protocol: a joining peer trusts the first history that it receives.
     const isHistory = 'entries' in message.value && message.value.entries.length > 0;
     if (isHistory && host.links.get(to)?.to.disk.log.length === 0) return;
     this.#sim.coverage.lies++;
@@ -231,8 +230,7 @@ export class Faults {
   }
 
   /**
-   * Refuses somebody for no reason. A newcomer, and whoever knows no other voter, believes anybody: all others may know
-   * better. So they are told no such thing.
+   * Sends a false refusal. Joining peers and peers that know no other voter are spared, because they trust any peer.
    */
   #refuseFalsely(host: Host, to: PeerId, reason: RefusalReason): void {
     const link = host.links.get(to);
@@ -245,7 +243,7 @@ export class Faults {
     this.#sim.network.refuse(link.pair, host, reason);
   }
 
-  /** The same hostile program, with what it knows, as somebody whom nobody has met. */
+  /** Sybil attack: the same Byzantine peer returns, with its knowledge, under a new identity. */
   #comeAgain(host: Host): void {
     const sim = this.#sim;
     if (host.state !== 'up' || host.liar === null) return;
@@ -272,9 +270,9 @@ export class Faults {
   }
 
   /**
-   * Puts the old copy in, where everyone can tell by a higher promise that this machine reported, and
-   * where it is no quorum by itself; otherwise nobody could tell, and the machine starts as it was. Of two
-   * old copies neither remembers what the other one promised since.
+   * Restores the old copy only if the rollback is detectable: all other peers know a higher promise from this host, and
+   * it is no quorum by itself. Otherwise the host starts unchanged. Two old copies would not know each other's later
+   * promises.
    */
   #restore(host: Host): void {
     if (host.state !== 'down' || host.folder !== 'own') return;
@@ -301,13 +299,13 @@ export class Faults {
     });
   }
 
-  /** The others can decide without the vote of this machine, by every list that may be in effect anywhere. */
+  /** The other voters are a quorum without this host, in every voter set that may be active anywhere. */
   #canSpare({ self }: Host): boolean {
     const lists = this.#sim.hosts.flatMap(({ disk }) => disk.listsInEffect());
     return lists.every(({ voters }) => isQuorum(voters, ({ key }) => key !== self.key));
   }
 
-  /** A new key under the same id: refused for an id that is bound. */
+  /** Restarts with a new key under the same id, which is refused if the id is bound. */
   #wipe(host: Host): void {
     if (host.state !== 'down' || host.folder !== 'own') return;
     if (this.#sim.options.amnesia) {
@@ -335,7 +333,7 @@ export class Faults {
     );
   }
 
-  /** A second machine with the same folder, while everyone who is up is linked with the first. */
+  /** Starts a clone of the data folder on a second host, while all running peers are connected to the original. */
   #copy(host: Host): void {
     const sim = this.#sim;
     if (host.state !== 'up' || host.folder !== 'own') return;
@@ -376,10 +374,10 @@ export class Faults {
     }
   }
 
-  /** Springs a trap, if one waits for this message; false if the sender does not live to send it. */
+  /** Triggers a trap that matches this frame; false if the sender crashes before sending it. */
   onSend(from: Host, to: PeerId, message: ProtocolMessage): boolean {
     from.liar?.note(message);
-    // Whoever asks for entries listens to the first answer: it has to be a lie.
+    // A requester accepts the first reply, so the honest one must sometimes be suppressed.
     if (from.liar !== null && message.kind === 'entries' && from.random.chance(0.5)) return false;
     if (this.#traps.length === 0) return true;
     const receiver = from.links.get(to)?.to;

@@ -1,6 +1,6 @@
 /**
- * A simulated machine with the process on it: its disk, its clocks, its links, and what the checkers remember of it.
- * And the connection of two machines. Data only: machines.ts runs the machines, network.ts the connections.
+ * State of a simulated host (process, disk, clocks, connections and checker bookkeeping) and of the connection between
+ * two hosts. Data only: machines.ts runs the hosts, network.ts the connections.
  */
 import type { InvariantWatch } from '../protocol/invariants.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
@@ -22,7 +22,7 @@ import type { Timed } from './event-queue.ts';
 import { Outlook } from './fork-detection.ts';
 import type { Parting } from './departures.ts';
 
-/** Something on the agenda. */
+/** An item in the event queue. */
 export interface Actor extends Timed {
   readonly fire: () => void;
 }
@@ -34,15 +34,15 @@ export function actor(fire: () => void): Actor {
 
 export type HostState =
   | 'up'
-  /** The process is stopped; its clock goes on. */
+  /** The process is suspended; its clock keeps running. */
   | 'paused'
   | 'down'
   /** It left the group and closed. */
   | 'left'
-  /** Others would not have it, as they should: it has no right to be there, or was removed. */
+  /** Other peers rightly refused the process: it is illegitimate, or was removed. */
   | 'refused';
 
-/** The data that the machine has. */
+/** Which data folder the host is running on. */
 export type Folder =
   | 'own'
   /** An old copy of its own. */
@@ -51,9 +51,9 @@ export type Folder =
   | 'empty'
   /** A copy of another machine's that is up. */
   | 'copied'
-  /** None any more: its process goes on elsewhere under another id. */
+  /** None: the process has moved to another host, under another id. */
   | 'moved'
-  /** Its own, with a history that was falsified: it takes no part from then on. */
+  /** Its own, with a corrupted history; the host no longer participates. */
   | 'spoilt';
 
 /** The timers of one host. */
@@ -61,13 +61,13 @@ export interface HostTimers {
   readonly tick: Actor;
   readonly disk: Actor;
   readonly read: Actor;
-  /** Acts on what has happened. */
+  /** Processes the output of the inputs received so far. */
   readonly turn: Actor;
-  /** A leave that takes too long ends the process anyway. */
+  /** Ends the process if a graceful leave takes too long. */
   readonly leave: Actor;
 }
 
-/** One machine. */
+/** One simulated machine. */
 export class Host {
   readonly index: number;
   readonly id: PeerId;
@@ -76,28 +76,28 @@ export class Host {
   self: Member;
   disk: Disk;
   folder: Folder = 'own';
-  /** Its program is hostile. */
+  /** Set if the host is Byzantine. */
   liar: Liar | null = null;
-  /** While `folder` is not its own: what lies in the cupboard. */
+  /** The original data folder, set aside while the host runs on another. */
   ownFolder: { readonly disk: Disk; readonly self: Member } | null = null;
   /** Copy of the data folder taken earlier. */
   snapshot: Disk | null = null;
 
   state: HostState = 'down';
-  /** The machine answers, if only with a refusal. */
+  /** The machine is up, so a dial is at least refused. */
   machineUp = true;
   replica: ReplicaUnderTest | null = null;
   queue: DiskQueue | null = null;
   nonce = 0;
-  /** Counts processes over all hosts, so that it names this one. */
+  /** Identifies the current process; unique across all hosts. */
   process = 0;
-  /** The peers that it was told to dial when it was started. */
+  /** The seed peers that the process was started with. */
   seeds: readonly PeerId[] = [];
   wants: ReadonlySet<PeerId> = new Set();
-  /** What the process has heard of members that never come back. */
+  /** The departures and removals known to the process. */
   partings: readonly Parting[] = [];
   outlook = new Outlook(0);
-  /** Outgoing directions of the links that the process was told of. */
+  /** Outgoing directions of the connections that were reported to the process. */
   readonly links = new Map<PeerId, Direction>();
 
   // Clocks.
@@ -106,21 +106,21 @@ export class Host {
   clockSince = 0;
   wallOffset = 0;
   wakeAt = Infinity;
-  /** When it next tells those who watch how it hears the others. */
+  /** When the host next traces its connectivity to the other peers. */
   tellsHearingAt = 0;
 
   // Disk behaviour.
   slowFactor = 1;
   diskFull = false;
 
-  // What the checkers remember of the process.
+  // Checker bookkeeping for the process.
   watch: InvariantWatch | null = null;
   delivered: Seq = 0;
   promised: Epoch = EPOCH_ZERO;
   led: Epoch | null = null;
-  /** Lists in its queued log that are not known to be final. */
+  /** Voter sets in the queued log that are not known to be final. */
   openLists: VoterList[] = [];
-  /** The same as they were when the last Ready moved the mark. */
+  /** Those voter sets as of the last `Ready` that advanced the commit index. */
   listsAtMark: readonly VoterList[] = [];
 
   constructor(index: number, self: Member, parts: HostParts) {
@@ -132,7 +132,7 @@ export class Host {
     this.timers = parts.timers;
   }
 
-  /** Its index, and the id that it may share with others. */
+  /** The host's index and its peer id, which other hosts may share. */
   get name(): string {
     return `#${this.index}(${this.id})`;
   }
@@ -147,18 +147,18 @@ export class Host {
     return this.clockSince + (local - this.clockBase) / this.rate;
   }
 
-  /** The process runs or could run on. */
+  /** The process is running or paused. */
   get running(): boolean {
     return this.state === 'up' || this.state === 'paused';
   }
 
-  /** What is durably remembered here of a peer. */
+  /** This host's stored record of a peer. */
   remembers(key: PeerKey): KnownPeer | undefined {
     return this.disk.known.get(key);
   }
 }
 
-/** What a host is made of. */
+/** Constructor arguments of a host. */
 export interface HostParts {
   readonly disk: Disk;
   readonly random: Random;
@@ -171,19 +171,19 @@ export type RefusalReason =
   | 'ID_IN_USE'
   | 'ID_CLASH'
   | 'REMOVED'
-  /** The group has gone on without the one who is refused. */
+  /** The group has forked without the refused peer. */
   | 'GONE_ON'
-  /** The log has not let it in. */
+  /** The log has no admission for the refused peer. */
   | 'WAIT';
 
-/** What arrives at a host. */
+/** An item delivered to a host over a connection. */
 export type Item =
   | ProtocolMessage
   | { readonly kind: 'link-up'; readonly peer: ConnectedPeer }
   | {
       readonly kind: 'link-down';
       readonly reason: RefusalReason | null;
-      /** The receiver's own timer says so, whatever the network carries. */
+      /** Raised by the receiver's own timer, so it arrives even if the network is blocked. */
       readonly local: boolean;
     };
 
@@ -193,13 +193,13 @@ export class Direction {
   readonly to: Host;
   readonly pair: Pair;
   readonly actor: Actor;
-  /** `to` was told that its link with `from` is up. */
+  /** The connection from `from` has been reported to `to` as open. */
   told = false;
   blocked = false;
-  /** Items at the head of the queue that a block came too late for. */
+  /** Items at the head of the queue that were already in flight when the direction was blocked. */
   passing = 0;
   times: number[] = [];
-  /** Places on the agenda: of two frames that arrive at the same time, the one sent first comes first. */
+  /** Tie-break numbers: of two frames due at the same time, the one sent first arrives first. */
   orders: number[] = [];
   items: Item[] = [];
   lastAt = 0;
@@ -224,7 +224,7 @@ export class Pair {
   readonly ba: Direction;
   readonly dial: Actor;
   up = false;
-  /** Not dialled before this time: one side refused the other. */
+  /** No redial before this time, after one side refused the other. */
   refusedUntil = 0;
 
   constructor(a: Host, b: Host, fire: { dial: (p: Pair) => void; arrive: (d: Direction) => void }) {

@@ -17,14 +17,14 @@ function playStory(see: (fact: Fact) => void): Play {
   return play;
 }
 
-test('the same acts give the same run to the last fact', () => {
+test('the same actions reproduce every trace event', () => {
   const [once, again]: [Fact[], Fact[]] = [[], []];
   playStory((fact) => once.push(fact));
   playStory((fact) => again.push(fact));
   expect(again).toEqual(once);
 });
 
-test('a message survives the leader that was just numbering it', () => {
+test('a message survives the crash of the leader that was ordering it', () => {
   const picture = new Picture();
   const play = playStory(picture.see);
   expect(play.broken).toBeNull();
@@ -34,7 +34,7 @@ test('a message survives the leader that was just numbering it', () => {
   expect(looks.map((look) => look?.log.final)).toEqual([5, 5, 5]);
 });
 
-test('a frame that was taken away is the only one that does not arrive', () => {
+test('a dropped frame is the only one that does not arrive', () => {
   const picture = new Picture();
   const play = new Play(cast, picture.see);
   play.runTo(1_500);

@@ -1,7 +1,7 @@
 /**
- * A group in virtual time that people play with: nothing happens to it by chance but the time that frames and disks
- * take. The same seed, names and acts give the same run to the last frame. So going back is playing again from the
- * start, and a run can be handed on as a short list.
+ * An interactive simulation in virtual time, for the playground. Only network and disk latencies are random; all faults
+ * come from the user. The same seed, names and actions reproduce a run exactly, so rewinding is a replay from the start
+ * and a run can be shared as a short list.
  */
 import { defaultConfig } from '../protocol/config.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
@@ -17,7 +17,7 @@ import { Violation } from './violation.ts';
 
 const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
 
-/** Links as between towns, so that a picture of them has slanted arrows. Everything else is as in the app. */
+/** Inter-city latencies, so that the arrows in a sequence diagram slant. Everything else is as in the app. */
 const CALM: Partial<SimOptions> = {
   config: defaultConfig,
   mixed: false,
@@ -36,21 +36,21 @@ const CALM: Partial<SimOptions> = {
   watch: false,
 };
 
-/** A connection that carries nothing is given up about as soon as silence is noticed. */
+/** A silent connection times out at about the time that the failure detector suspects the peer. */
 const HABITS = { burstMax: 1, timeoutMs: [700, 200], losesFrames: true, spacingMs: 1 } as const;
 
-/** How a run begins. */
+/** The initial setup of a run. */
 export interface Cast {
   readonly seed: number;
   /** Names of the peers, which have the ids 1, 2, 3, … */
   readonly names: readonly string[];
 }
 
-/** One run. */
+/** One interactive run. */
 export class Play {
   readonly #sim: Simulation;
   readonly #faults: Faults;
-  /** The rule that the peers broke, if they ever do; then the run is over. */
+  /** The rule that the peers violated, if any; a violation ends the run. */
   broken: string | null = null;
 
   constructor({ seed, names }: Cast, witness: Witness) {
@@ -71,12 +71,12 @@ export class Play {
     return this.#sim.now;
   }
 
-  /** When something happens next; Infinity if nothing ever does. */
+  /** Time of the next event; Infinity if there is none. */
   get nextAt(): number {
     return this.broken === null ? (this.#sim.queue.peek()?.at ?? Infinity) : Infinity;
   }
 
-  /** Lets everything happen up to this time, and at it. */
+  /** Runs all events up to and including this time. */
   runTo(at: number): void {
     while (this.nextAt <= at) {
       this.#attempt(() => {
@@ -88,7 +88,7 @@ export class Play {
     this.#sim.now = Math.max(this.#sim.now, at);
   }
 
-  /** Somebody does something, now. */
+  /** Applies a user's action at the current time. */
   act(act: Act): void {
     this.#attempt(() => this.#faults.apply(act));
   }

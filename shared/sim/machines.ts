@@ -1,8 +1,7 @@
 /**
- * The machines of one run and what happens on them. It feeds inputs to the replicas and carries out what is
- * ready, in the order of the contract (write, send, read, deliver), as the real shell does. There are two
- * kinds: on one, chance draws what happens (simulation.ts); on the other, a protocol script says it
- * (scripted.ts). Checkers.ts decides whether all is well.
+ * Base class that runs the simulated hosts. Like the real runtime, it feeds inputs to the replicas and processes each
+ * `Ready` in contract order (write, send, read, deliver). One subclass is randomised (simulation.ts), the other is
+ * driven by a protocol script (scripted.ts). checkers.ts verifies both.
  */
 import { assert } from '../assert.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
@@ -53,33 +52,33 @@ import { violated } from './violation.ts';
 
 /** Wall clock at the start of a run. */
 const WALL_START = 1_800_000_000_000;
-/** A leave that takes longer ends the process anyway, milliseconds. */
+/** Timeout of a graceful leave, after which the process exits anyway, milliseconds. */
 const LEAVE_MS = 1_500;
-/** Refusals that are no matter of one link. */
+/** Refusal reasons that concern the whole process, not just one connection. */
 const ENDS: ReadonlySet<RefusalReason> = new Set([
   'ROLLED_BACK',
   'ID_TAKEN',
   'ID_CLASH',
   'REMOVED',
 ]);
-/** Time of a read once everything is healed, milliseconds at most. */
+/** Maximum read latency once all faults are healed, milliseconds. */
 const READ_MS = 2;
-/** Lateness of a timer, milliseconds at most. */
+/** Maximum timer lateness, milliseconds. */
 const TIMER_LATE_MS = 1;
 
-/** What the machines tell the one that drives them. */
+/** Callbacks from the hosts to the driver of the run. */
 export interface SimulationHooks {
-  /** One line of the log; null while nobody reads it. */
+  /** Receives one log line; null if logging is off. */
   readonly log: ((line: string) => void) | null;
-  /** A message is about to be sent; false if it does not go on its way. */
+  /** Called before a frame is sent; false drops the frame. */
   onSend: (from: Host, to: PeerId, message: ProtocolMessage) => boolean;
-  /** A process came to an end by itself. */
+  /** A process exited by itself. */
   onStopped: (host: Host) => void;
-  /** Is told every fact of the run; nobody by default. */
+  /** Receives every trace event of the run; none by default. */
   readonly witness?: Witness | null;
 }
 
-/** Everything that exists in one run. */
+/** All hosts, the network and the checkers of one run. */
 export abstract class Machines {
   readonly core: CoreUnderTest;
   readonly options: SimOptions;
@@ -150,7 +149,7 @@ export abstract class Machines {
     if (fact !== null) this.hooks.witness?.({ ...fact, at: this.now, peer: host.id });
   }
 
-  /** What the checkers say of the run so far, whenever that is news. */
+  /** Traces the checkers' verdict whenever it changes. */
   testifyJudgement(broken: string | null = null): void {
     if (!this.#isWatched) return;
     const { finalIds, open } = this.checkers;
@@ -162,30 +161,30 @@ export abstract class Machines {
     this.hooks.witness?.({ kind: 'judged', at: this.now, ...this.#judged });
   }
 
-  /** The network is in parts now; hosts are named by their index. */
+  /** Traces a network partition; hosts are given by index. */
   testifySplit(sides: readonly (readonly number[])[]): void {
     const idsOf = (side: readonly number[]): PeerId[] =>
       side.flatMap((index) => this.hosts[index]?.id ?? []);
     this.hooks.witness?.({ kind: 'splits', at: this.now, sides: sides.map(idsOf) });
   }
 
-  /** The last word of both sides before a link comes up. */
+  /** Lets both sides accept or refuse a connection before it opens. */
   protected abstract admit(pair: Pair): boolean;
 
-  /** A process was refused by others. */
+  /** Handles a process that other peers refused. */
   protected abstract refuse(host: Host, reason: RefusalReason): void;
 
   protected abstract onEvent(host: Host, event: CoreEvent): void;
 
-  /** What is left to chance at one machine. */
+  /** The random stream of one host. */
   protected chanceAt(index: number, _id: PeerId): Random {
     return new Random(Math.imul(this.options.seed, 31) + index * 7_919);
   }
 
-  /** A process has acted on what happened to it. */
+  /** Called after a process has handled its `Ready`. */
   protected afterTurn(_host: Host, _ready: Ready, _look: Inspection): void {}
 
-  /** Adds a machine with an empty disk, or with what somebody brings along; it is not started. */
+  /** Adds a stopped host with an empty disk and, optionally, an existing identity. */
   addHost(id: PeerId, self: Member = memberFor(id, this.hosts.length)): Host {
     const index = this.hosts.length;
     const parts = {
@@ -207,7 +206,7 @@ export abstract class Machines {
     return host;
   }
 
-  /** The data folder of a machine that is down, under an id that nobody has; a machine of its own from now on. */
+  /** Moves a stopped host's data folder to a new host with an unused id. */
   moveFolder(host: Host, id: PeerId): Host {
     const { disk, self } = host;
     host.folder = 'moved';
@@ -217,7 +216,7 @@ export abstract class Machines {
     return next;
   }
 
-  /** The group goes on with this peer alone, which is down. The app changes the folder in the same way. */
+  /** Forks the group with this stopped peer as sole voter, changing its folder as the app does. */
   goOn(host: Host): void {
     assert(!host.running, `${host.name} runs`);
     const { disk, self } = host;
@@ -240,18 +239,18 @@ export abstract class Machines {
     disk.apply({ number: 0, ops, urgent: true });
   }
 
-  /** This peer, which is down, comes along with one that has gone on. */
+  /** Makes this stopped peer follow the fork created by `other`. */
   comeAlong(host: Host, other: Host): void {
     assert(!host.running, `${host.name} runs`);
     host.disk.branch(other.disk.listsFrom);
   }
 
-  /** What the program on a machine is told. */
+  /** The protocol configuration for a host. */
   protected configOf(_host: Host): ProtocolConfig {
     return this.config;
   }
 
-  /** Starts a process on what its machine's disk holds. */
+  /** Starts a process from its host's disk. */
   start(host: Host, seeds: readonly PeerId[]): void {
     if (host.running) return;
     const { random } = host;
@@ -296,7 +295,7 @@ export abstract class Machines {
     this.drain(host);
   }
 
-  /** The process ends at once. */
+  /** Kills the process at once. */
   crash(host: Host, how: { readonly power: boolean; readonly survivors: number }): void {
     if (!host.running) return;
     host.queue?.crash(Math.min(how.survivors, host.queue.length));
@@ -342,11 +341,11 @@ export abstract class Machines {
       this.queue.schedule(host.timers.disk, this.now);
     }
     if (host.queue?.reading === true) this.queue.schedule(host.timers.read, this.now);
-    // What was taken in before the pause is acted on now.
+    // Process the inputs that were received before the pause.
     this.queue.schedule(host.timers.turn, this.now);
   }
 
-  /** A person writes, perhaps that somebody never comes back. */
+  /** Submits a user's message, which may announce a departure or removal. */
   submit(
     host: Host,
     message: { readonly id: MessageId; readonly body: Uint8Array },
@@ -362,7 +361,7 @@ export abstract class Machines {
     this.give(host, { kind: 'submit', sentAt: this.wall(host), ...message });
   }
 
-  /** The person asks to leave; the process ends when the group knows, or when patience does. */
+  /** Starts a graceful leave; the process exits when it completes or times out. */
   leave(host: Host, patienceMs = LEAVE_MS): void {
     if (host.state !== 'up' || host.timers.leave.slot >= 0) return;
     this.queue.schedule(host.timers.leave, this.now + patienceMs);
@@ -370,14 +369,14 @@ export abstract class Machines {
     this.drain(host);
   }
 
-  /** The process reads these before its core does. */
+  /** Scans messages for departures and removals before the core sees them. */
   #hear(host: Host, messages: readonly Pick<Message, 'id'>[]): void {
     if (this.partings.hear(host, messages)) this.#heed(host);
   }
 
   /**
-   * The process has heard of members that never come back. With those whom an admin has removed it talks no more, from
-   * this moment on: they have no part in making that final (S9).
+   * Applies the known departures. Removed members are disconnected at once, so that they take no part in committing
+   * their removal (S9).
    */
   #heed(host: Host): void {
     if (isRemoved(host, host.self.key)) {
@@ -391,7 +390,7 @@ export abstract class Machines {
     this.give(host, { kind: 'former', keys: goneAt(host) });
   }
 
-  /** One input, without carrying out what follows from it. */
+  /** Steps the replica with one input, without processing its output. */
   give(host: Host, input: Input): void {
     this.steps++;
     if (this.hooks.log !== null) {
@@ -401,7 +400,7 @@ export abstract class Machines {
     host.replica?.step(host.localTime(this.now), input);
   }
 
-  /** Something happened to `host`: it acts on that, with whatever else happens until its turn. */
+  /** Schedules the host's next turn, which processes all inputs received until then. */
   protected act(host: Host): void {
     const { turnMs } = this.options;
     const { turn } = host.timers;
@@ -411,7 +410,7 @@ export abstract class Machines {
     }
   }
 
-  /** Carries out what is ready. */
+  /** Processes the replica's `Ready`. */
   drain(host: Host): void {
     const { replica, queue } = host;
     if (replica === null || queue === null) return;
@@ -451,7 +450,7 @@ export abstract class Machines {
     const leading = host.led;
     const look = replica.inspect();
     this.checkers.afterEvent(host, look);
-    // What was cut at this moment stood in the log when what comes after it got a place.
+    // Entries truncated in this turn were still in the log when their successors got a position.
     const hasCut = ready.write?.ops.some(({ kind }) => kind === 'cut') === true;
     for (const event of hasCut ? [] : ready.events) {
       if (event.kind === 'provisional') this.checkers.onProvisional(host, event.message, look);
@@ -484,7 +483,7 @@ export abstract class Machines {
     this.act(host);
   }
 
-  /** A timer that fires too early looks again; so it need not be moved when `wakeAt` grows. */
+  /** A timer that fires early reschedules itself, so it need not be moved when `wakeAt` grows. */
   protected scheduleTick(host: Host): void {
     if (host.state !== 'up') return;
     const { tick } = host.timers;
@@ -515,7 +514,7 @@ export abstract class Machines {
     this.queue.schedule(host.timers.disk, this.now + takes);
   }
 
-  /** A transaction ends, or one begins that nobody hurried. */
+  /** Commits the current transaction, or begins one for writes that are not urgent. */
   protected diskTurn(host: Host): void {
     const { queue } = host;
     if (queue === null) return;
@@ -548,7 +547,7 @@ export abstract class Machines {
     return { ...host.self, promised: host.disk.promised, nonce: host.nonce };
   }
 
-  /** A burst of what arrived on one link. */
+  /** Delivers a burst of items from one connection. */
   #receive(direction: Direction, items: readonly Item[]): void {
     const { from, to } = direction;
     const isReplaced = isReplacedAt(direction);
@@ -558,7 +557,7 @@ export abstract class Machines {
         this.#linkDown(direction, item.reason);
         if (to.replica === null) return;
       } else if (isRemoved(to, from.self.key)) {
-        // What it has sent before it was refused is not heard any more.
+        // Frames that the sender sent before it was refused are discarded.
         continue;
       } else if (item.kind === 'link-up') {
         this.give(to, { kind: 'link-up', peer: item.peer });
@@ -588,28 +587,28 @@ export abstract class Machines {
     this.give(to, { kind: 'link-down', peer: from.id, refused });
   }
 
-  /** A replica refuses the peer at the other end of one of its links. */
+  /** Closes a connection that the replica has refused. */
   #disconnect(host: Host, peer: PeerId, reason: RefusalReason): void {
     if (reason === 'DIVERGED') this.checkers.onDiverged(host, peer, false);
     const direction = host.links.get(peer);
     if (direction !== undefined) this.network.refuse(direction.pair, host, reason);
   }
 
-  /** Whether a process ends because `by` gives this reason. */
+  /** Whether a process exits when `by` refuses it for this reason. */
   protected isBelieved(_host: Host, _by: Host, _reason: RefusalReason): boolean {
     return true;
   }
 
-  /** A process hears from `by` that the group has gone on without it. */
+  /** Called when `by` announces a fork that excludes this process. */
   protected hearOffer(_host: Host, _by: Host): void {}
 
-  /** A peer closed the link because the histories differ. */
+  /** Reports that a peer closed the connection because the histories diverged. */
   protected tellDiverged(host: Host, by: PeerId): void {
     this.give(host, { kind: 'refused-as-diverged', by });
     this.act(host);
   }
 
-  /** Closing flushes what is queued. */
+  /** A clean shutdown flushes the queued writes. */
   protected close(host: Host, complete: boolean): void {
     if (!host.running) return;
     host.queue?.crash(host.queue.length);
@@ -619,12 +618,12 @@ export abstract class Machines {
   }
 }
 
-/** Somebody else has the sender's id, and a link of its own by now: this one only delivers a refusal. */
+/** Another host with the sender's id has connected since, so this connection only delivers a refusal. */
 function isReplacedAt({ from, to, pair }: Direction): boolean {
   return (to.links.get(from.id)?.pair ?? pair) !== pair;
 }
 
-/** A process that ends has dealt with everything else that its last turn brought. */
+/** Orders the events so that a process handles all others of its last turn before it exits. */
 function inOrder(events: readonly CoreEvent[]): readonly CoreEvent[] {
   if (events.length < 2) return events;
   const ends = ({ kind }: CoreEvent): number =>
@@ -632,20 +631,20 @@ function inOrder(events: readonly CoreEvent[]): readonly CoreEvent[] {
   return events.toSorted((a, b) => ends(a) - ends(b));
 }
 
-/** The peers that a process dials before its core has said anything. */
+/** The peers that a process dials before its core has reported any addresses. */
 function knownIds(disk: Disk): PeerId[] {
   const known = [...disk.known.values()].map(({ member }) => member.id);
   return [...known, ...disk.lists().flatMap(({ voters }) => voters.map((m) => m.id))];
 }
 
-/** What people see of a body: its text, or the number of a message that no person wrote. */
+/** A payload for display: its text, or the number of a generated message. */
 function readText(body: Uint8Array): string {
   const text = decodeUtf8(body) ?? '\0';
   const isWritten = !/\p{Cc}/u.test(text);
   return isWritten ? text : `m${(body[0] ?? 0) + 256 * (body[1] ?? 0)}`;
 }
 
-/** The identity of a machine; `variant` distinguishes keys under one id. */
+/** A host's identity; `variant` distinguishes keys under one id. */
 export function memberFor(id: PeerId, variant: number): Member {
   const key = `${hexOf(id)}${hexOf(variant)}`.padEnd(64, '0');
   return { id, key, name: `peer ${id}`, address: `host${variant}:7000` };

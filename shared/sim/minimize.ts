@@ -1,7 +1,7 @@
 /**
- * Makes a failing run smaller: leaves out operations, in halves, quarters and so on (delta debugging,
- * Zeller and Hildebrandt 2002), then chances of the options, as long as a run of the same core breaks the
- * same rule. The result is another run that fails, not a part of the first.
+ * Shrinks a failing run by delta debugging (Zeller and Hildebrandt 2002). It removes operations in halves, quarters and
+ * so on, then disables random faults in the options, as long as the same core violates the same rule. The result is a
+ * new failing run, not an excerpt of the original.
  */
 import type { CoreUnderTest } from './core-under-test.ts';
 import type { Operation } from './operations.ts';
@@ -9,7 +9,7 @@ import type { SimOptions } from './options.ts';
 import { type Outcome, runSchedule } from './simulator.ts';
 import { recorded } from './workload.ts';
 
-/** Runs tried at most: a person waits for the answer. */
+/** Limit on shrinking attempts, because a developer waits for the result. */
 const TRIES_MAX = 400;
 
 /** A smaller failing run. */
@@ -25,7 +25,7 @@ export interface Minimized {
 export function minimize(core: CoreUnderTest, options: SimOptions, outcome: Outcome): Minimized {
   const { failure } = outcome;
   if (failure === null) throw new RangeError('only a failing run can be minimised');
-  // A run that failed before it was healed must not be healed earlier.
+  // A run that failed before its faults were healed must not be healed earlier.
   let healAt: number | undefined = outcome.healedAt ?? outcome.at + 1;
   let best: Minimized = {
     options,
@@ -44,7 +44,7 @@ export function minimize(core: CoreUnderTest, options: SimOptions, outcome: Outc
     return true;
   };
   if (!attempt(options, outcome.operations)) {
-    // Something happened at the very moment of healing: then it is the number of events that counts.
+    // An event coincided with the healing, so heal after a number of events instead of at a time.
     healAt = undefined;
     if (!attempt(options, outcome.operations)) return { ...best, healAt };
   }
@@ -60,7 +60,7 @@ export function minimize(core: CoreUnderTest, options: SimOptions, outcome: Outc
   return best;
 }
 
-/** What makes a run easier to read when it can be switched off. */
+/** Option overrides that simplify a run, each kept if the run still fails. */
 const PLAIN: readonly Partial<SimOptions>[] = [
   { drop: 0, duplicate: 0 },
   { spike: 0 },

@@ -1,4 +1,4 @@
-/** The simulated network keeps the promises of a TCP connection, however it is broken and blocked. */
+/** The simulated network keeps TCP's guarantees, however it is broken or blocked. */
 import { describe, expect, test } from 'vitest';
 import { Random } from '../random.ts';
 import { Disk } from './disk.ts';
@@ -10,7 +10,7 @@ import { memberFor } from './machines.ts';
 
 const EPOCH = { number: 0, leader: 0 };
 
-/** Two hosts and what arrived at the second, as link changes and numbers. */
+/** Two hosts and what the second received, as connection events and frame numbers. */
 class World {
   readonly queue = new EventQueue<Actor>();
   readonly a: Host;
@@ -88,7 +88,7 @@ describe('a connection', () => {
     expect(world.arrived).toEqual(['link-up', ...Array.from({ length: 50 }, (_, i) => i + 1)]);
   });
 
-  test('holds back what is sent while it is blocked, and lets through what was on its way', () => {
+  test('holds back frames sent while it is blocked, and delivers those already in flight', () => {
     const world = new World(2);
     world.run(1_000);
     world.send();
@@ -101,7 +101,7 @@ describe('a connection', () => {
     expect(world.arrived).toEqual(['link-up', 1, 2]);
   });
 
-  test('ends once for each time it came up, and loses only a suffix, whatever befalls it', () => {
+  test('closes once for each time it opened, and loses only a suffix, under any faults', () => {
     for (let seed = 0; seed < 200; seed++) {
       const world = new World(seed);
       disturbOften(world, seed);
@@ -110,7 +110,7 @@ describe('a connection', () => {
     }
   });
 
-  test('is replaced without a word by one that comes up before its end is reported', () => {
+  test('is silently replaced by one that opens before its close is reported', () => {
     let replaced = 0;
     for (let seed = 0; seed < 50; seed++) {
       const world = new World(seed, 300);
@@ -156,7 +156,7 @@ function disturb(world: World, random: Random): void {
   else for (let i = 0; i < draw; i++) world.send();
 }
 
-/** The first thing that a connection must not do; null when there is none. */
+/** The first violation of the connection guarantees; null if there is none. */
 function broken(arrived: readonly (string | number)[]): string | null {
   let up = false;
   let last = 0;

@@ -1,8 +1,7 @@
 /**
- * The simulated network: one TCP-like connection per pair of hosts. Frames on one direction keep their
- * order and are lost only when the connection breaks, and then a suffix of them; different links know
- * nothing of each other's time. Connections are dialled again like the real links are. It decides
- * when things arrive; what they mean is the receiver's business.
+ * The simulated network: one TCP-like connection per pair of hosts. Each direction is FIFO and loses frames only when
+ * the connection breaks, and then only a suffix; connections have independent latencies. Broken connections are
+ * redialled as in the real network layer. This file only schedules delivery and does not interpret frames.
  */
 import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
@@ -20,18 +19,18 @@ import {
 import type { SimOptions } from './options.ts';
 import { violated } from './violation.ts';
 
-/** Pause before a peer that refused is dialled again, milliseconds. */
+/** Delay before redialling a peer that refused, milliseconds. */
 const REFUSED_MS = 800;
 
-/** How connections behave, whatever the seed. */
+/** Connection behaviour that does not depend on the seed. */
 export interface NetworkHabits {
-  /** Frames taken off one direction at once: as much as one read of a socket brings. */
+  /** Frames delivered at once from one direction, like one socket read. */
   readonly burstMax: number;
-  /** After which silence a connection is given up, milliseconds: at least, and the most added. */
+  /** Idle timeout of a connection, milliseconds: the minimum, and the maximum random addition. */
   readonly timeoutMs: readonly [number, number];
-  /** When a machine loses power, frames that it has sent and that are still on their way are lost. */
+  /** Whether a host's in-flight frames are lost when it loses power. */
   readonly losesFrames: boolean;
-  /** Time between two frames of one direction, milliseconds at least. */
+  /** Minimum time between two frames in one direction, milliseconds. */
   readonly spacingMs: number;
 }
 
@@ -43,7 +42,7 @@ const REAL_HABITS: NetworkHabits = {
   spacingMs: 0,
 };
 
-/** Sees what becomes of each frame. A frame's number is its place on the agenda, which no other has. */
+/** Observes each frame's fate. A frame is identified by its unique tie-break number in the event queue. */
 export interface FrameWatch {
   /** `due`: when it should arrive; null if it never will. */
   readonly sent: (
@@ -56,21 +55,21 @@ export interface FrameWatch {
   readonly lost: (frame: number, byHand: boolean) => void;
 }
 
-/** How the network tells its host what arrives. */
+/** Callbacks from the network to the simulation. */
 export interface NetworkHooks {
   readonly now: () => number;
   /** Called with at least one item; all arrived at once on one direction. */
   readonly receive: (direction: Direction, items: readonly Item[]) => void;
   readonly hello: (host: Host) => ConnectedPeer;
-  /** True if this connection may come up. If not, the hook has told the peer that is refused. */
+  /** True if this connection may open. If not, the hook has notified the refused peer. */
   readonly admit: (pair: Pair) => boolean;
-  /** Nobody by default. */
+  /** No observer by default. */
   readonly watch?: FrameWatch | null;
 }
 
 /** How a connection ends. */
 interface Ending {
-  /** Nothing of what is in flight arrives any more. */
+  /** All in-flight frames are lost. */
   readonly lossy: boolean;
   readonly local: boolean;
   readonly afterMs: number;
@@ -85,7 +84,7 @@ export class Network {
   readonly #habits: NetworkHabits;
   readonly #pairs: Pair[] = [];
   readonly #pairsOf = new Map<Host, Pair[]>();
-  /** Frames are late, lost or doubled, as the options say, until everything is healed. */
+  /** Frames are delayed, dropped or duplicated according to the options, until all faults are healed. */
   misbehaves = true;
 
   constructor(
@@ -100,7 +99,7 @@ export class Network {
     this.#hooks = hooks;
   }
 
-  /** A new machine, with a possible connection to every other; of its own id only to other people's. */
+  /** Adds a host, paired with every other host except those with the same identity. */
   addHost(host: Host): void {
     const fire = {
       dial: (pair: Pair) => this.#dial(pair),
@@ -126,7 +125,7 @@ export class Network {
     return this.#pairsOf.get(host) ?? [];
   }
 
-  /** Sends on the link that `from` knows of; without a connection behind it the frame is lost. */
+  /** Sends on the connection that `from` considers open; if it is actually closed, the frame is lost. */
   send(from: Host, to: PeerId, message: ProtocolMessage): void {
     const direction = from.links.get(to);
     if (direction === undefined) return;
@@ -142,7 +141,7 @@ export class Network {
     }
   }
 
-  /** Nothing that this machine has sent arrives any more, but for the ends of its connections. */
+  /** Drops everything in flight from this host, except the notifications that connections closed. */
   loseAllFrom(host: Host): void {
     for (const { ab, ba } of this.pairsOf(host)) {
       const { items, orders } = ab.from === host ? ab : ba;
@@ -159,7 +158,7 @@ export class Network {
     watch.lost(frame, false);
   }
 
-  /** Takes one frame off its way, as no TCP would: what was sent after it arrives all the same. */
+  /** Drops one in-flight frame while later ones still arrive, which TCP would never do. */
   lose(frame: number): void {
     for (const direction of this.directions()) {
       const { items, times, orders } = direction;
@@ -172,12 +171,12 @@ export class Network {
     }
   }
 
-  /** Tries again soon wherever `host` has no connection. */
+  /** Schedules a redial for each of the host's missing connections. */
   redial(host: Host): void {
     for (const pair of this.pairsOf(host)) this.#dialSoon(pair);
   }
 
-  /** The process of `host` runs again: what waited for it arrives now. */
+  /** Delivers the items that queued up while the host's process was paused. */
   wake(host: Host): void {
     for (const pair of this.pairsOf(host)) {
       this.#schedule(pair.a === host ? pair.ba : pair.ab);
@@ -185,7 +184,7 @@ export class Network {
     }
   }
 
-  /** The process of `host` is gone; with `silent` its machine too, so that nobody is told at once. */
+  /** The host's process has died. With `silent` its machine has too, so its peers are not notified at once. */
   hostDown(host: Host, silent: boolean): void {
     host.links.clear();
     for (const pair of this.pairsOf(host)) {
@@ -200,7 +199,7 @@ export class Network {
     }
   }
 
-  /** A process starts on `host`. Peers that still wait for the old one notice. */
+  /** A process starts on `host`; peers still connected to its predecessor are notified. */
   hostUp(host: Host): void {
     for (const pair of this.pairsOf(host)) {
       const out = pair.a === host ? pair.ab : pair.ba;
@@ -229,7 +228,7 @@ export class Network {
     }
   }
 
-  /** `by` closes its link to `pair`'s other side and says why. */
+  /** `by` closes the pair's connection with a reason. */
   refuse(pair: Pair, by: Host, reason: RefusalReason): void {
     pair.refusedUntil = this.#hooks.now() + REFUSED_MS;
     if (!pair.up) return;
@@ -241,8 +240,8 @@ export class Network {
   }
 
   /**
-   * Nothing travels on `direction` any more: from the next frame on, or (`now`) not even what is in
-   * flight. With `breaks` both sides give the connection up.
+   * Blocks `direction` from the next frame on or, with `now`, including the frames in flight. With `breaks` the
+   * connection times out on both sides.
    */
   block(direction: Direction, { now, breaks }: { now: boolean; breaks: boolean }): void {
     if (now) direction.passing = 0;
@@ -265,7 +264,7 @@ export class Network {
     this.#dialSoon(direction.pair);
   }
 
-  /** Every direction carries again, and where `reset` says so, on a new connection. */
+  /** Unblocks every direction; with `reset`, on new connections. */
   heal(reset: boolean): void {
     this.misbehaves = false;
     for (const pair of this.#pairs) {
@@ -309,7 +308,7 @@ export class Network {
     if (direction.items.length === 1) this.#schedule(direction);
   }
 
-  /** Puts the head of a direction on the agenda, if it can arrive. */
+  /** Schedules delivery of the direction's first item, if it can arrive. */
   #schedule(direction: Direction): void {
     const head = direction.items[0];
     const { state } = direction.to;
@@ -335,7 +334,7 @@ export class Network {
     this.#queue.cancel(direction.actor);
   }
 
-  /** Everything from place `from` on is about to be thrown away. */
+  /** Reports the items from index `from` on as lost. */
   #noteLost({ items, orders }: Direction, from: number): void {
     const { watch } = this.#hooks;
     if (!watch) return;
@@ -349,7 +348,7 @@ export class Network {
     const { items, times, orders, to } = direction;
     const lossy = ending.lossy && this.#habits.losesFrames;
     const some = lossy ? 0 : direction.from.random.below(items.length + 1);
-    // A peer that hears a reason has heard everything before it.
+    // A peer that receives a refusal reason has received everything before it.
     const keep = ending.reason === null ? some : items.length;
     this.#noteLost(direction, keep);
     items.length = keep;
@@ -394,7 +393,7 @@ export class Network {
     this.#hooks.receive(direction, burst);
   }
 
-  /** Nothing of an earlier connection can arrive any more, or only its end, which a new one makes good. */
+  /** No item of an earlier connection is left, except possibly its close, which a new connection supersedes. */
   #isOver(direction: Direction): boolean {
     if (direction.items.length === 0) return !direction.told;
     return this.#options.verdictMs > 0 && isHeldBack(direction);
@@ -406,7 +405,7 @@ export class Network {
       direction.told = true;
       const older = to.links.get(from.id);
       to.links.set(from.id, pair.ab === direction ? pair.ba : pair.ab);
-      // Two machines with one id: the link to the other one closes, and is dialled again later.
+      // Two hosts share an id: the connection to the other one closes and is redialled later.
       if (older !== undefined && older.pair !== pair) this.breakLink(older.pair);
     } else if (item.kind === 'link-down') {
       direction.told = false;
@@ -422,7 +421,7 @@ export class Network {
     this.#queue.schedule(pair.dial, Math.max(pair.refusedUntil, this.#hooks.now() + wait));
   }
 
-  /** Dials; where it fails, the event that could change that dials again. */
+  /** Dials. After a failure, the event that could make it succeed triggers the redial. */
   #dial(pair: Pair): void {
     const { a, b, ab, ba } = pair;
     if (pair.up || a.state !== 'up' || b.state !== 'up' || ab.blocked || ba.blocked) return;
@@ -431,7 +430,7 @@ export class Network {
     this.connect(ab, [this.#delay(a), this.#delay(b)]);
   }
 
-  /** A connection comes up and replaces an earlier one. The receiver of `first` hears of it first. */
+  /** Opens a connection, replacing any earlier one. The receiver of `first` is notified first. */
   connect(first: Direction, afterMs: readonly [number, number]): void {
     const { pair } = first;
     pair.up = true;
@@ -452,7 +451,7 @@ function isFrame(item: Item): item is ProtocolMessage {
   return item.kind !== 'link-up' && item.kind !== 'link-down';
 }
 
-/** The end of a connection that nobody has been told of yet, and need not be if there is a new one. */
+/** True if only an unreported close is queued, which a new connection makes unnecessary. */
 function isHeldBack({ items: [first, ...others] }: Direction): boolean {
   return first?.kind === 'link-down' && first.reason === null && others.length === 0;
 }
@@ -462,7 +461,7 @@ function isWanted({ a, b }: Pair): boolean {
   return toB || (a.folder !== 'copied' && b.wants.has(a.id));
 }
 
-/** What the receiver decodes from what the sender encodes. */
+/** Round-trips a message through the codec. */
 function overTheWire(message: ProtocolMessage): ProtocolMessage {
   const decoded = decodeMessage(encodeMessage(message));
   if (!decoded.ok) violated('integrity', `${message.kind} does not decode: ${decoded.error}`);

@@ -1,32 +1,31 @@
 /**
- * What a run does to its peers, as plain data: a run is its options and this list. So a failing run can
- * be printed, stored, replayed and made smaller by leaving operations out; one that no longer makes
- * sense (starting a peer that is up) does nothing. Hosts are named by their index, because one peer id
- * can stand on two machines.
+ * The operations of a run (workload and faults) as plain data. A run is fully defined by its options and this list, so
+ * a failure can be printed, stored, replayed and shrunk. An operation that no longer applies, such as starting a
+ * running peer, is a no-op. Hosts are identified by index, because two hosts can share a peer id.
  */
 import { decodeMessage } from '../protocol/wire/codec.ts';
 import { describeMessage } from '../protocol/describe.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { RefusalReason } from './host.ts';
 
-/** What befalls somebody when a trap springs. */
+/** The fault that a trap injects when it triggers. */
 export type TrapAct =
   | 'kill-sender'
   | 'kill-receiver'
   | 'pause-sender'
   | 'pause-receiver'
-  /** From this message on, the direction on which it would travel carries nothing. */
+  /** Blocks this frame's direction, starting with this frame. */
   | 'block'
-  /** The same with every direction of the sender. */
+  /** Blocks all of the sender's directions. */
   | 'isolate-sender'
   | 'break-link'
-  /** A person writes something at the sender at that moment. */
+  /** A user submits a message at the sender at that moment. */
   | 'submit';
 
-/** One thing done to the peers. */
+/** One action on the simulated cluster. */
 export type Act =
   | { readonly kind: 'submit'; readonly host: number; readonly count: number }
-  /** A person writes this. */
+  /** A user submits this text. */
   | { readonly kind: 'say'; readonly host: number; readonly text: string }
   /** Ends a process; `survivors` is the part of its queued writes that still reaches the disk. */
   | {
@@ -39,8 +38,8 @@ export type Act =
   | { readonly kind: 'pause'; readonly host: number }
   | { readonly kind: 'resume'; readonly host: number }
   /**
-   * Nothing travels from any host of `from` to any of `to`; `now`: not even what is in flight; `breaks`:
-   * connections time out.
+   * Blocks traffic from the hosts in `from` to those in `to`. `now`: including frames in flight; `breaks`: connections
+   * time out.
    */
   | {
       readonly kind: 'block';
@@ -50,9 +49,9 @@ export type Act =
       readonly breaks: boolean;
     }
   | { readonly kind: 'unblock'; readonly from: readonly number[]; readonly to: readonly number[] }
-  /** Hosts of one side reach each other and nobody else; one side with all: the network is whole again. */
+  /** Partitions the network into these sides; a single side with all hosts heals it. */
   | { readonly kind: 'split'; readonly sides: readonly (readonly number[])[] }
-  /** This frame, still on its way, never arrives; those behind it do. */
+  /** Drops this in-flight frame; later ones still arrive. */
   | { readonly kind: 'lose'; readonly frame: number }
   | { readonly kind: 'break'; readonly a: number; readonly b: number }
   | { readonly kind: 'slow-disk'; readonly host: number; readonly factor: number }
@@ -65,38 +64,38 @@ export type Act =
       readonly name?: string;
     }
   | { readonly kind: 'leave'; readonly host: number }
-  /** The same for good: it says so, and never comes back. */
+  /** A permanent leave: the peer announces it and never returns. */
   | { readonly kind: 'depart'; readonly host: number }
-  /** An admin removes the one on the machine `whom`. */
+  /** An admin removes the peer on host `whom`. */
   | { readonly kind: 'remove'; readonly host: number; readonly whom: number }
   | { readonly kind: 'rename'; readonly host: number }
-  /** Keeps a copy of what is on disk now. */
+  /** Takes a copy of the disk. */
   | { readonly kind: 'snapshot'; readonly host: number }
-  /** Starts a peer that is down with the copy kept earlier, where others can tell. */
+  /** Starts a stopped peer from its snapshot, if other peers can detect the rollback. */
   | { readonly kind: 'restore'; readonly host: number }
   /** Starts a peer that is down with an empty disk and a new key. */
   | { readonly kind: 'wipe'; readonly host: number }
   /** Starts a copy of the data folder of a peer that is up. */
   | { readonly kind: 'copy'; readonly host: number }
-  /** A hostile program sends a frame with this payload to the peer that it knows as `to`. */
+  /** A Byzantine peer sends a frame with this payload to peer id `to`. */
   | {
       readonly kind: 'lie';
       readonly host: number;
       readonly to: number;
       readonly frame: readonly number[];
     }
-  /** It refuses the peer that it knows as `to`, for a reason that is none. */
+  /** A Byzantine peer refuses peer id `to` for a false reason. */
   | {
       readonly kind: 'refuse';
       readonly host: number;
       readonly to: number;
       readonly reason: RefusalReason;
     }
-  /** It says to that peer that the group has gone on with it from this number on. */
+  /** A Byzantine peer announces to `to` a fork that starts at seq `from`. */
   | { readonly kind: 'go-on'; readonly host: number; readonly to: number; readonly from: number }
-  /** It comes again under another name. */
+  /** A Byzantine peer returns under a new identity. */
   | { readonly kind: 'come-again'; readonly host: number }
-  /** Springs at the `nth` message of this kind from sender to receiver (-1: any host). */
+  /** Arms a trap that triggers on the `nth` frame of this kind from sender to receiver (-1: any host). */
   | {
       readonly kind: 'trap';
       readonly message: ProtocolMessage['kind'];
@@ -104,18 +103,17 @@ export type Act =
       readonly receiver: number;
       readonly nth: number;
       readonly act: TrapAct;
-      /** When it is undone, milliseconds later. */
+      /** Duration of the fault, milliseconds. */
       readonly forMs: number;
     };
 
-/** When, and what. */
+/** A timed action. */
 export interface Operation {
   /** Simulated milliseconds since the start of the run. */
   readonly at: number;
   readonly act: Act;
 }
 
-/** One line for people. */
 export function describeOperation({ at, act }: Operation): string {
   if (act.kind === 'lie') {
     const frame = decodeMessage(Uint8Array.from(act.frame));

@@ -1,26 +1,25 @@
 /**
- * What kind of run a seed means. Each seed switches a random subset of the faults on and draws its own
- * timing and sizes ("swarm testing", Groce et al. 2012): runs that differ in kind find more than runs
- * that all have a little of everything. Everything here is data and can be printed; nothing is decided
- * elsewhere.
+ * Derives a run's options from its seed. Each seed enables a random subset of the faults and draws its own timings and
+ * sizes (swarm testing, Groce et al. 2012): runs that differ in kind find more bugs than runs that all have a little of
+ * everything. The options are plain, printable data.
  */
 import { must } from '../assert.ts';
 import { type ProtocolConfig, defaultConfig } from '../protocol/config.ts';
 import type { PeerId } from '../protocol/types.ts';
 import { Random } from '../random.ts';
 
-/** Everything that a run does to the peers; the number is how often, relative to the others. */
+/** Relative frequency of each kind of operation. */
 export interface FaultWeights {
   readonly submit: number;
-  /** The process ends, its machine goes on: others see their connections reset. */
+  /** The process dies but its machine stays up: peers see their connections reset. */
   readonly kill: number;
-  /** The machine ends: others see silence. */
+  /** The machine loses power: peers see only silence. */
   readonly power: number;
-  /** The process stops for a while, its clock does not. */
+  /** The process is suspended while its clock keeps running. */
   readonly pause: number;
-  /** Some peers do not reach the others, in both directions. */
+  /** A symmetric network partition. */
   readonly partition: number;
-  /** One direction of one link does not carry anything. */
+  /** An asymmetric partition: one direction of one connection is blocked. */
   readonly oneWay: number;
   /** A connection breaks, once or several times in a row. */
   readonly breakLink: number;
@@ -36,61 +35,63 @@ export interface FaultWeights {
   readonly wipe: number;
   /** A copy of the data folder is started elsewhere while the original is up. */
   readonly copy: number;
-  /** Something befalls sender or receiver at the very moment when a message of some kind is sent. */
+  /** A fault hits sender or receiver exactly when a frame of some kind is sent. */
   readonly trap: number;
-  /** Somebody leaves the group for good. */
+  /** A member leaves the group permanently. */
   readonly depart: number;
-  /** An admin removes somebody. */
+  /** An admin removes a member. */
   readonly remove: number;
 }
 
-/** The machine with a hostile program; see byzantine-peer.ts. */
+/** Options of the Byzantine host; see byzantine-peer.ts. */
 export interface LiarOptions {
   readonly id: PeerId;
-  /** A voter from the start, or somebody with an old invite who is never listed. */
+  /** True for an initial voter; false for the holder of an old invite, which never becomes one. */
   readonly isVoter: boolean;
-  /** That invite is over, or used up: members let its holder in only while they see no quorum. */
+  /** That invite is expired or used up: members admit its holder only while they have no quorum. */
   readonly isOutside: boolean;
-  /** Time between its lies, milliseconds, on average. */
+  /** Mean time between injected frames, milliseconds. */
   readonly gapMs: number;
-  /** It goes on lying when everything else is healed. */
+  /** The peer keeps injecting frames after all other faults are healed. */
   readonly goesOn: boolean;
 }
 
-/** One run. */
+/** The options of one run. */
 export interface SimOptions {
   readonly seed: number;
   /** Ids of the peers that exist at the start, ascending. */
   readonly ids: readonly PeerId[];
-  /** All are listed from the start, or the first one founds the group and the others join it. */
+  /** Either all peers start as voters, or the first founds the group and the others join. */
   readonly start: 'together' | 'joining';
-  /** Events until everything is healed. */
+  /** Number of events before all faults are healed. */
   readonly steps: number;
   readonly config: ProtocolConfig;
-  /** Half of the machines let newcomers lead at once, whatever the others do: released apps differ in that (E17). */
+  /**
+   * Half of the hosts have no newcomer delay, whatever the others use, because released versions differ in this (E17).
+   */
   readonly mixed: boolean;
-  /** Hosts that may join besides the first ones. */
+  /** Hosts that may join in addition to the initial ones. */
   readonly joinersMax: number;
-  /** Time on a link, milliseconds: at least, and the most of what is added at random. */
+  /** Network latency, milliseconds: the minimum, and the maximum random addition. */
   readonly delayMs: readonly [number, number];
-  /** Chance that a frame takes ten times as long. */
+  /** Probability that a frame takes ten times as long. */
   readonly spike: number;
-  /** Time of one transaction, milliseconds: at least, and the most of what is added at random. */
+  /** Transaction latency, milliseconds: the minimum, and the maximum random addition. */
   readonly diskMs: readonly [number, number];
   /** How long a write that is not urgent waits for one that is, milliseconds. */
   readonly lazyMs: number;
-  /** Time of a read until everything is healed, milliseconds at most; what is queued behind it waits. */
+  /** Maximum read latency before healing, milliseconds; a read blocks the queue behind it. */
   readonly readMs: number;
-  /** A host collects what happens to it for this long at most before it acts, milliseconds. */
+  /** Maximum time for which a host batches inputs before processing its output, milliseconds. */
   readonly turnMs: number;
-  /** Time between operations, milliseconds, on average. */
+  /** Mean time between operations, milliseconds. */
   readonly gapMs: number;
   readonly redialMs: number;
-  /** How long the end of a connection is held back, milliseconds: a new one may stand by then. */
+  /** Delay before a closed connection is reported, milliseconds; a new one may be open by then. */
   readonly verdictMs: number;
-  /** How much faster or slower than real time a peer's clock runs at most. */
+  /** Maximum clock drift, relative to real time. */
   readonly drift: number;
-  /** Chance that a single frame is lost, or arrives twice: no TCP does that, safety holds anyway. */
+  /** Probability that a single frame is dropped or duplicated. TCP does neither, but safety must hold anyway. */
   readonly drop: number;
   readonly duplicate: number;
   /** Every frame is encoded and decoded on its way. */
@@ -101,20 +102,22 @@ export interface SimOptions {
   readonly bodyBytes: number;
   /** Some of the members that are down at the end stay down, as far as a quorum can spare them. */
   readonly leaveDead: boolean;
-  /** One link of three or more living peers is never healed: the two peers without a direct link go through another. */
+  /**
+   * With three or more live peers, one connection is never healed, so its two ends communicate through a third peer.
+   */
   readonly deadLink: boolean;
-  /** Once all is quiet one peer leaves, and the others must get on without it. */
+  /** After convergence one peer leaves, and the rest must still make progress. */
   readonly leaveAtEnd: boolean;
-  /** Then so many join, and some of everybody leave at once. Those who stay must get on without them. */
+  /** Then this many peers join and several leave at once; the rest must still make progress. */
   readonly visitors: number;
   /** A machine that loses its data keeps its identity key; the product makes that impossible. */
   readonly amnesia: boolean;
-  /** Null: all are honest. */
+  /** Null if all peers are honest. */
   readonly liar: LiarOptions | null;
   readonly weights: FaultWeights;
 }
 
-/** A member dead for this long is off the list, milliseconds; short, so that runs see evictions. */
+/** Eviction timeout, milliseconds; short, so that runs include evictions. */
 const EVICT_MS = 2_600;
 
 /** Longer than any run. */
@@ -126,7 +129,7 @@ export const LEAD_AT_ONCE_MS = 1;
 /** Draws the options of a run. */
 export function drawOptions(seed: number, steps: number): SimOptions {
   const random = new Random(seed);
-  // A stream of its own, so that seeds still mean what they meant before there was more to draw.
+  // A separate random stream, so that these draws do not change what existing seeds produce.
   const extra = new Random(seed ^ 0x2545_f491);
   const newcomers = new Random(seed ^ 0x510e_527f);
   const count = random.pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 6, 7]);
@@ -174,7 +177,7 @@ export function drawOptions(seed: number, steps: number): SimOptions {
   };
 }
 
-/** The same run with a hostile program on one machine, and without what people do to their data folders. */
+/** The same run with one Byzantine host, and without the faults that tamper with data folders. */
 export function withLiar(options: SimOptions): SimOptions {
   const random = new Random(options.seed ^ 0x3c6e_f372);
   const isVoter = random.chance(0.5);
@@ -183,7 +186,7 @@ export function withLiar(options: SimOptions): SimOptions {
   const least = isVoter ? 4 : 2;
   while (ids.length < least) ids.push((ids.at(-1) as PeerId) + 1);
   const id = random.pick(ids);
-  // No group withstands yet that one of its voters is alone with a liar who was let in, and believes him.
+  // The protocol does not tolerate a voter being alone with an admitted Byzantine peer and trusting it.
   const aloneMs = isVoter ? options.config.aloneMs : NEVER_MS;
   const liar = { id, isVoter, gapMs: random.pick([3, 20, 60]), goesOn: random.chance(0.5) };
   return {
@@ -200,7 +203,10 @@ export function withLiar(options: SimOptions): SimOptions {
   };
 }
 
-/** Without `leadAfterMs` the founder's id decides (E17): one that it chose if newcomers are not to wait, else the app's. */
+/**
+ * Without `leadAfterMs` the founder's id decides the newcomer delay (E17): a chosen id means none, the app's default id
+ * means a delay.
+ */
 function groupThatWaits(waitMs: number, [founderId]: readonly PeerId[]): Partial<ProtocolConfig> {
   if (waitMs === LEAD_AT_ONCE_MS) return { newcomerMs: NEVER_MS };
   return { newcomerMs: waitMs, appFounderId: must(founderId, 'a group has a founder') };
@@ -246,7 +252,7 @@ function drawConfig(random: Random): ProtocolConfig {
   };
 }
 
-/** Each fault is off in many runs, so that the others have room to do something rare. */
+/** Each fault is disabled in many runs, so that the others can reach rare states. */
 function drawWeights(random: Random): FaultWeights {
   const some = (chance: number, ...weights: readonly number[]): number =>
     random.chance(chance) ? random.pick(weights) : 0;
@@ -273,7 +279,7 @@ function drawWeights(random: Random): FaultWeights {
   };
 }
 
-/** The options as a block of lines for people. */
+/** Formats the options as readable lines. */
 export function describeOptions(options: SimOptions): string {
   const { config, weights, ...rest } = options;
   const lines = [...Object.entries(rest), ...Object.entries(changedFrom(config))];

@@ -1,7 +1,7 @@
 /**
- * The simulator with chance switched off: the stage on which protocol scripts play. Frames and writes take a
- * millisecond, and anything can be held, lost, cut, paused or crashed. The same checkers as in every other
- * run look at each step; a broken guarantee is thrown.
+ * The simulator without randomness, on which protocol scripts run. Frames and writes take one millisecond, and a script
+ * can hold or drop frames, cut connections, and pause or crash peers. The usual checkers run after each step and throw
+ * on a violation.
  */
 import { assert, must } from '../assert.ts';
 import { defaultConfig } from '../protocol/config.ts';
@@ -21,7 +21,7 @@ import { type SimOptions, drawOptions } from './options.ts';
 import { isRemoved } from './departures.ts';
 import { type Frame, Transcript } from './transcript.ts';
 
-/** What a rule about frames covers; null is anything. */
+/** Selects the frames that a rule applies to; null matches anything. */
 export interface FramePattern {
   readonly kind: ProtocolMessage['kind'] | null;
   readonly from: PeerId | null;
@@ -35,7 +35,7 @@ interface Rule {
 
 const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
 
-/** No peer dials by itself: the script says who is linked. */
+/** Peers never dial by themselves: the script makes all connections. */
 const STILL: SimOptions = {
   ...drawOptions(0, 0),
   config: defaultConfig,
@@ -49,7 +49,7 @@ const STILL: SimOptions = {
   watch: true,
 };
 
-/** Chance switched off: everything takes its shortest time, as much as can survives, and no mishap happens. */
+/** A stub for `Random`: minimum latencies, as much as possible survives a failure, and no random faults. */
 class NoChance extends Random {
   /** Twice the number of the next process: each draws its nonce and the seed of its core. */
   #next: number;
@@ -76,7 +76,7 @@ class NoChance extends Random {
   }
 }
 
-/** Peers, links and the clock of one script. */
+/** The peers, connections and clock of one script. */
 export class Stage extends Machines {
   readonly transcript = new Transcript();
   /** Frames that a rule holds back, oldest first. */
@@ -113,7 +113,7 @@ export class Stage extends Machines {
     return must(this.#find(id), `there is no peer ${id}`);
   }
 
-  /** The machine of a peer, a new one if there is none. */
+  /** A peer's host, created if necessary. */
   hostFor(id: PeerId): Host {
     return this.#find(id) ?? this.addHost(id);
   }
@@ -153,7 +153,7 @@ export class Stage extends Machines {
     this.startPeer(id);
   }
 
-  /** Starts the process of a peer and links it with every other that runs. */
+  /** Starts a peer's process and connects it to all running peers. */
   startPeer(id: PeerId): void {
     const host = this.hostFor(id);
     assert(!host.running, `peer ${id} runs already`);
@@ -162,7 +162,7 @@ export class Stage extends Machines {
     for (const other of this.running()) if (other !== host) this.connect(id, other.id);
   }
 
-  /** The process looks at the clock first, then at what waited for it. */
+  /** A resumed process ticks first, then receives its queued inputs. */
   override resume(host: Host): void {
     super.resume(host);
     this.input(host, { kind: 'tick', wall: this.wall(host) });
@@ -173,7 +173,7 @@ export class Stage extends Machines {
     const host = this.host(id);
     assert(!host.running, `peer ${id} runs`);
     if (by === 'old' && host.snapshot?.isStale === true) {
-      // A marked backup takes the folder's place for good, and its peer is held to every guarantee.
+      // A flagged backup replaces the folder permanently, and all guarantees apply to its peer.
       this.checkers.lose(host);
       host.disk = host.snapshot.clone();
       return;
@@ -189,7 +189,7 @@ export class Stage extends Machines {
     }
   }
 
-  /** Falsifies the stored history of a machine from `seq` on, in itself consistent. */
+  /** Replaces a host's stored log from `seq` on with a different but self-consistent history. */
   spoil(id: PeerId, seq: number): void {
     const host = this.host(id);
     assert(!host.running, `peer ${id} runs`);
@@ -197,7 +197,7 @@ export class Stage extends Machines {
     host.folder = 'spoilt';
   }
 
-  /** A person at peer `id` sends a message known to the script as `name`, perhaps to remove somebody. */
+  /** Submits at peer `id` a message that the script calls `name`, optionally as the removal of another peer. */
   send(id: PeerId, name: string, bytes: number, removes: PeerId | null = null): void {
     const { names } = this.transcript;
     assert(![...names.values()].includes(name), `${name} was sent already`);
@@ -214,7 +214,7 @@ export class Stage extends Machines {
     this.drain(host);
   }
 
-  /** Something happens to a process, and it acts on that. */
+  /** Gives a process one input and processes its output. */
   input(host: Host, input: Input): void {
     assert(host.state === 'up', `peer ${host.id} is ${host.state}`);
     this.give(host, input);
@@ -235,14 +235,14 @@ export class Stage extends Machines {
     if (event.kind === 'diverged') this.checkers.onDiverged(host, event.peer, event.stopped);
   }
 
-  // ---- links -----------------------------------------------------------------------------------
+  // ---- connections -----------------------------------------------------------------------------
 
-  /** Links are made by scripts alone. */
+  /** Only the script makes connections. */
   protected override admit(): boolean {
     return false;
   }
 
-  /** A peer that an admin has removed ends. Any other one stays: scripts show what the others make of it. */
+  /** A removed peer exits. Any other refused peer keeps running, so that scripts can show how the rest treat it. */
   protected override refuse(host: Host, reason: RefusalReason): void {
     if (reason !== 'REMOVED' || !host.running) return;
     this.transcript.show(`${host.id} is removed`);
@@ -255,7 +255,7 @@ export class Stage extends Machines {
     return ab.from.id === from ? ab : ba;
   }
 
-  /** A new connection between two peers that run, unless the network between them is cut. */
+  /** Opens a new connection between two running peers, unless the network between them is cut. */
   connect(a: PeerId, b: PeerId): void {
     const [there, back] = [this.#direction(a, b), this.#direction(b, a)];
     if (there.blocked || back.blocked || !there.from.running || !there.to.running) return;
@@ -268,12 +268,12 @@ export class Stage extends Machines {
     this.run(0);
   }
 
-  /** From now on nothing gets from `from` to `to`, and neither is told. */
+  /** Silently blocks all traffic from `from` to `to`. */
   cut(from: PeerId, to: PeerId): void {
     this.network.block(this.#direction(from, to), { now: true, breaks: false });
   }
 
-  /** The network between two peers works again; they connect anew. */
+  /** Restores the network between two peers and reconnects them. */
   heal(a: PeerId, b: PeerId): void {
     const both = [this.#direction(a, b), this.#direction(b, a)];
     if (!both.some(({ blocked }) => blocked)) return;
@@ -290,7 +290,7 @@ export class Stage extends Machines {
     this.#rules = this.#rules.filter((rule) => !samePattern(rule.pattern, pattern));
   }
 
-  /** Takes up to `count` held frames that match out of the box, oldest first. */
+  /** Removes and returns up to `count` matching held frames, oldest first. */
   takeHeld(pattern: FramePattern, count: number): Frame[] {
     const taken: Frame[] = [];
     for (let i = 0; i < this.held.length && taken.length < count;) {
@@ -301,7 +301,7 @@ export class Stage extends Machines {
     return taken;
   }
 
-  /** A held frame arrives now, whatever became of its link. */
+  /** Delivers a held frame now, even if its connection has closed. */
   arriveHeld({ from, to, message }: Frame): void {
     const host = this.host(to);
     if (host.running) this.input(host, { kind: 'message', from, message });
@@ -337,7 +337,7 @@ export class Stage extends Machines {
     this.queue.schedule(host.timers.tick, Math.max(host.globalTime(host.wakeAt), this.now + 1));
   }
 
-  /** Everything is written and read together, a millisecond after the first of it was asked for. */
+  /** All queued writes and reads complete together, one millisecond after the first was queued. */
   protected override kickDisk(host: Host, queue: DiskQueue): void {
     const { disk } = host.timers;
     if (host.state !== 'up' || this.#heldDisks.has(host) || disk.slot >= 0 || queue.idle) return;
@@ -348,7 +348,7 @@ export class Stage extends Machines {
     this.persist(host, Infinity);
   }
 
-  /** From now on the disk of a machine does nothing but what {@link persist} says. */
+  /** Stalls a host's disk: from now on it advances only through {@link persist}. */
   holdDisk(host: Host): void {
     this.#heldDisks.add(host);
     this.queue.cancel(host.timers.disk);
@@ -359,7 +359,7 @@ export class Stage extends Machines {
     this.persist(host, Infinity);
   }
 
-  /** Carries out up to `count` writes of the queue, and the reads behind them. */
+  /** Completes up to `count` queued writes, and the reads behind them. */
   persist(host: Host, count: number): void {
     const { queue } = host;
     if (queue === null) return;

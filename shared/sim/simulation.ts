@@ -1,7 +1,6 @@
 /**
- * Machines that act by themselves, as the real app does. They let peers in or refuse them. A machine whose
- * id is somebody else's goes on under another one, and one that has left the group closes. Operations
- * (faults.ts) decide whom to disturb and when.
+ * The randomised simulation, whose hosts act autonomously as the real app does: they admit or refuse peers, change
+ * their id after a clash, and shut down after leaving the group. faults.ts injects the disturbances.
  */
 import { encodeVoters } from '../protocol/wire/codec.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
@@ -23,26 +22,26 @@ import { Machines } from './machines.ts';
 import { isRemoved, type Parting } from './departures.ts';
 import { violated } from './violation.ts';
 
-/** Refusals that are right, by whose data the machine has. */
+/** The legitimate refusal reasons for each kind of data folder. */
 const EXPECTED: Readonly<Record<Folder, readonly RefusalReason[]>> = {
   own: [],
   old: ['ROLLED_BACK'],
-  // It has another key: a peer that does not know that the id is bound takes it for somebody else.
+  // The host has a new key, so a peer that does not know the id's binding treats it as a different member.
   empty: ['ID_TAKEN'],
   copied: ['ID_IN_USE'],
   moved: [],
   spoilt: [],
 };
 
-/** Machines to which anything may happen. */
+/** Hosts that are subject to random faults. */
 export class Simulation extends Machines {
-  /** Those who never come back; known once everything is healed. */
+  /** The members that never return; set once all faults are healed. */
   gone: ReadonlySet<PeerKey> = new Set();
-  /** Somebody has followed a hostile voter while there was no quorum, as it may. There are two groups now. */
+  /** An honest peer without a quorum has legitimately followed a Byzantine voter's fork, so there are two groups. */
   isDivided = false;
   #messages = 0;
 
-  /** A group of these machines, all of them voters, that exists when the run starts. */
+  /** Sets up a pre-existing group in which all these hosts are voters. */
   foundTogether(members: readonly Host[]): void {
     const entry = this.#foundingEntry(members);
     this.checkers.begin(entry);
@@ -63,7 +62,7 @@ export class Simulation extends Machines {
     }
   }
 
-  /** Entry 1, as the founder would write it for a group of all who exist at the start. */
+  /** Entry 1, as the founder would write it for a group of all initial hosts. */
   #foundingEntry(hosts: readonly Host[]): Entry {
     const { core, chainHash, groupHash } = this;
     const founder = hosts[0] as Host;
@@ -74,7 +73,7 @@ export class Simulation extends Machines {
     return { ...together, hash: chainHash(groupHash, together) };
   }
 
-  /** Somebody says of a member that it never comes back. */
+  /** Submits a message that announces a member's departure or removal. */
   part(host: Host, parting: Parting): void {
     if (host.state !== 'up') return;
     this.#messages += 1;
@@ -82,7 +81,7 @@ export class Simulation extends Machines {
     this.submit(host, { id: messageId(this.#messages), body }, parting);
   }
 
-  /** A person writes something: this text, or bytes that no other message has. */
+  /** Submits a user's message: this text, or a unique generated payload. */
   write(host: Host, text?: string): void {
     if (host.state !== 'up') return;
     this.#messages += 1;
@@ -102,8 +101,8 @@ export class Simulation extends Machines {
   }
 
   /**
-   * A hostile program hears no votes: it never wins an election. Nor does anybody give it one whom the log has not let in:
-   * the node keeps the JOIN of such a newcomer from its core.
+   * Filters inputs. A Byzantine peer receives no votes, so it never wins an election. A peer without an admission in
+   * the log never becomes a voter, because the node withholds its JOIN from the core.
    */
   override give(host: Host, input: Input): void {
     if (host.liar === null && input.kind === 'message' && input.message.kind === 'join') {
@@ -121,7 +120,7 @@ export class Simulation extends Machines {
     this.#attempt(host, () => super.drain(host));
   }
 
-  /** Whatever a hostile program gets for its lies, at worst it ends. */
+  /** Runs an action on a host. If the host is Byzantine, a failure only ends its own process. */
   #attempt(host: Host, act: () => void): void {
     if (host.liar === null) {
       act();
@@ -134,12 +133,12 @@ export class Simulation extends Machines {
     }
   }
 
-  /** Somebody with an old invite. */
+  /** True for the holder of an old invite. */
   #isStranger({ liar }: Host): boolean {
     return liar !== null && this.options.liar?.isVoter === false;
   }
 
-  /** What the node of an honest process does beside its core while somebody lies. */
+  /** Simulates the defences that an honest node runs outside its core while a Byzantine peer is present. */
   protected override afterTurn(host: Host, { status }: Ready): void {
     const { liar } = this.options;
     if (liar === null || host.liar !== null) return;
@@ -154,7 +153,7 @@ export class Simulation extends Machines {
     if (liar.isOutside && outlook.isSettled(this.now)) this.#showOut(host);
   }
 
-  /** The log has let none of them in. */
+  /** Disconnects the peers that have no admission in the log. */
   #showOut(host: Host): void {
     for (const { pair, to } of [...host.links.values()]) {
       if (to.liar !== null) this.network.refuse(pair, host, 'WAIT');
@@ -166,7 +165,8 @@ export class Simulation extends Machines {
   }
 
   /**
-   * Whoever has a vote ends only for what another voter says of its folder. Hostile voters say no such thing: see byzantine-peer.ts.
+   * A voter exits only if another voter reports a problem with its data folder. Byzantine voters never do; see
+   * byzantine-peer.ts.
    */
   protected override isBelieved(host: Host, by: Host, reason: RefusalReason): boolean {
     if (by.liar === null || host.remembers(host.self.key)?.bound !== true) return true;
@@ -176,7 +176,7 @@ export class Simulation extends Machines {
     return violated('refusal', `host ${host.name} ends because host ${by.name} says so`);
   }
 
-  /** The last word of both sides before a link comes up. */
+  /** Lets both sides accept or refuse a connection before it opens. */
   protected override admit(pair: Pair): boolean {
     if (pair.a.id === pair.b.id) {
       this.#refuseTwin(pair);
@@ -186,13 +186,13 @@ export class Simulation extends Machines {
   }
 
   #admits(pair: Pair, host: Host, other: Host): boolean {
-    // The probe of the links: a second process of one identity is refused while the first answers. What
-    // happens when it cannot answer, nobody can tell from a machine that moved; so it always can.
+    // Models the network layer's probe: a second process with one identity is refused while the first responds. An
+    // unresponsive original would be indistinguishable from a moved host, so here it always responds.
     if (other.folder === 'copied') {
       this.refuse(other, 'ID_IN_USE');
       return false;
     }
-    // Without a quorum nobody can tell that the invite is over.
+    // Without a quorum a member cannot tell that the invite is no longer valid.
     const isOutside = this.options.liar?.isOutside === true && this.#isStranger(other);
     if (isOutside && host.replica?.status().established === true) {
       this.network.refuse(pair, host, 'WAIT');
@@ -218,8 +218,8 @@ export class Simulation extends Machines {
   }
 
   /**
-   * Two machines have one id. The one on the newest list of voters, as the host knows it, keeps it. If neither is, both are
-   * told. Nobody is let in yet: who has the id for good comes back.
+   * Resolves an id clash between two hosts. The one in this host's newest voter set keeps the id; if neither is, both
+   * are notified. Neither is admitted yet: the id's owner will redial.
    */
   #settleClash(newer: Pair, older: Pair, host: Host): false {
     const members = host.replica?.status().members ?? [];
@@ -233,14 +233,14 @@ export class Simulation extends Machines {
     return false;
   }
 
-  /** Two people have one id: the later one is told. */
+  /** Two keys share one id: refuses the later one. */
   #refuseTwin({ a, b }: Pair): void {
     if (a.folder !== 'own' || b.folder !== 'own') return;
     const isFirst = this.checkers.isBoundTo(a.self) || a.index < b.index;
     this.refuse(isFirst && !this.checkers.isBoundTo(b.self) ? b : a, 'ID_CLASH');
   }
 
-  /** The link to somebody else who has the newcomer's id. */
+  /** The host's connection to another peer that has the joining peer's id. */
   #twinAt(host: Host, newcomer: Host): Pair | undefined {
     return this.network.pairsOf(host).find((pair) => {
       const other = otherEnd(pair, host);
@@ -248,7 +248,7 @@ export class Simulation extends Machines {
     });
   }
 
-  /** A peer that remembers a higher promise than an old copy of the data has must not let that copy in. */
+  /** Checks that a peer refuses an old copy if it knows a higher promise than the copy has. */
   #mustBeUnknowing(host: Host, other: Host): void {
     const known = other.folder === 'old' ? host.remembers(other.self.key) : undefined;
     if (known === undefined || compareEpochs(known.promised, other.disk.promised) <= 0) return;
@@ -256,9 +256,8 @@ export class Simulation extends Machines {
   }
 
   /**
-   * A process was refused for good: rightly, if its folder is not its own. A newcomer whose id is somebody
-   * else's goes on under another one. Where two have one id and nobody can tell whose it is, one that is on a
-   * list, as far as it knows, waits until that is settled.
+   * Handles a permanent refusal, which is legitimate if the host is not on its own data folder. A joining peer whose id
+   * is taken changes its id. In an undecided id clash, a peer that considers itself a voter waits for the outcome.
    */
   protected override refuse(host: Host, reason: RefusalReason): void {
     if (host.liar !== null) {
@@ -286,8 +285,8 @@ export class Simulation extends Machines {
   }
 
   /**
-   * Its own folder is lost, and with it the vote under its id. With the copy it goes on as another voter. What only the lost
-   * folder had is lost.
+   * The original folder is lost, with its vote and any data that only it held. The host rejoins from the copy as a new
+   * voter.
    */
   #comeBack(host: Host): void {
     const { disk, self } = host;
@@ -298,10 +297,10 @@ export class Simulation extends Machines {
     this.#move(host);
   }
 
-  /** The same key and the same data under an id that nobody has. */
+  /** Moves the same key and data to an unused id. */
   #move(host: Host): void {
     this.coverage.moved++;
-    // It was told of machines, whatever ids they have.
+    // Seeds refer to hosts, whatever their current ids.
     const seeds = [...host.seeds, ...host.wants];
     host.queue?.crash(0);
     this.end(host, 'refused', false);
@@ -318,7 +317,7 @@ export class Simulation extends Machines {
         this.checkers.onDiverged(host, event.peer, event.stopped);
         break;
       case 'join-refused':
-        // It may be told twice at once.
+        // The host may be refused twice at once.
         if (host.running) this.refuse(host, 'ID_TAKEN');
         break;
       case 'left':
@@ -347,7 +346,7 @@ function messageId(number: number): MessageId {
   return `018bcfe5-6800-7000-8000-${number.toString(16).padStart(12, '0')}`;
 }
 
-/** What is remembered of the members of a group that exists when the run starts. */
+/** Fills a disk's known-peer records for a pre-existing group. */
 function knownFrom(members: readonly Member[], disk: Disk): void {
   for (const member of members) {
     disk.known.set(member.key, { member, bound: true, promised: EPOCH_ZERO, nonce: 0 });

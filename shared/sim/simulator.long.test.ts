@@ -1,4 +1,4 @@
-/** The guarantees hold in short schedules, too, with and without a liar. */
+/** The guarantees hold in short schedules, with and without a Byzantine peer. */
 import { describe, expect, test } from 'vitest';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import { Replica } from '../protocol/replica.ts';
@@ -21,7 +21,7 @@ describe('a run', () => {
     expect(failures).toEqual([]);
   });
 
-  test('keeps every guarantee for the honest while one machine lies, for a hundred seeds', () => {
+  test('keeps every guarantee for honest peers with one Byzantine peer, for a hundred seeds', () => {
     const failures = [];
     let lies = 0;
     for (let seed = 1; seed <= 100; seed++) {

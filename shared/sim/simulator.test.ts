@@ -1,4 +1,4 @@
-/** The simulator repeats itself exactly, notices a broken core, and makes the failing run smaller. */
+/** The simulator is deterministic, detects a faulty core, and shrinks the failing run. */
 import { describe, expect, test } from 'vitest';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import type { Ready, ReplicaStart } from '../protocol/ready.ts';
@@ -27,7 +27,7 @@ describe('a run', () => {
     expect(logOf(seed)).toEqual(lines);
   });
 
-  test('can be played again from its recorded operations', () => {
+  test('can be replayed from its recorded operations', () => {
     const options = drawOptions(5, 600);
     const outcome = runSchedule(core, options);
     const again = runSchedule(core, options, {
@@ -40,7 +40,7 @@ describe('a run', () => {
   });
 });
 
-test('a node that ends for the word of anybody is noticed', () => {
+test('detects a node that exits on the refusal of any peer', () => {
   const credulous: CoreUnderTest = { ...core, mayStop: () => true };
   const isNoticed = Array.from({ length: 100 }, (_, seed) => seed).some((seed) => {
     return runSchedule(credulous, withLiar(drawOptions(seed, 600))).failure?.rule === 'refusal';
@@ -48,7 +48,7 @@ test('a node that ends for the word of anybody is noticed', () => {
   expect(isNoticed).toBe(true);
 });
 
-/** Marks final one entry more than there is a quorum for, once it has marked forty. */
+/** A faulty core: after forty commits, it commits one entry more than a quorum has stored. */
 class Hasty extends Replica {
   #delivered = 0;
 
@@ -67,7 +67,7 @@ describe('a failing run', () => {
     found: foundGroup,
   };
 
-  test('is noticed, and made smaller without becoming another failure', () => {
+  test('is detected, and shrunk to a run with the same failure', () => {
     const options = drawOptions(7, 2_000);
     const outcome = runSchedule(broken, options);
     expect(outcome.failure).not.toBeNull();

@@ -1,6 +1,6 @@
 /**
- * What a protocol script shows of its peers, as lines: roles, what became final, and frames where somebody
- * wants to see them. It knows messages by the names that the script gave them, and judges nothing.
+ * Renders a protocol script's output: role changes, final entries and, optionally, frames. Messages appear under the
+ * names that the script gave them. It checks nothing.
  */
 import {
   describeContent,
@@ -12,10 +12,10 @@ import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { CoreEvent, Inspection, Ready } from '../protocol/ready.ts';
 import type { Entry, MessageId, PeerId } from '../protocol/types.ts';
 
-/** What the block of a script shows: nothing, roles and final entries, or every frame as well. */
+/** A block's verbosity: nothing, roles and final entries, or frames as well. */
 export type LogLevel = 'none' | 'roles' | 'frames' | 'all';
 
-/** One frame on its way. */
+/** One frame in flight. */
 export interface Frame {
   readonly from: PeerId;
   readonly to: PeerId;
@@ -26,7 +26,7 @@ export interface Frame {
 export class Transcript {
   level: LogLevel = 'roles';
   readonly names = new Map<MessageId, string>();
-  /** What there is to show since it was last taken. */
+  /** Lines buffered since the last `takeLines`. */
   #lines: string[] = [];
   readonly #finals = new Map<PeerId, string[]>();
   readonly #roles = new Map<PeerId, string>();
@@ -37,7 +37,7 @@ export class Transcript {
     if (this.level !== 'none') this.#lines.push(line);
   }
 
-  /** A process starts: that it has no leader yet is no news. */
+  /** Records a process start; its initial leaderless role is not shown. */
   onStart(id: PeerId): void {
     this.#roles.set(id, 'no leader');
   }
@@ -49,7 +49,7 @@ export class Transcript {
     }
   }
 
-  /** A peer has acted on what happened to it. */
+  /** Records the output of a peer's turn. */
   onTurn(id: PeerId, ready: Ready, look: Inspection): void {
     for (const { peer, reason } of ready.disconnects) this.show(`${id} refuses ${peer}: ${reason}`);
     if (ready.delivered.length > 0) this.#onFinal(id, ready.delivered);

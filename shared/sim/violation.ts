@@ -1,6 +1,6 @@
 /**
- * How a checker says that a guarantee was broken. The violation is thrown, so that the run stops at that very step.
- * Only the simulator catches it.
+ * The error that a checker throws when a guarantee is violated, which stops the run at that step. Only the simulator
+ * catches it.
  */
 
 /** Which rule was broken. Violations of one kind count as the same failure when a run is minimised. */
@@ -22,10 +22,10 @@ export type ViolationKind =
   | 'binding'
   | 'refusal'
   | 'divergence-alarm'
-  /** A machine has left its group for somebody who says that it has gone on with him. */
+  /** A host wrongly followed an announced fork. */
   | 'coming-along'
   | 'provisional-order'
-  /** One that the protocol keeps by itself, in one replica. */
+  /** An invariant of a single replica. */
   | 'invariant'
   | 'assertion'
   | 'liveness';
@@ -41,7 +41,7 @@ export class Violation extends Error {
   }
 }
 
-/** Throws a {@link Violation} of `rule`; `message` says who, and at which number. */
+/** Throws a {@link Violation} of `rule`; `message` names the peer and the seq. */
 export function violated(rule: ViolationKind, message: string): never {
   throw new Violation(rule, message);
 }

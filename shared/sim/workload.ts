@@ -1,7 +1,7 @@
 /**
- * Draws what people and misfortune do in a run, one operation at a time, with a look at who is up, so
- * that most operations make sense. What was drawn is recorded as plain data; a recorded list is played
- * again without any drawing. It never touches a host: faults.ts carries operations out.
+ * Generates a run's workload and faults, one operation at a time, looking at which hosts are up so that most operations
+ * apply. Operations are recorded as plain data, and a recorded list replays without randomness. faults.ts applies them
+ * to the hosts.
  */
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import { must } from '../assert.ts';
@@ -13,17 +13,17 @@ import type { FaultWeights, LiarOptions, SimOptions } from './options.ts';
 
 /** Where the operations of a run come from. */
 export interface OperationSource {
-  /** Time of the next one; Infinity after the last. */
+  /** Time of the next operation; Infinity after the last. */
   readonly nextAt: () => number;
-  /** The next one. */
+  /** Returns the next operation. */
   readonly take: (hosts: readonly Host[]) => Operation;
-  /** An operation follows from what happened; a recorded list has it already. */
+  /** Schedules a follow-up operation; a recorded list already contains it. */
   readonly follow: (operation: Operation) => void;
-  /** Everything is healed: only a liar may go on. */
+  /** All faults are healed: from now on only a Byzantine peer acts. */
   readonly heal: () => void;
 }
 
-/** Plays a recorded list. */
+/** Replays a recorded list. */
 export function recorded(operations: readonly Operation[]): OperationSource {
   let rest = operations;
   let next = 0;
@@ -42,7 +42,7 @@ export function recorded(operations: readonly Operation[]): OperationSource {
   };
 }
 
-/** Message kinds at which a trap can spring, the decisive ones more often. */
+/** Frame kinds that can trigger a trap; the critical ones are weighted higher. */
 const TRAP_KINDS: readonly ProtocolMessage['kind'][] = [
   ...(['prepare', 'promise', 'coordinator', 'accept', 'ack'] as const),
   ...(['prepare', 'promise', 'coordinator', 'accept', 'ack'] as const),
@@ -64,10 +64,10 @@ const TRAP_ACTS: readonly TrapAct[] = [
   'submit',
 ];
 
-/** Share of refusals in what a hostile program does. Each costs it a link for a while. */
+/** Share of refusals among a Byzantine peer's actions. Each costs it a connection for a while. */
 const REFUSALS = 0.04;
 
-/** A hostile program that nobody lets in is started again after so long, milliseconds on average. */
+/** Mean delay before a locked-out Byzantine peer is restarted, milliseconds. */
 const LOCKED_OUT_MS = 2_000;
 
 type Fault = keyof FaultWeights;
@@ -75,7 +75,7 @@ type Fault = keyof FaultWeights;
 /** Draws operations from the seed of the run. */
 export class Workload implements OperationSource {
   readonly #random: Random;
-  /** A stream of its own, so that seeds still mean what they meant before there were twins. */
+  /** A separate random stream for id clashes, so that they do not change what existing seeds produce. */
   readonly #twins: Random;
   readonly #lies: Random;
   readonly #options: SimOptions;
@@ -138,7 +138,7 @@ export class Workload implements OperationSource {
     return (this.#options.liar?.gapMs ?? 0) * 2 * this.#lies.unit() + 0.01;
   }
 
-  /** The next frame of the hostile program; one that nobody talks to any more is started again. */
+  /** The Byzantine peer's next action; it is restarted if it has no connections left. */
   #lie(hosts: readonly Host[], { gapMs, isOutside, isVoter }: LiarOptions): Act {
     const random = this.#lies;
     const host = must(
@@ -167,7 +167,7 @@ export class Workload implements OperationSource {
     return { kind: 'lie', host: index, to, frame: Array.from(frame) };
   }
 
-  /** Says that the group has gone on. Only somebody who sees no quorum may believe it, and heartbeats tell who that is. */
+  /** Announces a fork. Only a peer without a quorum may follow it, and heartbeats reveal which peers those are. */
   #goOn({ index }: Host, linked: readonly Host[], mark: Seq): Act {
     const random = this.#lies;
     const lost = linked.filter(({ replica }) => replica?.status().established === false);
@@ -188,7 +188,7 @@ export class Workload implements OperationSource {
     return this.#options.gapMs * 2 * this.#random.unit() + 0.01;
   }
 
-  /** A time that faults last: mostly short, at times long enough for an eviction. */
+  /** A fault's duration: usually short, sometimes long enough for an eviction. */
   #while(): number {
     const { heartbeatMs, evictAfterMs } = this.#options.config;
     const random = this.#random;
@@ -273,8 +273,8 @@ export class Workload implements OperationSource {
   }
 
   /**
-   * A copy is taken, the promises rise, everyone hears so in a new HELLO, the machine goes down and comes
-   * back with the copy: the steps are drawn one at a time, as far as the run has come.
+   * Draws the next step of a rollback, according to the run's progress: take a snapshot, raise the promises, spread
+   * them by new HELLOs, crash the host and restart it from the snapshot.
    */
   #restore(at: number, hosts: readonly Host[], up: Host): Act {
     const kept = hosts.find(({ state, snapshot }) => state === 'up' && snapshot !== null);
@@ -305,7 +305,7 @@ export class Workload implements OperationSource {
     const breaks = random.chance(0.5);
     const now = random.chance(0.5);
     const leader = hosts.find(({ led }) => led !== null);
-    // Half of the time it is the leader that is cut off, with few others: so two lead at once.
+    // Half of the time the leader is isolated with a few peers, so that there are two leaders at once.
     const cutOff = leader !== undefined && random.chance(0.5) ? leader.index : -1;
     const from = all.filter((host) => host === cutOff || random.chance(cutOff < 0 ? 0.5 : 0.2));
     const to = oneWay ? [random.pick(all)] : all.filter((host) => !from.includes(host));
@@ -337,12 +337,12 @@ export class Workload implements OperationSource {
     const taken = new Set(hosts.map((host) => host.id));
     let id = this.#random.between(1, this.#joinableId);
     while (taken.has(id)) id++;
-    // Two people may choose one id, and neither knows.
+    // Two users may unknowingly choose the same id.
     if (this.#twins.chance(0.3)) id = this.#twins.pick(hosts).id;
     return { kind: 'join', id, seeds: [(hosts[seed] as Host).id] };
   }
 
-  /** The one who is removed tries to come back. */
+  /** Removes a member, which then tries to reconnect. */
   #remove(at: number, hosts: readonly Host[], host: number): Act {
     const whom = (this.#pick(hosts, ({ index }) => index !== host) ?? (hosts[0] as Host)).index;
     this.#then(at + this.#while(), { kind: 'start', host: whom });

@@ -1,11 +1,13 @@
-/** When a silence becomes a suspicion: floor, rhythm, forgiveness and its cap. */
+/**
+ * The phi accrual detector: its floor, its adaptation to heartbeat intervals, and the widening after false suspicions.
+ */
 import { describe, expect, test } from 'vitest';
 import { defaultConfig } from '../config.ts';
 import { FailureDetector } from './failure-detector.ts';
 
 const { heartbeatMs, quietFactor, floorIntervals, widenedForMs } = defaultConfig;
 
-/** A detector that heard `count` heartbeats, one every `gap` ms from 0 on; and the time of the last. */
+/** A detector that received `count` heartbeats, one every `gap` ms from 0 on, and the time of the last. */
 function heard(count: number, gap: number, interval = heartbeatMs): [FailureDetector, number] {
   const detector = new FailureDetector(defaultConfig, 0);
   for (let i = 0; i < count; i++) detector.onHeartbeat(i * gap, interval);
@@ -19,18 +21,18 @@ function patience(detector: FailureDetector, last: number): number {
 }
 
 describe('silence', () => {
-  test('is no suspicion below the floor, and is one at about a second', () => {
+  test('is not suspected below the floor, and is after about a second', () => {
     const [detector, last] = heard(20, heartbeatMs);
     expect(detector.phi(last + floorIntervals * heartbeatMs - 1)).toBe(0);
     expect(patience(detector, last)).toBeGreaterThanOrEqual(floorIntervals * heartbeatMs);
     expect(patience(detector, last)).toBeLessThan(1_200);
   });
 
-  test('is suspected also of a peer that never sent a heartbeat', () => {
+  test('is suspected even if the peer never sent a heartbeat', () => {
     expect(patience(new FailureDetector(defaultConfig, 0), 0)).toBeLessThan(1_200);
   });
 
-  test('suspects more the longer it lasts', () => {
+  test('raises phi the longer it lasts', () => {
     const [detector, last] = heard(20, heartbeatMs);
     let before = -1;
     for (let ms = 0; ms <= 3_000; ms += 50) {
@@ -41,7 +43,7 @@ describe('silence', () => {
     expect(detector.isSuspect(last + 3_000)).toBe(true);
   });
 
-  test('ends with any sign of life, not only with a heartbeat', () => {
+  test('ends with any received bytes, not only with a heartbeat', () => {
     const [detector, last] = heard(20, heartbeatMs);
     expect(detector.isSuspect(last + 1_500)).toBe(true);
     detector.onLife(last + 1_500);
@@ -50,8 +52,8 @@ describe('silence', () => {
   });
 });
 
-describe('rhythm', () => {
-  test('of an irregular peer earns it more patience', () => {
+describe('heartbeat intervals', () => {
+  test('an irregular peer gets a longer timeout', () => {
     const [regular, last] = heard(40, heartbeatMs);
     const irregular = new FailureDetector(defaultConfig, 0);
     let now = 0;
@@ -62,13 +64,13 @@ describe('rhythm', () => {
     expect(patience(irregular, now)).toBeGreaterThan(patience(regular, last));
   });
 
-  test('of a quiet link is expected: four times slower is four times the floor', () => {
+  test('an interval four times as long gives four times the floor', () => {
     const quiet = heartbeatMs * quietFactor;
     const [detector, last] = heard(20, quiet, quiet);
     expect(patience(detector, last)).toBeGreaterThanOrEqual(quiet * floorIntervals);
   });
 
-  test('is taken from the heartbeat: becoming quiet is no reason for suspicion', () => {
+  test('a peer that announces a slower interval is not suspected for it', () => {
     const [detector, last] = heard(20, heartbeatMs);
     detector.onHeartbeat(last + heartbeatMs, heartbeatMs * quietFactor);
     expect(patience(detector, last + heartbeatMs)).toBeGreaterThanOrEqual(
@@ -76,25 +78,25 @@ describe('rhythm', () => {
     );
   });
 
-  test('an absurd announcement is bounded', () => {
+  test('an absurd announced interval is clamped', () => {
     const [detector, last] = heard(2, heartbeatMs, 1e12);
     expect(patience(detector, last)).toBeLessThan(10_000);
   });
 });
 
-describe('forgiveness', () => {
-  test('restart forgets the present silence and keeps the rhythm', () => {
+describe('pauses and false suspicions', () => {
+  test('restart resets the current silence and keeps the samples', () => {
     const [detector, last] = heard(20, heartbeatMs);
     const before = patience(detector, last);
     detector.restart(last + 60_000);
     expect(detector.isSuspect(last + 60_000)).toBe(false);
     expect(patience(detector, last + 60_000)).toBe(before);
-    // The gap across the pause is no sample.
+    // The gap across the pause is not sampled.
     detector.onHeartbeat(last + 60_100, heartbeatMs);
     expect(patience(detector, last + 60_100)).toBe(before);
   });
 
-  test('a wrong suspicion widens the window, up to a cap', () => {
+  test('a false suspicion widens the timeout, up to a cap', () => {
     const [detector, last] = heard(20, heartbeatMs);
     const before = patience(detector, last);
     detector.widen(last);
@@ -103,7 +105,7 @@ describe('forgiveness', () => {
     expect(patience(detector, last)).toBe(before + floorIntervals * heartbeatMs);
   });
 
-  test('a window stays wide for some quiet minutes only', () => {
+  test('the widened timeout expires after some minutes', () => {
     const [detector, last] = heard(20, heartbeatMs);
     const before = patience(detector, last);
     for (let i = 0; i < 50; i++) detector.widen(last);
@@ -114,7 +116,7 @@ describe('forgiveness', () => {
     expect(patience(detector, later)).toBe(before + heartbeatMs);
   });
 
-  test('silences that come again and again are a rhythm', () => {
+  test('recurring long gaps are sampled as normal timing', () => {
     const [detector, last] = heard(20, heartbeatMs);
     let now = last;
     for (let i = 0; i < 60; i++) {
@@ -136,7 +138,7 @@ describe('forgiveness', () => {
     }
   });
 
-  test('a silence that ended in a suspicion is no sample of the rhythm', () => {
+  test('a gap that led to a suspicion is not sampled', () => {
     const [detector, last] = heard(20, heartbeatMs);
     const before = patience(detector, last);
     const later = last + 20 * heartbeatMs;

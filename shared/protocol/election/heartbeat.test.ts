@@ -1,4 +1,4 @@
-/** How often heartbeats leave: quieter between followers of a large group, as fast as whoever is asked. */
+/** Heartbeat rates: slower between followers of a large group, and matched to a faster peer. */
 import { expect, test } from 'vitest';
 import { defaultConfig, type ProtocolConfig } from '../config.ts';
 import { Stage } from '../../sim/scripted.ts';
@@ -7,10 +7,10 @@ import type { Entry } from '../types.ts';
 
 const { heartbeatMs, largeGroup, quietFactor } = defaultConfig;
 
-/** No group is quiet yet. */
+/** No group is idle yet. */
 const busy: Partial<ProtocolConfig> = { quietAfterMs: 60_000 };
 
-/** A group of `size` in which the highest leads; peer 1 has its own rhythm. */
+/** A group of `size` led by the highest id; peer 1 has its own heartbeat interval. */
 function group(size: number, ownMs = heartbeatMs, change = busy): Stage {
   const stage = new Stage();
   stage.transcript.level = 'none';
@@ -49,7 +49,7 @@ test.each<[string, number, readonly [from: number, to: number], number]>([
   expect(interval(group(size), from, to)).toBe(expected);
 });
 
-test('the leader of a large group is never quiet', () => {
+test('the leader of a large group keeps the full heartbeat rate', () => {
   expect(interval(group(largeGroup), largeGroup, 2)).toBe(heartbeatMs);
 });
 
@@ -61,7 +61,7 @@ test.each([
   expect(interval(group(size, ownMs), size, 1)).toBe(expected);
 });
 
-test('nobody is in a hurry in a quiet group, whatever the rhythm of this peer', () => {
+test('an idle group sends slow heartbeats, whatever the interval of this peer', () => {
   const stage = group(3, 100, {});
   stage.run(5_000);
   expect(interval(stage, 3, 2)).toBe(quietMs);
@@ -70,7 +70,7 @@ test('nobody is in a hurry in a quiet group, whatever the rhythm of this peer', 
   expect(interval(stage, 1, 3)).toBe(100 * quietFactor);
 });
 
-test('when a quiet group wakes, a wrong round trip keeps nobody alive', () => {
+test('when an idle group wakes, a wrong round-trip time does not delay failure detection', () => {
   const stage = group(3, heartbeatMs, {});
   stage.run(20_000);
   const { entryAt, last } = stage.replica(1).inspect();
@@ -89,7 +89,7 @@ test('when a quiet group wakes, a wrong round trip keeps nobody alive', () => {
     leaving: false,
     stamp: 0,
     intervalMs: quietMs,
-    // As if it were the answer to a heartbeat of long ago.
+    // Pretend to echo a very old heartbeat.
     echo: { stamp: -1e9, heldMs: 0 },
   };
   stage.input(stage.host(2), { kind: 'message', from: 1, message });

@@ -1,10 +1,10 @@
-/** What a peer remembers of others. */
+/** The stored records of known peers. */
 import { expect, test } from 'vitest';
 import { knownInBranch } from './known-peers.ts';
 import type { KnownPeer } from '../ready.ts';
 import { chain, epoch, memberOf } from '../testing/entries.ts';
 
-test('a group that goes on from an earlier list is bound by that list alone', () => {
+test('a fork keeps only the id bindings of the voter sets before it', () => {
   const known = [1, 2, 3].map((id): KnownPeer => {
     return { member: memberOf(id), bound: id < 3, promised: epoch(4, 2), nonce: 5 };
   });

@@ -1,4 +1,4 @@
-/** Entry 1 of a new group, and the most members that one has. What else membership does is told by scripts. */
+/** Founding a group, and the limit on its voters. Protocol scripts cover the rest of membership. */
 import { expect, test } from 'vitest';
 import { VOTERS_MAX } from '../../model.ts';
 import { decodeVoters } from '../wire/codec.ts';
@@ -28,7 +28,7 @@ import {
 } from '../testing/entries.ts';
 import { becomeLeading } from '../transitions.ts';
 
-test('a founder writes a list of itself behind hash 0, below every epoch that can be led', () => {
+test('a founder writes a voter set of itself after hash 0, in an epoch below all electable ones', () => {
   const options = { id: idOf(1), sentAt: 5, chainHash: readableHash, groupHash: hashZero };
   const entry = foundGroup(memberOf(3), options);
   expect(entry).toMatchObject({
@@ -50,7 +50,7 @@ test('two groups never share a prefix', () => {
   expect(found(new Uint8Array([1]))).not.toEqual(found(new Uint8Array([2])));
 });
 
-test('enough voters are left by the lists that count, and those who have left for good are no voters', () => {
+test('a quorum without a voter is judged by the active voter sets, excluding former members', () => {
   const groupOf = (mark: number): State =>
     new State({
       self: memberOf(2),
@@ -67,7 +67,7 @@ test('enough voters are left by the lists that count, and those who have left fo
   expect(canDecideWithout(s, keyOf(1))).toBe(false);
 });
 
-test('who comes to a full group waits until somebody leaves it', () => {
+test('a peer that joins a full group waits until a voter leaves', () => {
   const ids = Array.from({ length: VOTERS_MAX }, (_, i) => i + 1);
   const newcomer = VOTERS_MAX + 1;
   const self = VOTERS_MAX;
@@ -81,7 +81,7 @@ test('who comes to a full group waits until somebody leaves it', () => {
   });
   becomeLeading(s, s.promised);
   const role = s.role as Leading;
-  // Everybody is connected and holds the whole log: the list is full, and nothing else is in the way.
+  // All peers are connected and caught up, so only the full voter set blocks the join.
   for (const id of [...ids, newcomer].filter((one) => one !== self)) {
     onLinkUp(s, { ...memberOf(id), promised: s.promised, nonce: id });
     onAck(s, role, id, { kind: 'ack', epoch: role.epoch, seq: s.log.last.seq });

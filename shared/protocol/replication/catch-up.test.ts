@@ -1,6 +1,4 @@
-/**
- * Catch-up over a slow path: a batch takes longer than the peer first waits for it.
- */
+/** Catch-up over a slow path, where a batch takes longer than the initial timeout. */
 import { expect, test } from 'vitest';
 import { defaultConfig } from '../config.ts';
 import { Stage } from '../../sim/scripted.ts';
@@ -20,7 +18,7 @@ function trickle(stage: Stage, ms: number, seq: number): number {
   return stage.now - begun;
 }
 
-test('a joiner gets through though each batch takes twice as long as it is first waited for', () => {
+test('a joining peer catches up although each batch takes twice the initial timeout', () => {
   const stage = new Stage();
   stage.transcript.level = 'none';
   stage.config = { ...defaultConfig, tailEntries: 16, batchEntries: 16 };

@@ -1,13 +1,11 @@
-/**
- * Which peer is asked for which message: each message of one peer, in order, one answer at a time.
- */
+/** Requests for missing messages: each from one peer, in order, one request at a time. */
 import { expect, test } from 'vitest';
 import { idOf } from '../testing/entries.ts';
 import { Wanted } from './missing-messages.ts';
 
 const [a, b, c, d] = [idOf(1), idOf(2), idOf(3), idOf(4)];
 
-test('asks for the next only when the last ones have come', () => {
+test('requests the next ids only after the previous ones have arrived', () => {
   const wanted = new Wanted();
   wanted.add(1, [a, b, c], 0);
   expect(wanted.next(1, 2, 0)).toEqual([a, b]);
@@ -20,7 +18,7 @@ test('asks for the next only when the last ones have come', () => {
   expect([wanted.next(1, 2, 0), wanted.has(c)]).toEqual([[], false]);
 });
 
-test('asks nobody for what another peer is asked for', () => {
+test('does not request an id from a second peer', () => {
   const wanted = new Wanted();
   wanted.add(1, [a, b], 0);
   wanted.add(2, [a, b, c], 0);
@@ -31,7 +29,7 @@ test('asks nobody for what another peer is asked for', () => {
   expect(wanted.next(2, 9, 0)).toEqual([a, b]);
 });
 
-test('does not take what is told to everybody for an answer', () => {
+test('does not treat a broadcast as a reply', () => {
   const wanted = new Wanted();
   wanted.add(1, [a, b, c], 0);
   wanted.next(1, 2, 0);
@@ -40,7 +38,7 @@ test('does not take what is told to everybody for an answer', () => {
   expect(wanted.next(1, 2, 0)).toEqual([]);
 });
 
-test('takes what an answer leaves out for what the peer has no more', () => {
+test('drops the ids that a reply skips', () => {
   const wanted = new Wanted();
   wanted.add(1, [a, b, c, d], 0);
   wanted.next(1, 9, 0);
@@ -48,7 +46,7 @@ test('takes what an answer leaves out for what the peer has no more', () => {
   expect([wanted.has(b), wanted.next(1, 9, 0)]).toEqual([false, [d]]);
 });
 
-test('waits for nobody for ever', () => {
+test('expires a peer that does not reply', () => {
   const wanted = new Wanted();
   wanted.add(1, [a], 0);
   wanted.add(2, [b], 0);
@@ -61,14 +59,14 @@ test('waits for nobody for ever', () => {
   expect(wanted.has(b)).toBe(false);
 });
 
-test('forgets what turned out to be here', () => {
+test('drops ids that turn out to be held already', () => {
   const wanted = new Wanted();
   wanted.add(1, [a, b, c], 0);
   wanted.forget(1, [a, c]);
   expect(wanted.next(1, 9, 0)).toEqual([b]);
 });
 
-test('does not ask one peer for more than it may offer', () => {
+test('caps the ids requested from one peer', () => {
   const wanted = new Wanted();
   expect(wanted.add(1, [a, b, c], 0, 2)).toEqual([a, b]);
   expect(wanted.next(1, 1, 0)).toEqual([a]);

@@ -1,4 +1,4 @@
-/** Pending messages: order, and what may leave. */
+/** The pending queue: its order, and which messages may be sent. */
 import { expect, test } from 'vitest';
 import { Pending } from './pending.ts';
 import { idOf, messageOf } from '../testing/entries.ts';
@@ -14,13 +14,13 @@ test('keeps the order of arrival, and each message once', () => {
   expect([pending.size, pending.get(m2.id), pending.has(m3.id)]).toEqual([2, m2, false]);
 });
 
-test('puts what a cut gave back before all others, in its own order', () => {
+test('puts truncated messages at the front, in their order', () => {
   const pending = new Pending([m3]);
   pending.addFront([m1, m2, m3]);
   expect(order(pending)).toEqual([m1.id, m2.id, m3.id]);
 });
 
-test('lets nothing leave that is not on disk', () => {
+test('does not send a message before it is durable', () => {
   const pending = new Pending([m1]);
   pending.add(m2, false);
   pending.add(m3, true);
@@ -30,12 +30,12 @@ test('lets nothing leave that is not on disk', () => {
   expect([...pending.sendable()]).toEqual([m1, m2, m3]);
 });
 
-test('says whether it held what is removed', () => {
+test('reports whether a removed id was present', () => {
   const pending = new Pending([m4]);
   expect([pending.remove(m4.id), pending.remove(m4.id), pending.size]).toEqual([true, false, 0]);
 });
 
-test('knows nothing of an unknown id', () => {
+test('treats an unknown id as absent', () => {
   const pending = new Pending([]);
   pending.markDurable(idOf(9));
   expect([pending.isSendable(idOf(9)), pending.size]).toEqual([false, 0]);

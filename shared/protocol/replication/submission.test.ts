@@ -1,4 +1,4 @@
-/** Many messages at once: each frame to the leader stays within its bounds, and so does what it holds. */
+/** Bursts of messages: SUBMIT frames and the leader's buffer of held messages stay within their limits. */
 import { expect, test } from 'vitest';
 import { encodeMessage } from '../wire/codec.ts';
 import { defaultConfig } from '../config.ts';
@@ -22,7 +22,7 @@ test('messages of any size share frames within the limit of a batch', () => {
   stage.addRule('hold', submits);
   const author = stage.host(1);
   stage.holdDisk(author);
-  // Large ones fill a frame nearly, small ones come behind them.
+  // Large messages nearly fill a frame, and small ones follow them.
   const sizes = [60_000, 60_000, 60_000, ...Array<number>(1_000).fill(100), 1, 65_536, 10];
   for (const [i, size] of sizes.entries()) stage.send(1, `m${i}`, size);
   stage.persist(author, Infinity);
@@ -35,10 +35,10 @@ test('messages of any size share frames within the limit of a batch', () => {
   }
 });
 
-test('a leader holds so many messages whose predecessor is missing, and no more', () => {
+test('a leader holds a bounded number of messages whose predecessor is missing', () => {
   const stage = groupOfTwo();
   const leader = stage.host(2);
-  // Nothing becomes final: what is counted is what is taken into the order.
+  // Nothing commits here; the test counts the messages that are ordered.
   stage.holdDisk(leader);
   const last = (): number => stage.replica(2).inspect().last.seq;
   const submit = (...messages: readonly Message[]): void =>
@@ -46,7 +46,7 @@ test('a leader holds so many messages whose predecessor is missing, and no more'
   const before = last();
   const missing = messageOf(1, 1);
   const heldMax = 20_000;
-  // The last one is one too many; it is submitted again later.
+  // The last message exceeds the limit and is resubmitted later.
   for (let n = 0; n <= heldMax; n++) submit({ ...missing, id: idOf(n + 2), after: missing.id });
   expect(last()).toBe(before);
   submit(missing);
@@ -55,7 +55,7 @@ test('a leader holds so many messages whose predecessor is missing, and no more'
   expect(last()).toBe(before + 2 + heldMax);
 });
 
-test('what is held for a missing predecessor takes a bounded part of the memory', () => {
+test('messages held for a missing predecessor use bounded memory', () => {
   const stage = groupOfTwo();
   const leader = stage.host(2);
   stage.holdDisk(leader);

@@ -1,53 +1,53 @@
 /**
- * The commands of protocol scripts. A block of commands is carried out from top to bottom, then what was
- * shown since is its output. Time passes only in `run`, `settle` and `until`; frames and writes take one
- * millisecond. A guarantee or an invariant that breaks ends the script at that command.
+ * The command interpreter of protocol scripts. A block's commands run in order, and the transcript that they
+ * produce is its output. Time passes only in `run`, `settle` and `until`; frames and writes take one
+ * millisecond. A violated guarantee or invariant ends the script at that command.
  *
- *     set <option> <number>       a number of ProtocolConfig, for peers started from now on
+ *     set <option> <number>       sets a ProtocolConfig field, for peers started from now on
  *     log-level none|roles|frames|all   what blocks show: nothing; roles and final entries (the default);
  *                                 also each frame; also heartbeats
- *     found <id>                  a machine on which entry 1 of a new group stands; starts its peer
- *     start <id>…                 starts a peer, on a new machine if there is none; links it with all others
+ *     found <id>                  founds a new group and starts its peer
+ *     start <id>…                 starts a peer, on a new machine if there is none; connects it to all others
  *     group <id>…                 found, start and settle, silently: a group whose members are all of these
  *     crash <id> [silently] [keeping <n>]   the process dies; of its queued writes n survive (default 0);
- *                                 others are told when they redial, unless it dies silently
- *     pause <id>, resume <id>     the process gets no time, then everything that waited
+ *                                 peers notice when they redial, unless it dies silently
+ *     pause <id>, resume <id>     suspends the process; resumes it with its queued inputs
  *     leave <id>                  the peer asks to leave the group
- *     former <id>…              everybody who runs has read that these have left for good
+ *     former <id>…                informs all running peers that these have left permanently
  *     remove <id> <other> <name>  an admin removes another peer, by a message of this name. Peers that have it
- *                                 talk with the removed one no more
+ *                                 disconnect the removed peer
  *     rename <id> <name>          the peer has a new display name
- *     backup <id> [marked], restore <id>   copies the data folder, perhaps with the mark of S12, which then counts at
+ *     backup <id> [marked], restore <id>   copies the data folder, optionally flagged as stale (S12) at
  *                                 every start; puts the copy back (peer down)
- *     move <id> <new id>          the peer goes on under another id, with its folder (peer down)
- *     go-on <id>                  the group goes on with this peer alone (peer down)
- *     come-along <id> <other>     the peer comes along with one that has gone on (peer down)
+ *     move <id> <new id>          moves the peer and its folder to another id (peer down)
+ *     go-on <id>                  forks the group with this peer as sole voter (peer down)
+ *     come-along <id> <other>     the peer follows the other peer's fork (peer down)
  *     wipe <id>                   an empty data folder, so a new identity key as well (peer down)
- *     spoil <id> <seq>            falsifies the stored history from that seq on (peer down)
+ *     spoil <id> <seq>            corrupts the stored history from that seq on (peer down)
  *     send <id> <name>… [bytes <n>]   a person sends messages; m1..m9 is a range
- *     cut <a> <b>… [one-way]      nothing gets from a to each b, nor back; nobody is told
+ *     cut <a> <b>… [one-way]      silently blocks traffic between a and each b
  *     partition <ids> | <ids>…    cuts every pair that is not on one side
  *     heal [<a> <b>]              lifts cuts; the pairs connect anew
- *     link <a> <b>                a new connection takes the place of theirs
- *     claim <a> <b> <number>      a tells b that it leads an epoch with that number, which is a lie
+ *     link <a> <b>                replaces their connection with a new one
+ *     claim <a> <b> <number>      a falsely claims to b that it leads an epoch with that number
  *     hold <kind> [<a>><b>]       holds such frames from now on; kind or peer may be *
  *     lose <kind> [<a>><b>]       loses such frames from now on
  *     deliver <kind> [<a>><b>] [<n>]   held frames arrive now, in order
  *     drop <kind> [<a>><b>] [<n>]      held frames are lost
- *     release <kind> [<a>><b>]    lifts the rule of these very words; what it held arrives now
+ *     release <kind> [<a>><b>]    removes the rule with this exact pattern and delivers its held frames
  *     held                        lists held frames
- *     disk manual|auto <id>       writes wait for `persist`; they go on by themselves
+ *     disk manual|auto <id>       writes wait for `persist`; or complete automatically
  *     persist <id> [<n>]          n queued writes (default all) are durable now
  *     run <ms>                    lets time pass
  *     settle                      lets time pass until nothing has changed for three seconds
  *     until <id> <text>           lets time pass until the peer's state contains the text
  *     state [<id>…]               one line per peer
- *     status <id>, members <id>    what a host is told; everybody who was let in, by name
- *     calls <id>                  whom a peer dials while it has no link with them
+ *     status <id>, members <id>    the public status; all admitted members, by name
+ *     calls <id>                  the peers that this one dials while disconnected
  *     log <id> [<from>]           the entries in a peer's memory
- *     disk <id>                   what is durable: promise, end of the log, mark, pending
+ *     disk <id>                   what is durable: promise, end of the log, commit index, pending
  *     agree [<id>…]               these peers (default: all that run) have the same log, all final; if
- *                                 everybody is up, every accepted message must be final as well
+ *                                 all peers are up, every accepted message must be final as well
  */
 import { assert } from '../../assert.ts';
 import { type ProtocolConfig, validateConfig } from '../config.ts';

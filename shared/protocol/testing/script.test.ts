@@ -1,11 +1,11 @@
-/** The text of scripts: what is run, what is kept, what is rendered anew. */
+/** Parsing and re-rendering of protocol scripts. */
 import { expect, test } from 'vitest';
 import { type Command, rerender } from './script.ts';
 
 const echo = (commands: readonly Command[]): string[] =>
   commands.map(({ name, args, line }) => `${line} ${name}(${args.join(',')})`);
 
-test('renders what was shown in place of what stood there', () => {
+test('replaces the expected output with the actual output', () => {
   const text = '# story\n\nsend 1  m1\nrun 5\n----\nold\nolder\n\n# more\nstate\n----\n';
   expect(rerender(text, echo)).toBe(
     '# story\n\nsend 1  m1\nrun 5\n----\n3 send(1,m1)\n4 run(5)\n\n# more\nstate\n----\n10 state()\n',
@@ -19,7 +19,7 @@ test('is stable', () => {
   expect(rerender(once, count)).toBe(once);
 });
 
-test('shows ok where nothing was shown', () => {
+test('renders ok for empty output', () => {
   expect(rerender('a\n----\n', () => [])).toBe('a\n----\nok\n');
 });
 

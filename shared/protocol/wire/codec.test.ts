@@ -1,6 +1,6 @@
 /**
- * The codec against random messages and random damage, and against bytes written down by hand: the
- * layout of what is stored and sent must not move by accident.
+ * Tests the codec with random messages, random corruption and fixed byte vectors, so that the stored and wire formats
+ * cannot change by accident.
  */
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
@@ -45,7 +45,7 @@ const ack = '0e 0000000000000003 00000002 0000000000000008';
 
 const MESSAGE_ID = '01890a5dac96774bbcceb302099a8057';
 
-/** Bytes of hand-made frames that must be refused, and why. */
+/** Malformed frames, and the reason for which each must be rejected. */
 const refused: readonly (readonly [string, string, string])[] = [
   ['nothing', '', 'empty frame'],
   ['an unknown kind', '00', 'unknown kind'],
@@ -102,12 +102,12 @@ function member(id: number): Member {
 }
 
 describe('messages', () => {
-  test('of a later version are read as far as this one knows them', () => {
+  test('of a later version decode without their unknown trailing fields', () => {
     const bytes = Buffer.from(ack.replaceAll(' ', ''), 'hex');
     expect(decodeMessage(Buffer.concat([bytes, Buffer.from('new')]))).toEqual(decodeMessage(bytes));
   });
 
-  test('come back as they were, whatever they are', () => {
+  test('round-trip through the codec', () => {
     fc.assert(
       fc.property(arbitraryProtocolMessage, fc.nat(8), (message, headroom) => {
         const bytes = encodeMessage(message, headroom);
@@ -118,13 +118,13 @@ describe('messages', () => {
     );
   });
 
-  test('damaged, are refused or are another message that begins with exactly these bytes', () => {
+  test('when corrupted, are rejected or decode to a message whose encoding is a prefix of the bytes', () => {
     const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 3 });
     fc.assert(
       fc.property(arbitraryProtocolMessage, damage, fc.nat(), (message, changes, cut) => {
         const whole = encodeMessage(message);
         const bytes = cut % 3 === 0 ? whole.slice(0, cut % whole.length) : whole.slice();
-        // Most of a frame may be a body; damage near the front meets more of the layout.
+        // Most of a frame may be payload; corruption near the front exercises more of the layout.
         for (const [place, value] of changes) bytes[place % Math.min(bytes.length, 120)] = value;
         const decoded = decodeMessage(bytes);
         if (!decoded.ok) return;
@@ -135,7 +135,7 @@ describe('messages', () => {
     );
   });
 
-  test('made of noise, never throw', () => {
+  test('of random bytes never make the decoder throw', () => {
     fc.assert(
       fc.property(fc.nat(0x17), fc.uint8Array({ maxLength: 300 }), (kind, noise) => {
         const decoded = decodeMessage(new Uint8Array([kind, ...noise]));
@@ -150,7 +150,7 @@ describe('messages', () => {
     expect(decoded.ok ? 'accepted' : decoded.error).toContain(reason);
   });
 
-  test('do not refer to the memory they were read from', () => {
+  test('do not alias the input buffer', () => {
     const frame = encodeMessage({ kind: 'submit', messages: [entry] });
     const decoded = decodeMessage(frame);
     frame.fill(0);
@@ -167,7 +167,7 @@ describe('messages', () => {
     expect(kept && kept.body.buffer.byteLength).toBeLessThanOrEqual(8 * 1024);
   });
 
-  test('take as much in a frame as batches are measured with, or less', () => {
+  test('are no larger in a frame than the estimate used for batching', () => {
     const count = 100;
     const entries = Array.from({ length: count }, (_, i): Entry => {
       const author = (i % 2 === 0 ? '05' : '06').repeat(32);
@@ -181,7 +181,7 @@ describe('messages', () => {
     expect(full - empty).toBeGreaterThan(count * (framedBytes(entry.body) - 8));
   });
 
-  test('of ours that break the layout are our bug', () => {
+  test('with invalid fields fail an assertion when encoded', () => {
     const bad: readonly ProtocolMessage[] = [
       { kind: 'submit', messages: [] },
       { kind: 'submit', messages: [{ ...entry, id: ID_A.toUpperCase() }] },
@@ -194,7 +194,7 @@ describe('messages', () => {
     for (const message of bad) expect(() => encodeMessage(message)).toThrow('');
   });
 
-  test('lie as the specification says', () => {
+  test('are laid out as the specification says', () => {
     const prev = { epoch: { number: 3, leader: 2 }, seq: 7 };
     const message: ProtocolMessage = {
       kind: 'accept',
@@ -254,8 +254,8 @@ describe('the hash chain', () => {
   });
 });
 
-describe('lists of voters', () => {
-  test('come back as they were', () => {
+describe('voter sets', () => {
+  test('round-trip through the codec', () => {
     fc.assert(
       fc.property(arbitraryMembers, (members) => {
         expect(decodeVoters(encodeVoters(members))).toEqual({ ok: true, value: members });
@@ -282,12 +282,12 @@ describe('lists of voters', () => {
     expect(decoded.ok ? 'accepted' : decoded.error).toContain(reason);
   });
 
-  test('of a later version may say more', () => {
+  test('of a later version may have trailing data', () => {
     const body = Buffer.concat([encodeVoters([member(1)]), Buffer.of(1, 2, 3)]);
     expect(decodeVoters(body)).toEqual({ ok: true, value: [member(1)] });
   });
 
-  test('out of order are our bug', () => {
+  test('out of order fail an assertion when encoded', () => {
     expect(() => encodeVoters([member(2), member(1)])).toThrow('ascending');
     expect(() => encodeVoters([])).toThrow('1 to 128');
   });

@@ -1,4 +1,4 @@
-/** Variants in which a lie has an effect that it must not have. Each schedule has a hostile program. */
+/** Mutants in which a Byzantine peer's frames have a forbidden effect. Each schedule includes such a peer. */
 import type { Mutant } from './mutant.ts';
 
 export const lieVariants: readonly Mutant[] = [

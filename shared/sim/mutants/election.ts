@@ -1,4 +1,4 @@
-/** Variants in which elections do harm, keep out a peer that could lead, or wait for the wrong one. */
+/** Mutants whose elections disrupt the group, exclude an electable peer, or wait for the wrong candidate. */
 import type { Mutant } from './mutant.ts';
 
 export const electionVariants: readonly Mutant[] = [

@@ -1,4 +1,4 @@
-/** All broken cores. */
+/** All mutants of the protocol core. */
 import { electionVariants } from './election.ts';
 import { lifetimeVariants } from './lifetime.ts';
 import { lieVariants } from './byzantine.ts';

@@ -1,4 +1,4 @@
-/** Variants in which something outlives what it was true for, or is believed of somebody else. */
+/** Mutants that use state after it has become invalid, or attribute it to the wrong peer or process. */
 import type { Mutant } from './mutant.ts';
 
 export const lifetimeVariants: readonly Mutant[] = [

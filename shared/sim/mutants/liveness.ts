@@ -1,4 +1,4 @@
-/** Variants that leave a group that has its quorum without a leader, or with the wrong one. */
+/** Mutants that leave a group with a quorum leaderless, or with the wrong leader. */
 import type { Mutant } from './mutant.ts';
 
 export const livenessVariants: readonly Mutant[] = [

@@ -1,4 +1,4 @@
-/** Variants that put peers on the list, or take them off it, when the remaining voters cannot carry that. */
+/** Mutants that add or remove voters when the remaining voters cannot support the change. */
 import type { Mutant } from './mutant.ts';
 
 export const membershipVariants: readonly Mutant[] = [

@@ -1,44 +1,42 @@
 /**
- * A core that is broken on purpose: one rule of the protocol taken out by small edits of its source. Tests
- * are worth what they catch: on each variant its protocol script fails. Where chance meets the case often
- * enough, the simulator must catch it too, within a number of schedules. Edits are data here;
- * e2e/sim/mutants.ts makes a core of them.
+ * Mutation testing of the protocol core. A mutant removes one rule through small source edits, and that rule's protocol
+ * script must then fail. If random schedules reach the case often enough, the simulator must also kill the mutant
+ * within a budget. Mutants are plain data; e2e/sim/mutants.ts builds and runs them.
  */
 import type { FaultWeights } from '../options.ts';
 
-/** Replaces `find`, which stands in the file exactly once. */
+/** Replaces `find`, which must occur exactly once in the file. */
 export interface Edit {
   /**
-   * Path from shared/protocol. What the node keeps of the protocol, and not the core, is in the machines of the simulator
-   * (`../sim`).
+   * Path relative to shared/protocol. Rules that the node enforces outside the core are mutated in the simulator's
+   * hosts (`../sim`).
    */
   readonly file: string;
   readonly find: string;
   readonly replace: string;
 }
 
-/** One broken core. */
 export interface Mutant {
-  /** Kebab-case, says what is wrong. */
+  /** Kebab-case name of the defect. */
   readonly name: string;
-  /** The rule that is missing, and what it costs. */
+  /** The missing rule and its consequence. */
   readonly breaks: string;
   /**
-   * The script under shared/protocol/testdata that tells why the rule is there. Null for a rule that is not the core's:
-   * then the simulator must catch it.
+   * The script under shared/protocol/testdata that demonstrates the rule. Null for a rule outside the core, whose
+   * mutant the simulator must kill.
    */
   readonly script: string | null;
   readonly edits: readonly Edit[];
   /**
-   * The simulator must catch it within this many schedules; measured, with room for a change of timing. Null
-   * where its script alone tells: it costs time, which no checker sees, or hardly any schedule meets it.
+   * Budget of schedules in which the simulator must kill the mutant; measured, with a margin for timing changes. Null
+   * if only the script detects it: the defect costs only time, which no checker sees, or few schedules reach it.
    */
   readonly within: number | null;
-  /** The schedule that caught it last, if that took long: tests begin with it. */
+  /** The seed that last killed the mutant, if it was slow to find; tests start with it. */
   readonly seed?: number;
-  /** Faults that every schedule has besides what its seed says. */
+  /** Fault weights that override the seed's in every schedule. */
   readonly weights?: Partial<FaultWeights>;
-  /** One machine in every schedule has a hostile program. */
+  /** Every schedule includes a Byzantine host. */
   readonly liars?: true;
   /** A machine that loses its data keeps its identity key. */
   readonly amnesia?: boolean;

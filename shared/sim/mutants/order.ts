@@ -1,4 +1,4 @@
-/** Variants that break author order, lose an accepted message, or take one twice. */
+/** Mutants that break author order, lose an accepted message, or order one twice. */
 import type { Mutant } from './mutant.ts';
 
 export const orderVariants: readonly Mutant[] = [

@@ -1,4 +1,4 @@
-/** Variants that lose or change a final entry, or come close to it. */
+/** Mutants that lose or change a final entry, or come close to it. */
 import type { Mutant } from './mutant.ts';
 
 export const safetyVariants: readonly Mutant[] = [
