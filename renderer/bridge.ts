@@ -10,7 +10,7 @@ declare global {
   }
 }
 
-/** The bridge that the preload exposed; undefined when the page was opened in an ordinary browser. */
+/** The bridge that the preload script exposed; undefined in an ordinary browser. */
 export function findBridge(): LockstepBridge | undefined {
   return window.lockstep;
 }

@@ -239,17 +239,17 @@ describe('the delay before a state is shown', () => {
     shown: NodeStatus | null,
     ms: number,
   ])[] = [
-    ['a message on its way', status({ pending: 1 }), calm, passing],
+    ['a pending message', status({ pending: 1 }), calm, passing],
     ['another one, when that is shown', status({ pending: 2 }), status({ pending: 1 }), 0],
     ['everything final again', calm, status({ pending: 1 }), 0],
     ['an election', electing, calm, passing],
     ['an election that goes on', electing, electing, 0],
     ['what follows it', status({ established: false }), electing, passing],
     ['a new leader', status({ leader: 2 }), electing, 0],
-    ['too few', status({ ...unled, voters: [1, 2, 3, 4, 5] }), calm, passing],
-    ['a history that differs', status({ diverged: true }), calm, 0],
-    ['the first one, if it may pass', electing, null, passing],
-    ['nobody yet', status({ ...unled, peers: [] }), null, 1000],
+    ['no quorum', status({ ...unled, voters: [1, 2, 3, 4, 5] }), calm, passing],
+    ['a diverged history', status({ diverged: true }), calm, 0],
+    ['an initial state that may be transient', electing, null, passing],
+    ['no peer connected yet', status({ ...unled, peers: [] }), null, 1000],
   ];
   test.each(cases)('%s', (_, next, shown, ms) => {
     const before = shown === null ? null : describeSituation(shown);

@@ -105,7 +105,7 @@ describe('the unread divider', () => {
     ['nothing while looking', [lookAt, final(3)], { freshFrom: null, unseen: 0 }],
     ['from the first one', [final(3), final(4)], { freshFrom: 3, unseen: 2 }],
     [
-      'own messages are no news',
+      'own messages are not unread',
       [final(3, { author: keyOf(1) }), final(4)],
       { freshFrom: 4, unseen: 1 },
     ],
@@ -116,17 +116,17 @@ describe('the unread divider', () => {
       { freshFrom: 3, unseen: 0 },
     ],
     [
-      'later news take the divider',
+      'later messages move the divider',
       [final(3), lookAt, lookAway, final(4)],
       { freshFrom: 4, unseen: 1 },
     ],
     [
-      'writing takes it away',
+      'sending removes the divider',
       [final(3), lookAt, { kind: 'message-accepted', payload: waitingMessage('x') }],
       { freshFrom: null, unseen: 0 },
     ],
     [
-      'a provisional message of somebody else counts once',
+      'a provisional message from another member counts once',
       [
         {
           kind: 'message-ordered',
@@ -137,7 +137,7 @@ describe('the unread divider', () => {
       { freshFrom: 3, unseen: 1 },
     ],
     [
-      'what was read while it waited is no news once it is final',
+      'a message read while pending is not unread once final',
       [
         lookAt,
         {
@@ -164,7 +164,7 @@ describe('the unread divider', () => {
   test.each([
     ['before the first look', [opened(9, 9), missed(10), missed(11), lookAt], { seen: 11 }],
     [
-      'below somebody who looks',
+      'while the user is looking',
       [opened(9, 9), lookAt, missed(10), missed(11)],
       { seen: 9, unseen: 2 },
     ],
@@ -175,7 +175,7 @@ describe('the unread divider', () => {
     ],
     ['until it is on screen', [opened(9, 9), lookAt, missed(10), lookAt], { seen: 10, unseen: 0 }],
     [
-      'until somebody turns to them',
+      'until the user looks again',
       [opened(9, 9), lookAt, missed(10), lookAway, lookAt],
       { seen: 10 },
     ],
@@ -248,9 +248,9 @@ describe('the unread divider', () => {
       [opened(9, 9), lookAt, final(10, { sentAt: 5 })],
     ],
     ['the history that a first join brings', [opened(9, null), lookAt, missed(10)]],
-    ['the same while nobody looks', [opened(9, null), missed(10)]],
+    ['the same while the user is not looking', [opened(9, null), missed(10)]],
     [
-      'what was read while it waited',
+      'a message read while pending',
       [
         opened(9, 9),
         lookAt,

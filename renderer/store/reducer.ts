@@ -218,7 +218,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
   }
 }
 
-/** Jumps to a message. If it is too far up to be loaded, the group opens at the first unread message instead. */
+/** Jumps to a message if it is loaded. Otherwise the group opens at the first unread message, as usual. */
 function applyWanted(state: ChatState, message: MessageId): ChatState {
   const place = placeOf(state.conversation, message);
   if (place === null) return state;

@@ -107,8 +107,16 @@ describe('forking without lost voters', () => {
   test.each<[string, PresenceView['lastSeen'], boolean]>([
     ['both were here long ago', { [ben]: longAgo, [chiara]: longAgo }, true],
     ['one was here yesterday', { [ben]: longAgo, [chiara]: { at: now - day, storedTo: 1 } }, false],
-    ['something of one has come', { [chiara]: { ...longAgo, aliveAt: now - 6 * day } }, false],
-    ['that was a week ago', { [chiara]: { ...longAgo, aliveAt: now - 7 * day } }, true],
+    [
+      'one showed a sign of life six days ago',
+      { [chiara]: { ...longAgo, aliveAt: now - 6 * day } },
+      false,
+    ],
+    [
+      'the last sign of life was a week ago',
+      { [chiara]: { ...longAgo, aliveAt: now - 7 * day } },
+      true,
+    ],
   ])('%s', (_, lastSeen, offered) => {
     expect(isOffered(50, lastSeen)).toBe(offered);
   });

@@ -280,7 +280,7 @@ export function groupTitle({ app }: ChatState): string {
   return oneLine(selectedGroup(app)?.name ?? '');
 }
 
-/** The writable groups, except the selected one. */
+/** The open groups, except the selected one. */
 export function otherGroups({ app }: ChatState): readonly GroupCard[] {
   return app.groups.filter(({ ref, state }) => ref !== app.selected && state === 'open');
 }
@@ -307,7 +307,7 @@ export function isQuiet(group: Pick<GroupCard, 'announced'> | undefined): boolea
   return group?.announced === 'off' || group?.announced === 'calls';
 }
 
-/** A group's contribution to the unread count in the window title: for a muted group, at most its mentions. */
+/** A group's share of the window title's unread count: none if muted, and only mentions and replies at that level. */
 export function countedIn(state: ChatState, group: GroupCard): number {
   if (group.announced === 'off') return 0;
   const unread = unreadIn(state, group);

@@ -41,9 +41,13 @@ test.each<[string, readonly Row[], string]>([
     `Ben Okafor: ${'x'.repeat(300)}`,
   ],
   ['more than a few, by their number', textRows(3, 6), '4 new messages'],
-  ['very many, and nobody who joined', [...textRows(3, 33), joinedRow(34, [3])], '31 new messages'],
-  ['own words, not at all', [textRow(3, { author: keyOf(1) })], ''],
-  ['somebody who joins, not at all', [joinedRow(3, [3])], ''],
+  [
+    'very many, without counting joins',
+    [...textRows(3, 33), joinedRow(34, [3])],
+    '31 new messages',
+  ],
+  ['no own message', [textRow(3, { author: keyOf(1) })], ''],
+  ['no join', [joinedRow(3, [3])], ''],
 ])('announces %s', async (_what, news, words) => {
   const fake = createFakeBridge({ snapshot: before });
   renderApp(fake);

@@ -31,7 +31,7 @@ export function InviteDialog(props: {
 }) {
   const { self } = props.phase;
   const { choose, friends, isBusy, problem } = useFriends(self);
-  // A user who listens on loopback only may still want to invite a peer on this computer.
+  // With a loopback-only listener, show the invite at once: it may be for a peer on this computer.
   const isShut = reachOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>

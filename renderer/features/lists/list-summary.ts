@@ -7,7 +7,7 @@ import { seatedIn } from '../../../shared/view/seats.ts';
 export interface Standing {
   /** Empty if there is nothing to report. */
   readonly words: string;
-  /** The result includes pending picks, so it may still change. */
+  /** The text depends on pending picks, so it may still change. */
   readonly isSoFar: boolean;
 }
 

@@ -131,7 +131,7 @@ function buttonFor(way: Way, reading: Reading): Parts<ReactNode> {
   return name === '' ? [t.start[way].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
-/** The required fields of the chosen mode. */
+/** The input fields of the chosen mode. */
 function WayFields(fields: ComponentProps<typeof InvitationField>) {
   const { change, errorAt, form } = fields;
   return (

@@ -61,7 +61,7 @@ export function unlessLink(typed: string, otherwise: Partial<TypedForm>): Partia
   return /lockstep:\/\//i.test(typed) ? { way: 'invite', invite: typed } : otherwise;
 }
 
-/** After an error, preselects the mode that shows the faulty field. */
+/** The initial mode. After an error it must be one that shows the faulty field. */
 function proposedWay({ error, invite }: StartView, isInGroup: boolean): Way | null {
   if (invite !== '') return 'invite';
   const field = error?.field ?? null;

@@ -10,7 +10,7 @@ export function Notices({ situation }: { readonly situation: Situation | null })
   const notice = useChat((state) => state.notice);
   const goneOnBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.goneOnBy : undefined));
   const by = useChat(({ status }) => (goneOnBy === undefined ? null : knownIn(status, goneOnBy)));
-  /** Some members share this branch of the history and would be left behind. */
+  /** Other members are online on this branch, so following the fork would leave them behind. */
   const isPart = useChat(
     ({ status }) => status !== null && status.established && companyIn(status) === 'here',
   );

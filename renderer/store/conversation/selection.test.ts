@@ -87,7 +87,7 @@ test('a selection survives the eviction of its page', async () => {
   chat.actions.beginChoice('m7');
   for (let from = 1_001; from < 9_000; from += 100) {
     chat.actions.showRange(from, from + 99);
-    // oxlint-disable-next-line no-await-in-loop -- One page after the other, as somebody scrolls.
+    // oxlint-disable-next-line no-await-in-loop -- One page after the other, as when the user scrolls.
     await settled();
   }
   expect(chat.store.getState().conversation.pages.has(0)).toBe(false);
