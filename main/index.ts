@@ -67,6 +67,7 @@ import type { Command } from '../shared/ui-commands.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
 import type { PageEvent, PageLook, Settings } from '../shared/ipc/contract.ts';
 import { speak, t } from '../shared/i18n/texts.ts';
+import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
 import { GIGABYTE, DiskQuota } from './peer/files/disk-quota.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
@@ -170,7 +171,7 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
-    home.get(group)?.participant?.files.whole(message) ?? null;
+    manager.get(group)?.commands?.files.whole(message) ?? null;
   guardPage(groups.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // First of all: its page takes longest, and the groups open meanwhile.
@@ -185,18 +186,18 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   const toFront = (): void => focusWindow(window);
   const tell = (event: PageEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
-  const parts = openHome(line, groups, { isFocused, tell, toFront });
-  const { home, neighbours, room, viewer } = parts;
+  const services = openGroups(line, groups, { isFocused, tell, toFront });
+  const { manager, neighbours, room, windowSession } = services;
   const tray = openTray(groups, toFront);
   const wakefulness = keepAwake(groups);
   const run = (command: Command): void => {
     toFront();
     tell({ kind: 'command-chosen', payload: command });
   };
-  const sights = sightsOf(home, root, line);
+  const inspectors = createInspectors(manager, root, line);
   const licences = join(app.isPackaged ? process.resourcesPath : dist, 'licences.txt');
   const logs = join(root, 'logs');
-  const menu = { data: root, logs, licences, developer: !app.isPackaged, run, sights };
+  const menu = { data: root, logs, licences, developer: !app.isPackaged, run, inspectors };
   setMenu(menu);
   const loginWords = line.data === null ? [] : ['--data', root];
   if (startsAtLogin(groups.settings())) renewStartAtLogin(loginWords, log);
@@ -206,12 +207,12 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
       setMenu(menu);
     }
     applyTextSize(window, now);
-    for (const part of [home, neighbours, tray, wakefulness]) void part.renew();
+    for (const part of [manager, neighbours, tray, wakefulness]) void part.renew();
     void room.tidy();
     applyToSystem(now, before, loginWords);
   };
   const computer = createComputer({
-    ...{ sights, home, viewer, groups, room, applySettings },
+    ...{ inspectors, manager, windowSession, groups, room, applySettings },
     openLink: (url) => openLink(window, url),
     lookAtPage: (url) => lookAtPage(window, url),
     askWhere: (title, form) => askWhere(window, title, form),
@@ -219,38 +220,38 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.hasPlace(),
-    takeUpdate: () => parts.updates.take(() => void openLink(window, releases ?? '')),
+    takeUpdate: () => services.updates.take(() => void openLink(window, releases ?? '')),
   });
   // For `lockstep backup`.
-  const commands = answerCommands(root, null, log);
-  app.once('will-quit', () => commands.close());
-  serveRequests({ groups: home, viewer, computer }, log);
-  leaveOnClose(window, { ...parts, groups, tray });
-  followLinks(window, viewer);
+  const controlSocket = answerCommands(root, null, log);
+  app.once('will-quit', () => controlSocket.close());
+  serveRequests({ groups: manager, windowSession, computer }, log);
+  leaveOnClose(window, { ...services, groups, tray });
+  followLinks(window, windowSession);
   // An app without a window and without an icon could not be reached.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
 
 /** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
-interface HomeWindow {
+interface MainWindow {
   readonly isFocused: () => boolean;
   readonly tell: (event: PageEvent) => void;
   readonly toFront: () => void;
 }
 
 /** Opens the groups of this user, and finds others in the same network. */
-function openHome(line: CommandLine, groups: SettingsStore, window: HomeWindow) {
+function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow) {
   if (groups.groups().length > 0) prepareThread();
   const views = new Views(log);
   const notifications = new Notifications((group, message) => {
     window.toFront();
-    if (message === null) viewer.select(group);
-    else void viewer.showMessage(group, message);
+    if (message === null) windowSession.select(group);
+    else void windowSession.showMessage(group, message);
   }, log);
-  const announcer = new Notifier({
+  const notifier = new Notifier({
     settings: () => groups.settings(),
     isFocused: window.isFocused,
-    isSelected: (group) => viewer.selected === group,
+    isSelected: (group) => windowSession.selected === group,
     show: (announcement) => notifications.show(announcement),
     hide: (group) => notifications.hide(group),
   });
@@ -258,30 +259,31 @@ function openHome(line: CommandLine, groups: SettingsStore, window: HomeWindow) 
     log,
     isWanted: () => groups.settings().nearby,
     startsLate: asksPeople(),
-    inviteTo: async (group) => (await home.get(group)?.participant?.inviteForOne()) ?? null,
-    asked: (group, name) => announcer.asked(group, home.get(group)?.card().name ?? '', name),
-    invited: (link, name) => void viewer.enterNearby(link, name),
-    changed: () => home.changed(),
+    inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
+    asked: (group, name) => notifier.asked(group, manager.get(group)?.card().name ?? '', name),
+    invited: (link, name) => void windowSession.enterNearby(link, name),
+    changed: () => manager.changed(),
   });
   const room = new DiskQuota(() => groups.settings().fileRoom * GIGABYTE);
-  const sleeper = new SuspendablePeer(openerFor(line, { nearby: neighbours, room }));
-  const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
-  const { openNode } = sleeper;
-  const home = new GroupManager({ openNode, views, groups, log, announcer, site, forgetInvite });
-  const updates = openUpdates(() => home.changed());
-  const viewer = new WindowSession({
-    ...{ home, groups, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
+  const suspendable = new SuspendablePeer(openerFor(line, { nearby: neighbours, room }));
+  const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
+  const { openNode } = suspendable;
+  const manager = new GroupManager({ openNode, views, groups, log, notifier, site, forgetInvite });
+  const updates = openUpdates(() => manager.changed());
+  const windowSession = new WindowSession({
+    ...{ manager, groups, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),
+    accountName,
     isTile: line.tile !== null,
     statusPolls: new SharedTimer(statusPollMs),
     send: window.tell,
   });
   neighbours.renew();
   const readClipboard = async (): Promise<string> => clipboard.readText();
-  const firstStep = takeFirstStep({ home, viewer, groups, readClipboard }, line);
-  viewer.wait(withTimeout(firstStep, patienceMs));
-  return { home, neighbours, notifications, rest, room, updates, viewer, views };
+  const firstStep = takeFirstStep({ manager, windowSession, groups, readClipboard }, line);
+  windowSession.wait(withTimeout(firstStep, patienceMs));
+  return { manager, neighbours, notifications, rest, room, updates, windowSession, views };
 }
 
 /** Hears of new versions, if this build names a place for them. */
@@ -319,13 +321,13 @@ function showProgress(window: BrowserWindow, share: number | null): void {
 }
 
 /** Windows that show the protocol at work. */
-function sightsOf(home: GroupManager, root: string, { lab }: CommandLine): Sights {
+function createInspectors(manager: GroupManager, root: string, { lab }: CommandLine): Sights {
   const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
   const labFolder = join(root, 'lab');
   const icon = developmentIcon();
-  const sights = new Sights({ home, startProcess, labFolder, preload, icon, log });
-  if (lab) sights.openLab();
-  return sights;
+  const inspectors = new Sights({ manager, startProcess, labFolder, preload, icon, log });
+  if (lab) inspectors.openLab();
+  return inspectors;
 }
 
 /** What the system does for the app. `words` are those of the command line that starts it. */

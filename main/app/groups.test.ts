@@ -28,7 +28,7 @@ import { setAside } from '../peer/groups/group-folders.ts';
 import type { GroupRecord } from '../peer/groups/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
-import { atHome, lookAt } from '../peer/groups/testing/group-fixture.ts';
+import { createGroupFixture, openSession } from '../peer/groups/testing/group-fixture.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
 import { encodeFiling } from '../../shared/record/topic.ts';
@@ -64,8 +64,8 @@ let news: News[];
 let corrections: Correction[];
 /** What the groups are called that have let this user in. */
 let entered: string[];
-let home: GroupManager;
-let viewer: WindowSession;
+let manager: GroupManager;
+let windowSession: WindowSession;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
@@ -81,17 +81,17 @@ beforeEach(() => {
 
 afterEach(async () => {
   vi.useRealTimers();
-  await home.leave();
+  await manager.leave();
   groups.flush();
   rmSync(root, { recursive: true });
 });
 
 /** An app on what this machine remembers. */
 function begin(): void {
-  ({ home, viewer } = atHome(node.open, groups, {
+  ({ manager, windowSession } = createGroupFixture(node.open, groups, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
-    announcer: {
+    notifier: {
       hear: (one) => void news.push(one),
       correct: (_, one) => void corrections.push(one),
       letIn: (_, title) => void entered.push(title),
@@ -104,7 +104,7 @@ function begin(): void {
 /** The app shows what it shows first, with these words on its command line. */
 function showFirst(...words: readonly string[]): Promise<void> {
   const readClipboard = (): Promise<string> => Promise.resolve('');
-  return takeFirstStep({ home, viewer, groups, readClipboard }, readCommandLine(words));
+  return takeFirstStep({ manager, windowSession, groups, readClipboard }, readCommandLine(words));
 }
 
 /** An app that knows these groups already. */
@@ -124,12 +124,12 @@ function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
 
 /** What is on screen: the selected group's phase, or the first card. */
 function shown(): object {
-  const { selected, start } = viewer.view();
-  return selected === null ? { kind: 'start', ...start } : (home.get(selected)?.phase ?? {});
+  const { selected, start } = windowSession.view();
+  return selected === null ? { kind: 'start', ...start } : (manager.get(selected)?.phase ?? {});
 }
 
 function selected(): GroupRef {
-  return viewer.view().selected ?? 'none';
+  return windowSession.view().selected ?? 'none';
 }
 
 function phases(): string[] {
@@ -142,7 +142,7 @@ async function untilShown(part: object): Promise<void> {
 
 async function openGroup(): Promise<GroupRef> {
   const before = node.opened.length;
-  const started = viewer.startGroup(beginning);
+  const started = windowSession.startGroup(beginning);
   await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
   node.tell(ready);
   expect(await started).toEqual(ok(null));
@@ -158,24 +158,24 @@ describe('starting', () => {
     expect(groups.groups()).toMatchObject([{ ...ada, group, ref }]);
     expect(node.options).toMatchObject({ data: groups.folderOf(ref), groupName: 'Lab' });
     node.tell({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
-    expect(viewer.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
+    expect(windowSession.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
   });
 
   test('a group that does not start leaves no folder, and names the field to mend', async () => {
     node.refusal = 'PORT_IN_USE';
-    const refused = await viewer.startGroup(beginning);
+    const refused = await windowSession.startGroup(beginning);
     expect(refused).toMatchObject({ error: { field: 'port' } });
     expect(existsSync(node.options?.data ?? '')).toBe(false);
-    expect(viewer.view().groups).toEqual([]);
+    expect(windowSession.view().groups).toEqual([]);
     node.refusal = null;
     await openGroup();
   });
 
   test('a port that the app chose itself is changed without a word when somebody else has taken it', async () => {
-    const { port } = viewer.view().start.proposed;
+    const { port } = windowSession.view().start.proposed;
     node.early = [ready];
     node.taken = port;
-    expect(await viewer.startGroup({ ...beginning, port })).toEqual(ok(null));
+    expect(await windowSession.startGroup({ ...beginning, port })).toEqual(ok(null));
     expect(node.opened.map((options) => options.port)).toEqual([port, 0]);
     expect(shown()).toMatchObject({ kind: 'open' });
   });
@@ -186,15 +186,17 @@ describe('starting', () => {
       const starting = gate();
       node.started = starting.passed;
       node.refusal = refusal;
-      const joining = viewer.joinGroup(form);
+      const joining = windowSession.joinGroup(form);
       await vi.waitFor(() => expect(node.opened).toHaveLength(1));
-      const leaving = home.leave();
+      const leaving = manager.leave();
       starting.open();
       await Promise.all([joining, leaving]);
       expect(phases()).toEqual([]);
       expect(node.closed).toBe(refusal === null ? 1 : 0);
       expect(existsSync(node.options?.data ?? '')).toBe(false);
-      expect(await viewer.startGroup(beginning)).toMatchObject({ error: { code: 'NOT_READY' } });
+      expect(await windowSession.startGroup(beginning)).toMatchObject({
+        error: { code: 'NOT_READY' },
+      });
       expect(node.opened).toHaveLength(1);
     },
   );
@@ -207,7 +209,7 @@ describe('groups of this machine', () => {
     node.early = [{ ...ready, port: 6011 }];
     await showFirst('--name', 'Ada L.', '--port', '6011');
     expect(shown()).toMatchObject({ kind: 'open', self: { name: 'Ada L.', port: 6011 } });
-    await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+    await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     const { host } = ada;
     expect(node.opened).toMatchObject([
       { data: groups.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
@@ -222,8 +224,12 @@ describe('groups of this machine', () => {
     const starting = gate();
     node.started = starting.passed;
     node.early = [ready];
-    const opening = home.openAll();
-    expect(home.list().map(({ phase }) => phase.kind)).toEqual(['opening', 'opening', 'opening']);
+    const opening = manager.openAll();
+    expect(manager.list().map(({ phase }) => phase.kind)).toEqual([
+      'opening',
+      'opening',
+      'opening',
+    ]);
     expect(node.opened).toHaveLength(3);
     starting.open();
     await opening;
@@ -234,22 +240,22 @@ describe('groups of this machine', () => {
     node.refusals.set('damaged', 'CORRUPT');
     node.early = [ready];
     await showFirst();
-    await vi.waitFor(() => expect(home.get('damaged')?.phase.kind).toBe('ended'));
-    expect(viewer.view()).toMatchObject({
+    await vi.waitFor(() => expect(manager.get('damaged')?.phase.kind).toBe('ended'));
+    expect(windowSession.view()).toMatchObject({
       selected: 'known',
       groups: [
         { ref: 'known', state: 'open', trouble: null },
         { ref: 'damaged', state: 'ended', trouble: 'Its data is damaged' },
       ],
     });
-    viewer.select('damaged');
+    windowSession.select('damaged');
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     node.refusals.clear();
     node.early = [{ ...ready, group: 'bb' }];
-    await home.get('damaged')?.reopen();
+    await manager.get('damaged')?.opener.reopen();
     expect(shown()).toMatchObject({ kind: 'open' });
-    await viewer.leaveGroup({ group: 'damaged' });
-    expect(viewer.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
+    await windowSession.leaveGroup({ group: 'damaged' });
+    expect(windowSession.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
     expect(existsSync(groups.folderOf('damaged'))).toBe(false);
     expect(groups.group('damaged')).toBeNull();
     expect(forgotten).toEqual(['bb']);
@@ -260,7 +266,7 @@ describe('groups of this machine', () => {
     mkdirSync(groups.folderOf('left'), { recursive: true });
     await setAside(groups.folderOf('left'));
     node.early = [ready];
-    await home.openAll();
+    await manager.openAll();
     expect(readdirSync(groups.folder)).toEqual(['known']);
   });
 
@@ -277,11 +283,11 @@ describe('groups of this machine', () => {
     know({ openedAt: 2 }, { ref: 'other' });
     node.early = [ready];
     await showFirst();
-    await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
-    await viewer.getSnapshot({ group: 'known' });
+    await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
+    await windowSession.getSnapshot({ group: 'known' });
     sent.length = 0;
     node.finalise([entryAt(1, { author: keyOf(2), sentAt: Date.now() + 1 })], 'other');
-    await vi.waitFor(() => expect(viewer.view().groups[0]).toMatchObject({ unread: 1 }));
+    await vi.waitFor(() => expect(windowSession.view().groups[0]).toMatchObject({ unread: 1 }));
     await vi.waitFor(() =>
       expect(sent.at(-1)).toMatchObject({
         payload: {
@@ -290,17 +296,17 @@ describe('groups of this machine', () => {
       }),
     );
     expect(new Set(sent.map(({ kind }) => kind))).toEqual(new Set(['app-changed']));
-    viewer.select('other');
-    expect(await viewer.getSnapshot({ group: 'other' })).toMatchObject({
+    windowSession.select('other');
+    expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
       conversation: { rows: [{ text: 'text 1' }] },
       unread: null,
     });
     expect(node.closed).toBe(0);
-    home.get('other')?.markRead({ seq: 1 });
-    expect(await viewer.getSnapshot({ group: 'other' })).toMatchObject({
+    manager.get('other')?.readState.markRead({ seq: 1 });
+    expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
       unread: { count: 0, first: null },
     });
-    expect(viewer.view().groups[0]).toMatchObject({ unread: 0 });
+    expect(windowSession.view().groups[0]).toMatchObject({ unread: 0 });
   });
 });
 
@@ -308,11 +314,11 @@ test('two windows look at different groups of one user', async () => {
   know({ openedAt: 2 }, { ref: 'other' });
   node.early = [ready];
   await showFirst();
-  await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+  await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: PageEvent[] = [];
-  const second = lookAt(home, groups, { send: (event) => void heard.push(event) });
+  const second = openSession(manager, groups, { send: (event) => void heard.push(event) });
   second.select('other');
-  expect([viewer.selected, second.selected]).toEqual(['known', 'other']);
+  expect([windowSession.selected, second.selected]).toEqual(['known', 'other']);
   node.finalise([entryAt(1)], 'other');
   const isAboutRows = ({ kind }: PageEvent): boolean => kind === 'rows-changed';
   await vi.waitFor(() => expect(heard.filter(isAboutRows)).toMatchObject([{ group: 'other' }]));
@@ -366,7 +372,7 @@ describe('a wrong clock', () => {
     know({ openedAt: 2 }, { ref: 'other' });
     node.early = [ready];
     await showFirst();
-    await vi.waitFor(() => expect(home.get('other')?.phase.kind).toBe('open'));
+    await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     node.tell({ kind: 'error', error }, 'other');
     const told = () => sent.filter(({ kind }) => kind === 'error-reported');
     await vi.waitFor(() => expect(told()).toMatchObject([{ group: 'known' }]));
@@ -374,11 +380,11 @@ describe('a wrong clock', () => {
   });
 
   test('is told when the group has let somebody in, though it was noticed before', async () => {
-    await viewer.joinGroup(form);
+    await windowSession.joinGroup(form);
     node.tell({ kind: 'error', error });
     node.tell(ready);
     await untilShown({ kind: 'open' });
-    expect(await viewer.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
+    expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
   });
 });
 
@@ -401,7 +407,7 @@ describe('joining', () => {
   const noAnswer = { code: 'UNREACHABLE', message: 'for the log', fatal: false } as const;
 
   test('says what does not answer, goes on trying, and opens when it does', async () => {
-    expect(await viewer.joinGroup(form)).toEqual(ok(null));
+    expect(await windowSession.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
     const error = { ...noAnswer, about: 'home:6001' };
     node.tell({ kind: 'error', error });
@@ -413,7 +419,7 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     // From now on the list of people says who is away.
     node.tell({ kind: 'error', error });
-    expect(await viewer.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
+    expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
     expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
   });
 
@@ -421,7 +427,7 @@ describe('joining', () => {
     'needs no other click after a member nearby has let somebody in: %s',
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
-      await viewer.enterNearby(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      await windowSession.enterNearby(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(node.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },
@@ -431,15 +437,15 @@ describe('joining', () => {
     const group = new Uint8Array(16).fill(1);
     const to = { group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
-    await viewer.joinGroup({ ...form, seed: '', invite });
+    await windowSession.joinGroup({ ...form, seed: '', invite });
     const card = { name: 'Old friends', group: '01'.repeat(16), trouble: null };
-    expect(viewer.view().groups).toMatchObject([card]);
+    expect(windowSession.view().groups).toMatchObject([card]);
   });
 
   test('tells who has invited, and that the group has let this user in', async () => {
     const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
     const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
-    await viewer.joinGroup({ ...form, seed: '', invite });
+    await windowSession.joinGroup({ ...form, seed: '', invite });
     const invited = { by: 'Ben', to: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
@@ -453,8 +459,8 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
     node.tell({ kind: 'closed' });
-    viewer.select(selected());
-    await home.get(selected())?.reopen();
+    windowSession.select(selected());
+    await manager.get(selected())?.opener.reopen();
     node.tell(ready);
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
@@ -463,7 +469,7 @@ describe('joining', () => {
   test('says what did not answer while the node was starting, too', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
     node.early = [{ kind: 'error', error }];
-    expect(await viewer.joinGroup(form)).toEqual(ok(null));
+    expect(await windowSession.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toMatchObject({
       kind: 'joining',
       notice: 'home:6001 does not answer; still trying.',
@@ -471,7 +477,7 @@ describe('joining', () => {
   });
 
   test('says of several addresses what the likeliest one leads to', async () => {
-    await viewer.joinGroup(form);
+    await windowSession.joinGroup(form);
     const lead = (about: string, deadEnd: DeadEnd): void =>
       node.tell({ kind: 'error', error: { ...noAnswer, about, deadEnd } });
     lead('10.0.0.2:6001', 'itself');
@@ -488,7 +494,7 @@ describe('joining', () => {
   test('an invitation that leads through the internet is not given up for a stranger nearby', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
-    await viewer.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
+    await windowSession.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', deadEnd: 'itself' } as const;
     node.tell({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', notice: null });
@@ -498,33 +504,37 @@ describe('joining', () => {
     node.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
-    expect(await viewer.joinGroup(form)).toMatchObject({ error: { code: 'NOT_INVITED' } });
-    expect(viewer.view()).toMatchObject({ selected: null, groups: [] });
+    expect(await windowSession.joinGroup(form)).toMatchObject({ error: { code: 'NOT_INVITED' } });
+    expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
     expect(node.closed).toBe(1);
     expect(existsSync(node.options?.data ?? '')).toBe(false);
   });
 
   test('a cancelled join leaves nothing behind and is not heard again', async () => {
-    await viewer.joinGroup(form);
-    await viewer.cancelJoin({ group: selected() });
+    await windowSession.joinGroup(form);
+    await windowSession.cancelJoin({ group: selected() });
     await untilShown({ kind: 'start', error: null, proposed: ada });
     expect(node.closed).toBe(1);
     expect(existsSync(node.options?.data ?? '')).toBe(false);
     node.tell(ready);
     node.fail('NOT_INVITED');
-    expect(viewer.view()).toMatchObject({ selected: null, groups: [], start: { error: null } });
+    expect(windowSession.view()).toMatchObject({
+      selected: null,
+      groups: [],
+      start: { error: null },
+    });
   });
 
   /** The app ends, and starts again. */
   async function restart(): Promise<void> {
-    await home.leave();
+    await manager.leave();
     groups = openSettingsStore(root, log);
     begin();
     await showFirst();
   }
 
   test('goes on at the next start, and is forgotten once the group has answered', async () => {
-    await viewer.joinGroup({ ...form, id: null, code: 'K7QF' });
+    await windowSession.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
     const { host, name } = ada;
@@ -535,22 +545,22 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     expect(openSettingsStore(root, log).joins()).toEqual([]);
     await restart();
-    expect(viewer.view().groups).toHaveLength(1);
+    expect(windowSession.view().groups).toHaveLength(1);
   });
 
   test('goes on waiting where another program has taken its port meanwhile', async () => {
-    await viewer.joinGroup(form);
+    await windowSession.joinGroup(form);
     node.taken = form.port;
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
   });
 
   test.each(['cancelled', 'refused'])('does not go on after it was %s', async (how) => {
-    await viewer.joinGroup(form);
-    if (how === 'cancelled') await viewer.cancelJoin({ group: selected() });
+    await windowSession.joinGroup(form);
+    if (how === 'cancelled') await windowSession.cancelJoin({ group: selected() });
     else node.fail('INVITE_USED');
     await restart();
-    expect(viewer.view()).toMatchObject({ selected: null, groups: [] });
+    expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
     for (const file of readdirSync(root, { withFileTypes: true })) {
       if (file.isFile())
         expect(readFileSync(join(root, file.name), 'utf8')).not.toContain(form.seed);
@@ -572,35 +582,35 @@ describe('joining', () => {
     }
 
     test('keeps them over a restart, and sends each once when the group answers', async () => {
-      await viewer.joinGroup(invited);
+      await windowSession.joinGroup(invited);
       for (const text of ['Hello', 'Oops', 'I am Tess'])
-        viewer.sendEarly({ group: selected(), text });
-      viewer.deleteEarly({ group: selected(), index: 1 });
+        windowSession.composer.sendEarly({ group: selected(), text });
+      windowSession.composer.deleteEarly({ group: selected(), index: 1 });
       await restart();
       await untilShown({ kind: 'joining' });
-      expect(viewer.view().groups).toMatchObject([{ early: ['Hello', 'I am Tess'] }]);
+      expect(windowSession.view().groups).toMatchObject([{ early: ['Hello', 'I am Tess'] }]);
       node.tell(ready);
       await untilShown({ kind: 'open' });
-      viewer.sendEarly({ group: selected(), text: 'Just now' });
+      windowSession.composer.sendEarly({ group: selected(), text: 'Just now' });
       await vi.waitFor(() => expect(node.said).toEqual(['Hello', 'I am Tess', 'Just now']));
       await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
     });
 
     test('sends them with the next invitation if the first one is refused', async () => {
-      await viewer.joinGroup(invited);
-      viewer.sendEarly({ group: selected(), text: 'Hello' });
+      await windowSession.joinGroup(invited);
+      windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
       node.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
       node.early = [ready];
-      await viewer.joinGroup(invited);
+      await windowSession.joinGroup(invited);
       await vi.waitFor(() => expect(node.said).toEqual(['Hello']));
     });
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
-      await viewer.joinGroup(asked);
-      viewer.sendEarly({ group: selected(), text: 'Hello' });
-      viewer.saveDraft({ group: selected(), text: 'Hello again' });
-      await viewer.cancelJoin({ group: selected() });
+      await windowSession.joinGroup(asked);
+      windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
+      windowSession.composer.saveDraft({ group: selected(), text: 'Hello again' });
+      await windowSession.cancelJoin({ group: selected() });
       expect(filesWith('Hello')).toEqual([]);
     });
   });
@@ -611,15 +621,15 @@ describe('joining', () => {
       formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
     );
     for (const invite of [old, newer])
-      await viewer.joinGroup({ ...form, seed: '', invite: invite ?? '' });
-    expect(viewer.view().groups).toHaveLength(1);
+      await windowSession.joinGroup({ ...form, seed: '', invite: invite ?? '' });
+    expect(windowSession.view().groups).toHaveLength(1);
     expect(groups.joins()).toMatchObject([{ invite: newer }]);
   });
 
   test('who starts a group leads it; who joins is lower, and goes on under another id if it has to', async () => {
-    await viewer.startGroup({ ...beginning, id: null });
+    await windowSession.startGroup({ ...beginning, id: null });
     const founder = node.options?.id ?? 0;
-    await viewer.joinGroup({ ...form, id: null });
+    await windowSession.joinGroup({ ...form, id: null });
     node.tell(ready);
     await untilShown({ kind: 'open' });
     const { id, data } = node.options ?? { id: 0, data: '' };
@@ -633,7 +643,7 @@ describe('joining', () => {
   });
 
   test('an old copy of the data is opened again, under the id that it has then', async () => {
-    await viewer.startGroup(beginning);
+    await windowSession.startGroup(beginning);
     node.tell(ready);
     await untilShown({ kind: 'open' });
     node.early = [{ ...ready, id: 8 }];
@@ -648,22 +658,22 @@ describe('joining', () => {
     const group = 'aa'.repeat(16);
     know({ group });
     node.early = [{ ...ready, group }];
-    viewer.select(null);
-    await viewer.joinGroup({ ...form, id: 9, seed: '', invite: link });
-    expect([selected(), home.knownBy(link)?.ref]).toEqual(['known', 'known']);
+    windowSession.select(null);
+    await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    expect([selected(), manager.knownBy(link)?.ref]).toEqual(['known', 'known']);
     // Nobody was reached there: the addresses in the link may be newer.
     expect(node.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
     const { id, key } = statusAt(1);
     const self = { id, key, name: 'Ada', address: '', voter: false, removed: true } as const;
     node.tell({ kind: 'status', status: { ...statusAt(1), members: [self] } });
-    expect(home.knownBy(link)).toBeNull();
+    expect(manager.knownBy(link)).toBeNull();
     node.tell({ kind: 'status', status: statusAt(1) });
-    expect(home.knownBy(link)?.ref).toBe('known');
+    expect(manager.knownBy(link)?.ref).toBe('known');
     node.fail('CORRUPT');
-    expect(home.knownBy(link)).toBeNull();
-    await viewer.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    expect(manager.knownBy(link)).toBeNull();
+    await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect(node.options).toMatchObject({ id: 9, invite: link });
-    expect(viewer.view().groups).toHaveLength(2);
+    expect(windowSession.view().groups).toHaveLength(2);
   });
 
   test.each([
@@ -671,7 +681,7 @@ describe('joining', () => {
     ['ID_TAKEN', 'id'],
     ['VERSION', 'seed'],
   ] as const)('%s goes back to the form, at %s', async (code, field) => {
-    await viewer.joinGroup(form);
+    await windowSession.joinGroup(form);
     node.fail(code);
     await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
     expect(existsSync(node.options?.data ?? '')).toBe(false);
@@ -680,50 +690,50 @@ describe('joining', () => {
 
   test('what fails while another group is on screen is told on its card, and then by the form', async () => {
     const ref = await openGroup();
-    await viewer.joinGroup(form);
+    await windowSession.joinGroup(form);
     const failing = selected();
-    viewer.select(ref);
+    windowSession.select(ref);
     node.fail('NOT_INVITED');
     const trouble = expect.stringContaining('has not been in that group');
     await vi.waitFor(() =>
-      expect(viewer.view().groups).toContainEqual(
+      expect(windowSession.view().groups).toContainEqual(
         expect.objectContaining({ ref: failing, trouble }),
       ),
     );
     expect(selected()).toBe(ref);
-    viewer.select(failing);
+    windowSession.select(failing);
     expect(shown()).toMatchObject({ kind: 'start', error: { code: 'NOT_INVITED' } });
-    expect(viewer.view().groups).toHaveLength(1);
+    expect(windowSession.view().groups).toHaveLength(1);
   });
 });
 
 describe('an open group', () => {
   test('is the only door for people who are invited, until somebody else is here', async () => {
-    const started = viewer.startGroup(beginning);
+    const started = windowSession.startGroup(beginning);
     await vi.waitFor(() => expect(node.opened).toHaveLength(1));
     node.tell({ ...ready, host: '0.0.0.0' });
     await started;
-    expect(home.onlyDoors.map(({ ref }) => ref)).toEqual([selected()]);
+    expect(manager.onlyDoors.map(({ ref }) => ref)).toEqual([selected()]);
     const seen = { connected: true, suspected: false, phi: 0, rttMs: 1, commit: 0 };
     node.status = (commit) => ({ ...statusAt(commit), peers: [{ id: 8, key: keyOf(8), ...seen }] });
-    expect(home.onlyDoors).toEqual([]);
+    expect(manager.onlyDoors).toEqual([]);
   });
 
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
     node.stored = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
-    const started = viewer.startGroup(beginning);
+    const started = windowSession.startGroup(beginning);
     await vi.waitFor(() => expect(node.options).not.toBeNull());
     node.tell({ ...ready, commit: 300 });
     node.finalise([entryAt(301)]);
     await started;
     node.finalise([entryAt(302)]);
-    const last = async () => (await viewer.getSnapshot({ group: selected() }))?.conversation;
+    const last = async () => (await windowSession.getSnapshot({ group: selected() }))?.conversation;
     await vi.waitFor(async () => expect(await last()).toMatchObject({ places: 302 }));
     const rows = (await last())?.rows ?? [];
     expect(rows.map((each) => each.seq)).toEqual(
       Array.from({ length: 200 }, (_, index) => index + 103),
     );
-    expect(await home.get(selected())?.participant?.loadRows({ from: 1, limit: 2 })).toMatchObject([
+    expect(await manager.get(selected())?.commands?.loadRows({ from: 1, limit: 2 })).toMatchObject([
       { seq: 1 },
       { seq: 2 },
     ]);
@@ -731,19 +741,19 @@ describe('an open group', () => {
 
   test('a message waits until its row is there, and is told to be accepted before that', async () => {
     const ref = await openGroup();
-    await viewer.getSnapshot({ group: ref });
+    await windowSession.getSnapshot({ group: ref });
     sent.length = 0;
     const { id, author, sentAt } = entryAt(2);
     const said = { kind: 'text', text: 'text 2' } as const;
     const waiting = { id, author, said, sentAt, n: null };
     node.finalise([entryAt(1)]);
     node.tell({ kind: 'accepted', message: waiting, ref: null });
-    expect((await viewer.getSnapshot({ group: ref }))?.waiting).toEqual([waiting]);
+    expect((await windowSession.getSnapshot({ group: ref }))?.waiting).toEqual([waiting]);
     node.finalise([entryAt(2)]);
-    expect(home.get(ref)?.view().waiting).toEqual([waiting]);
+    expect(manager.get(ref)?.view().waiting).toEqual([waiting]);
     node.finalise([entryAt(3)]);
     await vi.waitFor(async () => {
-      expect(await viewer.getSnapshot({ group: ref })).toMatchObject({
+      expect(await windowSession.getSnapshot({ group: ref })).toMatchObject({
         waiting: [],
         conversation: { places: 3 },
       });
@@ -760,8 +770,8 @@ describe('an open group', () => {
     node.stored = [entryAt(1)];
     node.early = [{ ...ready, commit: 1 }];
     await showFirst();
-    const group = home.get('known');
-    const unread = () => viewer.view().groups[0]?.unread;
+    const group = manager.get('known');
+    const unread = () => windowSession.view().groups[0]?.unread;
     const ben = { author: keyOf(2), said: { kind: 'text', text: 'hi' }, n: 1 } as const;
     const tell = (seq: number): void => {
       const { id, sentAt } = entryAt(seq);
@@ -769,7 +779,7 @@ describe('an open group', () => {
     };
     tell(2);
     expect(unread()).toBe(1);
-    group?.markRead({ seq: 1 });
+    group?.readState.markRead({ seq: 1 });
     tell(3);
     node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
     await vi.waitFor(() => expect(group?.view().conversation.places).toBe(4));
@@ -782,8 +792,8 @@ describe('an open group', () => {
     const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
     const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
     node.status = (commit) => ({ ...statusAt(commit), topics });
-    const group = home.get(await openGroup());
-    await group?.muteTopic({ topic: food, isMuted: true });
+    const group = manager.get(await openGroup());
+    await group?.readState.muteTopic({ topic: food, isMuted: true });
     const filed = [trip, food].flatMap((topic, i) => {
       const filing = entryAt(2 * i + 1, {
         author: keyOf(2),
@@ -799,13 +809,13 @@ describe('an open group', () => {
       }),
     );
     expect(news.map(({ message }) => message)).toEqual([filed[1]?.id]);
-    await group?.showTopic({ topic: trip });
+    await group?.readState.showTopic({ topic: trip });
     expect(group?.view().conversation).toMatchObject({
       topic: trip,
       places: 1,
       rows: [{ place: 1, seq: 2 }],
     });
-    group?.markRead({ seq: 4, topic: trip });
+    group?.readState.markRead({ seq: 4, topic: trip });
     await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
     expect(group?.card().unread).toBe(0);
   });
@@ -820,7 +830,7 @@ describe('an open group', () => {
     };
     const ref = await openGroup();
     node.finalise([entryAt(1, { author: keyOf(2), sentAt: 1 })]);
-    const { lastSeen } = home.get(ref)?.view().presence ?? {};
+    const { lastSeen } = manager.get(ref)?.view().presence ?? {};
     for (const id of [2, 3]) {
       expect(lastSeen?.[keyOf(id)]?.aliveAt).toBeGreaterThanOrEqual(before);
     }
@@ -831,7 +841,7 @@ describe('an open group', () => {
     const own = entryAt(1, { sentAt: Date.now() });
     node.finalise([own]);
     await vi.waitFor(() => {
-      expect(home.get(ref)?.view().conversation.places).toBe(1);
+      expect(manager.get(ref)?.view().conversation.places).toBe(1);
     });
     const tell = (seq: number, text: string, part: Omit<Text, 'text'>): void => {
       const { id } = entryAt(seq);
@@ -847,7 +857,7 @@ describe('an open group', () => {
     await vi.waitFor(() => expect(news).toHaveLength(5));
     const calls = news.filter(({ isCall }) => isCall).map(({ text }) => text);
     expect(calls.toSorted()).toEqual(['answered', 'everybody', 'named']);
-    expect(home.get(ref)?.card()).toMatchObject({ unread: 5, calls: 3 });
+    expect(manager.get(ref)?.card()).toMatchObject({ unread: 5, calls: 3 });
   });
 
   test('keeps a text that the node has not accepted as the draft, until it has', async () => {
@@ -856,11 +866,11 @@ describe('an open group', () => {
       settle = resolve;
     });
     const ref = await openGroup();
-    const sending = viewer.sendMessage({ group: ref, text: 'hello', re: null });
-    viewer.saveDraft({ group: ref, text: '' });
+    const sending = windowSession.composer.sendMessage({ group: ref, text: 'hello', re: null });
+    windowSession.composer.saveDraft({ group: ref, text: '' });
     groups.flush();
     expect(openSettingsStore(root, log).draft(ref)).toBe('hello');
-    expect((await viewer.getSnapshot({ group: ref }))?.draft).toBe('');
+    expect((await windowSession.getSnapshot({ group: ref }))?.draft).toBe('');
     settle(ok('01900000-0000-7000-8000-000000000009'));
     await sending;
     groups.flush();
@@ -877,7 +887,7 @@ describe('an open group', () => {
 
   test('can be opened to other computers, and stays so', async () => {
     const ref = await openGroup();
-    const opening = home.get(ref)?.reopen({ host: '0.0.0.0' });
+    const opening = manager.get(ref)?.opener.reopen({ host: '0.0.0.0' });
     await vi.waitFor(() => expect(node.opened).toHaveLength(2));
     node.tell({ ...ready, host: '0.0.0.0' });
     expect(await opening).toEqual(ok(null));
@@ -889,7 +899,7 @@ describe('an open group', () => {
 
   test('is opened to where the friends are, and remembers that', async () => {
     const ref = await openGroup();
-    const place = (friends: 'here' | 'elsewhere') => home.get(ref)?.placeFriends({ friends });
+    const place = (friends: 'here' | 'elsewhere') => manager.get(ref)?.placeFriends({ friends });
     for (const [friends, options] of [
       ['here', { host: '0.0.0.0', anywhere: null }],
       ['elsewhere', { host: '0.0.0.0', anywhere: true }],
@@ -901,7 +911,7 @@ describe('an open group', () => {
       expect(await placed).toEqual(ok(null));
       await untilShown({ self: { host: '0.0.0.0' } });
       expect(node.options).toMatchObject(options);
-      expect(home.get(ref)?.card().friends).toBe(friends);
+      expect(manager.get(ref)?.card().friends).toBe(friends);
     }
     // They get in already.
     await place('here');
@@ -914,13 +924,13 @@ describe('an open group', () => {
     node.stored = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
     node.early = [{ ...ready, commit: 3 }];
     await showFirst();
-    const group = home.get('known');
+    const group = manager.get('known');
     await vi.waitFor(() => expect(group?.view().unread?.count).toBe(2));
     const starting = gate();
     node.started = starting.passed;
-    const opening = group?.reopen();
+    const opening = group?.opener.reopen();
     await vi.waitFor(() => expect(node.opened).toHaveLength(2));
-    group?.markRead({ seq: 3 });
+    group?.readState.markRead({ seq: 3 });
     starting.open();
     await opening;
     await vi.waitFor(() => expect(group?.view().conversation.places).toBe(3));
@@ -930,7 +940,7 @@ describe('an open group', () => {
   test('says so when it does not open again', async () => {
     const ref = await openGroup();
     node.refusal = 'PORT_IN_USE';
-    expect((await home.get(ref)?.reopen())?.ok).toBe(false);
+    expect((await manager.get(ref)?.opener.reopen())?.ok).toBe(false);
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'PORT_IN_USE' } });
     expect(existsSync(groups.folderOf(ref))).toBe(true);
   });
@@ -942,24 +952,27 @@ describe('an open group', () => {
       polls.add(poll);
       return () => void polls.delete(poll);
     };
-    viewer.select(null);
-    viewer = lookAt(home, groups, { statusPolls: { add }, send: (event) => void sent.push(event) });
-    viewer.select(ref);
+    windowSession.select(null);
+    windowSession = openSession(manager, groups, {
+      statusPolls: { add },
+      send: (event) => void sent.push(event),
+    });
+    windowSession.select(ref);
     const told = () => sent.filter(({ kind }) => kind === 'status-changed');
-    await viewer.getSnapshot({ group: ref });
+    await windowSession.getSnapshot({ group: ref });
     sent.length = 0;
     for (const poll of polls) poll();
-    await viewer.getSnapshot({ group: ref });
+    await windowSession.getSnapshot({ group: ref });
     expect(told()).toEqual([]);
     node.stored = [entryAt(1)];
     for (const poll of polls) poll();
-    expect((await viewer.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
+    expect((await windowSession.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
     expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);
-    viewer.setVisible(false);
+    windowSession.setVisible(false);
     expect(polls.size).toBe(0);
-    viewer.setVisible(true);
+    windowSession.setVisible(true);
     expect(polls.size).toBe(1);
-    viewer.select(null);
+    windowSession.select(null);
     expect(polls.size).toBe(0);
   });
 
@@ -970,7 +983,7 @@ describe('an open group', () => {
     node.left = leaving.passed;
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     let left = false;
-    const leave = home.leave().then(() => {
+    const leave = manager.leave().then(() => {
       left = true;
     });
     await vi.advanceTimersByTimeAsync(3_499);
@@ -986,8 +999,8 @@ describe('an open group', () => {
     const gone = gate();
     node.left = gone.passed;
     const order: string[] = [];
-    const parting = viewer.leaveGroup({ group: ref });
-    const leaving = home.leave().then(() => order.push('may end'));
+    const parting = windowSession.leaveGroup({ group: ref });
+    const leaving = manager.leave().then(() => order.push('may end'));
     // Whatever does not wait for the node is through by then.
     await new Promise((resolve) => setImmediate(resolve));
     order.push('node has left');
@@ -1000,9 +1013,9 @@ describe('an open group', () => {
     const ref = await openGroup();
     node.tell({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(groups.group(ref)).toMatchObject({ diverged: true });
-    viewer.joinAgain({ group: ref });
+    windowSession.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     node.tell({ kind: 'status', status: statusAt(1) });
-    expect(viewer.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
+    expect(windowSession.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
   });
 });

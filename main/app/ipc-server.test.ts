@@ -34,8 +34,8 @@ beforeEach(() => {
     },
   } as unknown as Answerers['computer'];
   const log = createLogger({ level: 'debug', write: (line) => logged.push(line) });
-  const viewer = {} as Answerers['viewer'];
-  serveRequests({ computer, viewer, groups: { get: () => null } }, log);
+  const windowSession = {} as Answerers['windowSession'];
+  serveRequests({ computer, windowSession, groups: { get: () => null } }, log);
 });
 
 /** Asks as a frame of a page whose top frame is at `top`. */

@@ -9,12 +9,15 @@ import {
   type Answers,
   BELONGING_REQUESTS,
   checkArgs,
+  COMPOSER_REQUESTS,
   COMPUTER_REQUESTS,
   EVENTS,
   FILE_REQUESTS,
   GROUP_REQUESTS,
   type GroupAnswers,
   LIST_REQUESTS,
+  READ_STATE_REQUESTS,
+  type ReadStateAnswers,
   REQUEST_NAMES,
   type RequestName,
   REQUESTS,
@@ -28,12 +31,17 @@ import type { Logger } from '../peer/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 
 /** A group; while it is open, its participant answers, too. */
-type AnsweringGroup = GroupAnswers & { readonly participant: UserCommands | null };
+type AnsweringGroup = GroupAnswers & {
+  readonly readState: ReadStateAnswers;
+  readonly commands: UserCommands | null;
+};
 
 /** The objects that answer the page. Requests about a group go to that group. */
 export interface Answerers {
   readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
-  readonly viewer: Answers<typeof VIEWER_REQUESTS>;
+  readonly windowSession: Answers<typeof VIEWER_REQUESTS> & {
+    readonly composer: Answers<typeof COMPOSER_REQUESTS>;
+  };
   readonly computer: Answers<typeof COMPUTER_REQUESTS>;
 }
 
@@ -64,32 +72,36 @@ function serveRequest(name: RequestName, answerers: Answerers, log: Logger): voi
 
 /** Calls the method of that name, with arguments that were checked for it. */
 function answer(name: RequestName, args: object, by: Answerers): unknown {
-  if (isIn(VIEWER_REQUESTS, name)) return Reflect.apply(by.viewer[name], by.viewer, [args]);
+  if (isIn(VIEWER_REQUESTS, name))
+    return Reflect.apply(by.windowSession[name], by.windowSession, [args]);
+  if (isIn(COMPOSER_REQUESTS, name)) {
+    const { composer } = by.windowSession;
+    return Reflect.apply(composer[name], composer, [args]);
+  }
   if (isIn(COMPUTER_REQUESTS, name)) return Reflect.apply(by.computer[name], by.computer, [args]);
   const { group: ref, ...others } = args as { readonly group: GroupRef };
   const group = by.groups.get(ref);
   if (group === null) return REQUESTS[name].unanswered(t.errors.notInGroup);
   if (isIn(GROUP_REQUESTS, name)) return Reflect.apply(group[name], group, [others]);
-  const { participant } = group;
-  if (participant === null) return REQUESTS[name].unanswered(t.errors.notOpen);
+  const { commands, readState } = group;
+  if (isIn(READ_STATE_REQUESTS, name)) return Reflect.apply(readState[name], readState, [others]);
+  if (commands === null) return REQUESTS[name].unanswered(t.errors.notOpen);
   if (isIn(SPEECH_REQUESTS, name)) {
-    return participant.ask(({ messages: speech }) => Reflect.apply(speech[name], speech, [others]));
+    return commands.ask(({ messages }) => Reflect.apply(messages[name], messages, [others]));
   }
   if (isIn(LIST_REQUESTS, name)) {
-    return participant.ask(({ lists }) => Reflect.apply(lists[name], lists, [others]));
+    return commands.ask(({ lists }) => Reflect.apply(lists[name], lists, [others]));
   }
   if (isIn(TOPIC_REQUESTS, name)) {
-    return participant.ask(({ topics }) => Reflect.apply(topics[name], topics, [others]));
+    return commands.ask(({ topics }) => Reflect.apply(topics[name], topics, [others]));
   }
   if (isIn(BELONGING_REQUESTS, name)) {
-    return participant.ask(({ membership: belonging }) =>
-      Reflect.apply(belonging[name], belonging, [others]),
-    );
+    return commands.ask(({ membership }) => Reflect.apply(membership[name], membership, [others]));
   }
   if (isIn(FILE_REQUESTS, name)) {
-    return Reflect.apply(participant.files[name], participant.files, [others]);
+    return Reflect.apply(commands.files[name], commands.files, [others]);
   }
-  return Reflect.apply(participant[name], participant, [others]);
+  return Reflect.apply(commands[name], commands, [others]);
 }
 
 function isIn<Table extends object>(

@@ -46,13 +46,13 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
   const known = { doorExplained: false };
   const nothing = (): void => undefined;
   const closing = {
-    home: {
+    manager: {
       onlyHere: [],
       onlyDoors: [{ ref: 'class', card: () => ({ name: 'Class 9b' }) }],
       isAnyOpen: false,
       leave: async () => undefined,
     },
-    viewer: { setVisible: nothing },
+    windowSession: { setVisible: nothing },
     groups: {
       joins: () => [],
       settings: () => ({}),

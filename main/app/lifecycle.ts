@@ -34,8 +34,8 @@ const handOverMs = 3_000;
 
 /** What the closing of the window needs. */
 export interface Closing {
-  readonly home: GroupManager;
-  readonly viewer: WindowSession;
+  readonly manager: GroupManager;
+  readonly windowSession: WindowSession;
   readonly groups: SettingsStore;
   readonly views: Pick<Views, 'close'>;
   readonly tray: Pick<TrayIcon, 'renew'>;
@@ -69,7 +69,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
       // Whoever quits means it. A window is also closed by people who go on waiting for a group.
       const mayStop = async (): Promise<boolean> =>
         (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
-        (await mayEnd(window, closing.home, sessionEnd));
+        (await mayEnd(window, closing.manager, sessionEnd));
       const staysOpen =
         !staysInTray && (isAlwaysOn || (await keepsDoorOpen(window, closing, sessionEnd)));
       if (staysOpen) window.minimize();
@@ -85,11 +85,11 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
       if (staysInTray) await explainStay(closing.groups);
     })();
   });
-  const { viewer } = closing;
-  window.on('hide', () => viewer.setVisible(false));
-  window.on('minimize', () => viewer.setVisible(false));
-  window.on('show', () => viewer.setVisible(true));
-  window.on('restore', () => viewer.setVisible(true));
+  const { windowSession } = closing;
+  window.on('hide', () => windowSession.setVisible(false));
+  window.on('minimize', () => windowSession.setVisible(false));
+  window.on('show', () => windowSession.setVisible(true));
+  window.on('restore', () => windowSession.setVisible(true));
   app.on('activate', () => focusWindow(window));
   app.on('window-all-closed', () => app.quit());
 }
@@ -124,10 +124,10 @@ function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): Abo
 /** Asks about messages and files that nobody else has yet, if there are any. The end of the session is no time for questions. */
 async function mayEnd(
   window: BrowserWindow,
-  home: GroupManager,
+  manager: GroupManager,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  const question = closingQuestion(home.onlyHere);
+  const question = closingQuestion(manager.onlyHere);
   return question === null || sessionEnd.aborted || ask(window, sessionEnd, question);
 }
 
@@ -148,11 +148,11 @@ async function mayStopWaiting(
  */
 async function keepsDoorOpen(
   window: BrowserWindow,
-  { groups, home, updates }: Closing,
+  { groups, manager, updates }: Closing,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  if (sessionEnd.aborted || updates.isTaken || home.onlyHere.length > 0) return false;
-  const unasked = home.onlyDoors.filter(({ ref }) => groups.group(ref)?.doorExplained !== true);
+  if (sessionEnd.aborted || updates.isTaken || manager.onlyHere.length > 0) return false;
+  const unasked = manager.onlyDoors.filter(({ ref }) => groups.group(ref)?.doorExplained !== true);
   if (unasked.length === 0) return false;
   for (const { ref } of unasked) groups.note(ref, { doorExplained: true });
   const { close, detail, keep, message } = t.closing.door;
@@ -182,12 +182,12 @@ async function ask(
 }
 
 async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<void> {
-  const { groups, home, neighbours, notifications, updates, views } = closing;
+  const { groups, manager, neighbours, notifications, updates, views } = closing;
   window.hide();
   neighbours.hideAll();
   notifications.hideAll();
-  const explained = home.isAnyOpen ? explain(groups, t.notifications.isAway) : null;
-  await Promise.all([home.leave(), lastWords(window), explained]);
+  const explained = manager.isAnyOpen ? explain(groups, t.notifications.isAway) : null;
+  await Promise.all([manager.leave(), lastWords(window), explained]);
   groups.flush();
   // Electron can crash when it ends while a thread still runs.
   await withTimeout(views.close(), lastWordsMs);
@@ -249,16 +249,16 @@ async function say(words: Words, onShown?: () => void): Promise<void> {
 }
 
 /** A second start and links of the system reach this window. */
-export function followLinks(window: BrowserWindow, viewer: WindowSession): void {
+export function followLinks(window: BrowserWindow, windowSession: WindowSession): void {
   app.on('second-instance', (_event, _words, _folder, data) => {
     focusWindow(window);
     const link = linkIn(data);
-    if (link !== null) void viewer.showInvite(link);
+    if (link !== null) void windowSession.showInvite(link);
   });
   app.on('open-url', (event, url) => {
     event.preventDefault();
     focusWindow(window);
-    if (isInviteLink(url)) void viewer.showInvite(url);
+    if (isInviteLink(url)) void windowSession.showInvite(url);
   });
 }
 

@@ -11,7 +11,7 @@ import { prefillFrom, takeFirstStep } from './startup-action.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import { FIRST_PORT, nextFreePort } from '../platform/network/free-port.ts';
-import { atHome } from '../peer/groups/testing/group-fixture.ts';
+import { createGroupFixture } from '../peer/groups/testing/group-fixture.ts';
 import { FakeNode, ready } from '../peer/groups/testing/fake-node.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 
@@ -22,8 +22,8 @@ const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 let root: string;
 let groups: SettingsStore;
 let node: FakeNode;
-let home: GroupManager;
-let viewer: WindowSession;
+let manager: GroupManager;
+let windowSession: WindowSession;
 /** What is on the clipboard, and how often the app has looked. */
 let copied: string;
 let timesRead: number;
@@ -37,7 +37,7 @@ beforeEach(() => {
 });
 
 afterEach(async () => {
-  await home.leave();
+  await manager.leave();
   groups.flush();
   rmSync(root, { recursive: true });
 });
@@ -65,8 +65,10 @@ async function start(...words: string[]): Promise<void> {
     timesRead += 1;
     return Promise.resolve(copied);
   };
-  ({ home, viewer } = atHome(node.open, groups, { prefill: prefillFrom(line) }));
-  await takeFirstStep({ home, viewer, groups, readClipboard }, line);
+  ({ manager, windowSession } = createGroupFixture(node.open, groups, {
+    prefill: prefillFrom(line),
+  }));
+  await takeFirstStep({ manager, windowSession, groups, readClipboard }, line);
 }
 
 test('a port that the command line does not name is replaced when another app is quicker', async () => {
@@ -74,7 +76,7 @@ test('a port that the command line does not name is replaced when another app is
   // This group has the first port.
   know({ id: 5, ref: 'other', at: 1 });
   await start('--id', '2', '--seed', '1:127.0.0.1:7001');
-  expect(viewer.view().start.error).toBeNull();
+  expect(windowSession.view().start.error).toBeNull();
   expect(node.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(node.taken);
 });
 
@@ -94,7 +96,7 @@ test.each<[string, object]>([
   know({ id: 5, ref: 'bb', at: 1 }, { id: 7, ref: 'aa', at: 2 });
   node.early = [ready];
   await start(...words.split(' '));
-  expect(viewer.view().selected).toBe('aa');
+  expect(windowSession.view().selected).toBe('aa');
   expect(node.opened[0]).toMatchObject({ ...options, data: groups.folderOf('aa') });
   await vi.waitFor(() => expect(node.opened).toHaveLength(2));
   expect(node.opened[1]).toMatchObject({ ...asItWas, id: 5, data: groups.folderOf('bb') });
@@ -110,7 +112,7 @@ test.each<[string, object]>([
   await start('--id', '8', ...words.split(' '));
   expect(node.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
   expect(node.opened[0]?.data).not.toBe(groups.folderOf('aa'));
-  expect(viewer.view().groups).toHaveLength(2);
+  expect(windowSession.view().groups).toHaveLength(2);
 });
 
 test.each<[string, readonly string[], readonly number[], object]>([
@@ -126,7 +128,9 @@ test.each<[string, readonly string[], readonly number[], object]>([
 ])('%s leads to the first card', async (_what, words, known, card) => {
   know(...known.map((id) => ({ id, ref: 'aa', at: 1 })));
   await start(...words);
-  await vi.waitFor(() => expect(viewer.view()).toMatchObject({ selected: null, start: card }));
+  await vi.waitFor(() =>
+    expect(windowSession.view()).toMatchObject({ selected: null, start: card }),
+  );
   // The groups of this machine open all the same.
   expect(node.opened).toHaveLength(known.length);
 });
@@ -134,7 +138,7 @@ test.each<[string, readonly string[], readonly number[], object]>([
 test('a group that does not start leads to the first card with the reason', async () => {
   node.refusal = 'PORT_IN_USE';
   await start('--start-group');
-  const { selected, start: card } = viewer.view();
+  const { selected, start: card } = windowSession.view();
   expect([selected, card.error?.code]).toEqual([null, 'PORT_IN_USE']);
 });
 
@@ -146,10 +150,10 @@ test('a person who has turned to another group meanwhile stays there', async () 
   });
   const first = start('--id', '8', '--start-group');
   await vi.waitFor(() => expect(node.opened).toHaveLength(1));
-  viewer.select(null);
+  windowSession.select(null);
   begin();
   await first;
-  expect(viewer.view()).toMatchObject({ selected: null, groups: [{}, {}] });
+  expect(windowSession.view()).toMatchObject({ selected: null, groups: [{}, {}] });
 });
 
 describe('an invitation on the clipboard', () => {
@@ -160,7 +164,7 @@ describe('an invitation on the clipboard', () => {
 
   /** The app ends, and starts again. */
   async function startAgain(): Promise<void> {
-    await home.leave();
+    await manager.leave();
     groups = openSettingsStore(root, log);
     await start();
   }
@@ -172,13 +176,13 @@ describe('an invitation on the clipboard', () => {
   ])('is on the first card at the first start, %s, and never again', async (_, text) => {
     copied = text;
     await start();
-    expect(viewer.view()).toMatchObject({
+    expect(windowSession.view()).toMatchObject({
       selected: null,
       start: { invite: invitation, isCopied: true },
     });
-    expect(JSON.stringify(viewer.view())).not.toContain('PIN');
+    expect(JSON.stringify(windowSession.view())).not.toContain('PIN');
     await startAgain();
-    expect(viewer.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(windowSession.view().start).toMatchObject({ invite: '', isCopied: false });
     expect(timesRead).toBe(1);
     const kept = readFileSync(join(root, 'lockstep.json'), 'utf8');
     expect(kept).not.toMatch(/lockstep:|PIN/);
@@ -197,6 +201,6 @@ describe('an invitation on the clipboard', () => {
   test('is none where the clipboard has other words', async () => {
     copied = 'The chat is called lockstep://';
     await start();
-    expect(viewer.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(windowSession.view().start).toMatchObject({ invite: '', isCopied: false });
   });
 });

@@ -13,7 +13,8 @@ import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
-import { accountName, type Prefill } from '../peer/groups/window/onboarding-defaults.ts';
+import { accountName } from '../platform/account-name.ts';
+import type { Prefill } from '../peer/groups/window/onboarding-defaults.ts';
 
 /** The values that the command line gives to the form. */
 export function prefillFrom(line: CommandLine): Prefill {
@@ -28,8 +29,8 @@ export function prefillFrom(line: CommandLine): Prefill {
 
 /** What the first step needs. */
 export interface FirstStepOptions {
-  readonly home: GroupManager;
-  readonly viewer: WindowSession;
+  readonly manager: GroupManager;
+  readonly windowSession: WindowSession;
   readonly groups: SettingsStore;
   /** The text on the clipboard. */
   readonly readClipboard: () => Promise<string>;
@@ -41,32 +42,32 @@ export interface FirstStepOptions {
  */
 export async function takeFirstStep(options: FirstStepOptions, line: CommandLine): Promise<void> {
   await showFirst(options, line);
-  void options.home.openAll();
+  void options.manager.openAll();
 }
 
 async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<void> {
-  const { groups, home, viewer } = options;
+  const { groups, manager, windowSession } = options;
   const isFirstStart = groups.takeFirstStart();
   const [problem] = line.problems;
   if (problem !== undefined) {
-    viewer.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
+    windowSession.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
     return;
   }
-  if (line.link !== null) return viewer.showInvite(line.link);
+  if (line.link !== null) return windowSession.showInvite(line.link);
   const known = groups.groups();
   const meant = known.find(({ id }) => line.id === null || line.id === id);
   const { id: _own, invite: _offered, ...asked } = prefillFrom(line);
   if (meant !== undefined) {
-    viewer.select(meant.ref);
-    await home.get(meant.ref)?.reopen({ ...asked, seeds: line.seeds });
+    windowSession.select(meant.ref);
+    await manager.get(meant.ref)?.opener.reopen({ ...asked, seeds: line.seeds });
     return;
   }
-  const entered = actsByItself(line) ? await enter(viewer, line) : null;
+  const entered = actsByItself(line) ? await enter(windowSession, line) : null;
   const [joining] = groups.joins();
   if (entered?.ok === true) return;
-  if (entered !== null) viewer.showForm({}, entered.error);
-  else if (joining !== undefined) viewer.select(joining.ref);
-  else viewer.showForm(isFirstStart ? await copiedInvite(options) : {});
+  if (entered !== null) windowSession.showForm({}, entered.error);
+  else if (joining !== undefined) windowSession.select(joining.ref);
+  else windowSession.showForm(isFirstStart ? await copiedInvite(options) : {});
 }
 
 /** The invitation that somebody has copied, without the words around it. */
@@ -76,10 +77,14 @@ async function copiedInvite({ readClipboard }: FirstStepOptions): Promise<Prefil
 }
 
 /** Starts or joins a group as the command line says, without the form. */
-async function enter(viewer: WindowSession, line: CommandLine): Promise<Result<null, FormError>> {
-  const proposal = await viewer.propose();
+async function enter(
+  windowSession: WindowSession,
+  line: CommandLine,
+): Promise<Result<null, FormError>> {
+  const proposal = await windowSession.propose();
   // Nobody can be asked here.
   const proposed = { ...proposal, name: proposal.name || accountName() };
-  if (line.startGroup) return viewer.startGroup({ ...proposed, groupName: line.groupName ?? '' });
-  return viewer.join(proposed, { seeds: line.seeds, invite: line.invite, code: null });
+  if (line.startGroup)
+    return windowSession.startGroup({ ...proposed, groupName: line.groupName ?? '' });
+  return windowSession.join(proposed, { seeds: line.seeds, invite: line.invite, code: null });
 }

@@ -19,11 +19,11 @@ import type { Sights } from './inspector/inspector-windows.ts';
 
 /** The parts of the app on which requests about this computer act. */
 export interface ComputerOptions {
-  readonly home: Pick<GroupManager, 'get'>;
-  readonly viewer: Pick<WindowSession, 'showInvite'>;
+  readonly manager: Pick<GroupManager, 'get'>;
+  readonly windowSession: Pick<WindowSession, 'showInvite'>;
   readonly groups: SettingsStore;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
-  readonly sights: Pick<Sights, 'inspect' | 'openLab'>;
+  readonly inspectors: Pick<Sights, 'inspect' | 'openLab'>;
   /** Applies the settings that have changed to the system. */
   readonly applySettings: (settings: Settings, before: Settings) => void;
   /** Opens an address outside of the app, if somebody has clicked for it. */
@@ -44,18 +44,18 @@ export interface ComputerOptions {
 
 /** Answers the requests that are about this computer, and not about one group. */
 export function createComputer(options: ComputerOptions): Answers<typeof COMPUTER_REQUESTS> {
-  const { applySettings, askWhere, askWhereFile, groups, home, lookAtPage, openLink } = options;
-  const { hasTray, room, showProgress, sights, takeUpdate, viewer } = options;
+  const { applySettings, askWhere, askWhereFile, groups, manager, lookAtPage, openLink } = options;
+  const { hasTray, room, showProgress, inspectors, takeUpdate, windowSession } = options;
   /** Where something was saved last. The page never names a file. */
   let saved: string | null = null;
   return {
     exportConversation: async ({ form, group }) => {
-      const of = home.get(group);
-      const participant = of?.participant ?? null;
-      if (of === null || participant === null) {
+      const of = manager.get(group);
+      const commands = of?.commands ?? null;
+      if (of === null || commands === null) {
         return REQUESTS.exportConversation.unanswered(t.errors.notOpen);
       }
-      const source = await participant.source(of.card().name, showProgress);
+      const source = await commands.source(of.card().name, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);
@@ -66,7 +66,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       return ok(path);
     },
     ...createSentFiles({
-      ...{ askWhereFile, home, startDrag: options.startDrag },
+      ...{ askWhereFile, manager, startDrag: options.startDrag },
       onSaved: (path) => {
         saved = path;
       },
@@ -77,11 +77,11 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       return null;
     },
     watchProtocol: ({ group, message }) => {
-      sights.inspect(group, message);
+      inspectors.inspect(group, message);
       return null;
     },
     openLab: () => {
-      sights.openLab();
+      inspectors.openLab();
       return null;
     },
     saveSettings: (settings) => {
@@ -102,7 +102,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
     },
     lookAtPage: ({ url }) => (groups.settings().linkPreviews ? lookAtPage(url) : null),
     openLink: async ({ url }) => {
-      await (isInviteLink(url) ? viewer.showInvite(url) : openLink(url));
+      await (isInviteLink(url) ? windowSession.showInvite(url) : openLink(url));
       return null;
     },
   };

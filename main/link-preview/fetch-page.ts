@@ -6,6 +6,7 @@
 import { get, type IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { REDIRECT_CODES } from '../../shared/http-redirects.ts';
 import { isPublic } from './ssrf-guard.ts';
 
 /** One server: an internet address that was checked, and the name that its certificate has to have. */
@@ -63,7 +64,7 @@ export async function openWebPage(
       return { address: url, type: headers['content-type'] ?? '', body: answer };
     }
     answer.destroy();
-    if (![301, 302, 303, 307, 308].includes(statusCode)) return null;
+    if (!REDIRECT_CODES.has(statusCode)) return null;
     next = headers.location;
     from = url;
   }

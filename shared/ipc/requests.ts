@@ -122,6 +122,10 @@ export const GROUP_REQUESTS = {
   testWays: inGroup({}, orNone<Finding>),
   /** Goes on without members who never come back, or comes along with somebody who has done so. The group is opened anew. */
   goOn: inGroup({ how: v.picklist(['alone', 'along']) }, formOutcome<null>),
+};
+
+/** Read state of a group; handled by main/peer/groups/read-state.ts. */
+export const READ_STATE_REQUESTS = {
   /** Somebody has seen everything up to this number, and all that waits; with a topic, only its messages. */
   markRead: inGroup({ seq: place, topic: v.optional(topic) }, done),
   /** The conversation has only the rows of this topic from now on, or with null all of them. */
@@ -259,13 +263,8 @@ export const FILE_REQUESTS = {
   freeFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
-/** What a window looks at: main/peer/groups/window/window-session.ts answers. */
-export const VIEWER_REQUESTS = {
-  getApp: ask({}, always<AppView>),
-  /** Shows a group's conversation, or with null the first card. No group is left by that. */
-  selectGroup: ask({ group: v.nullable(group) }, done),
-  /** Null for a group that this app is no longer in. */
-  getSnapshot: inGroup({}, always<Snapshot | null>),
+/** Sending and drafts; handled by main/peer/groups/window/composer-state.ts. */
+export const COMPOSER_REQUESTS = {
   /** Says something, as an answer to the message `re` if that is not null. */
   sendMessage: inGroup(
     { text, re: v.nullable(message), topic: v.optional(topic) },
@@ -275,13 +274,22 @@ export const VIEWER_REQUESTS = {
   sendEarly: inGroup({ text }, done),
   /** Deletes such a message before it is sent; the first one has the index 0. */
   deleteEarly: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
-  /** Says in another group what was sent in one, with its file. */
-  forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   /** Each topic has its own draft, and so has the view of all topics. */
   saveDraft: inGroup({ text, topic: v.optional(topic) }, done),
   saveAim: inGroup({ aim: v.nullable(aim), topic: v.optional(topic) }, done),
   /** Puts the caption of files that were not sent above a draft that is no longer on screen. */
   returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
+};
+
+/** What a window looks at: main/peer/groups/window/window-session.ts answers. */
+export const VIEWER_REQUESTS = {
+  getApp: ask({}, always<AppView>),
+  /** Shows a group's conversation, or with null the first card. No group is left by that. */
+  selectGroup: ask({ group: v.nullable(group) }, done),
+  /** Null for a group that this app is no longer in. */
+  getSnapshot: inGroup({}, always<Snapshot | null>),
+  /** Says in another group what was sent in one, with its file. */
+  forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
   joinGroup: ask({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
   /** Ends the search for a group that has not answered yet, and goes back to the first card. */
@@ -366,12 +374,14 @@ export const COMPUTER_REQUESTS = {
 
 export const REQUESTS = {
   ...GROUP_REQUESTS,
+  ...READ_STATE_REQUESTS,
   ...SPEECH_REQUESTS,
   ...LIST_REQUESTS,
   ...TOPIC_REQUESTS,
   ...BELONGING_REQUESTS,
   ...PARTICIPANT_REQUESTS,
   ...FILE_REQUESTS,
+  ...COMPOSER_REQUESTS,
   ...VIEWER_REQUESTS,
   ...COMPUTER_REQUESTS,
 };
@@ -401,6 +411,7 @@ type AnswersInGroup<Table> = {
 };
 
 export type GroupAnswers = AnswersInGroup<typeof GROUP_REQUESTS>;
+export type ReadStateAnswers = AnswersInGroup<typeof READ_STATE_REQUESTS>;
 export type SpeechAnswers = AnswersInGroup<typeof SPEECH_REQUESTS>;
 export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;
 export type TopicAnswers = AnswersInGroup<typeof TOPIC_REQUESTS>;

@@ -21,7 +21,7 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import type { GroupRecord, Remembered } from '../../../main/peer/groups/settings-schema.ts';
 import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import type { Node, OpenNode } from '../../../main/peer/groups/open-group.ts';
+import type { Node, OpenNode } from '../../../main/peer/groups/peer-handle.ts';
 import { NO_FILES, quietDoor, together } from '../../../main/peer/groups/testing/fake-node.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import { checkOptions } from '../../../main/peer/node/peer-options.ts';
@@ -41,7 +41,7 @@ const resolve = `export const resolve = (name, context, next) =>
     ? { url: ${stand}, shortCircuit: true }
     : next(name, context);`;
 register(`data:text/javascript,${encodeURIComponent(resolve)}`);
-const { atHome } = await import('../../../main/peer/groups/testing/group-fixture.ts');
+const { createGroupFixture } = await import('../../../main/peer/groups/testing/group-fixture.ts');
 const { createComputer } = await import('../../../main/app/system-requests.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
@@ -186,11 +186,11 @@ async function sendRequests(input: Input): Promise<void> {
   const logged: string[] = [];
   const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
   const groups = new SettingsStore(root, remembered, log);
-  const { home, viewer } = atHome(openPeer, groups, { log });
+  const { manager, windowSession } = createGroupFixture(openPeer, groups, { log });
   const applySettings = (): void => undefined;
   const askWhere = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
-  const sights = { inspect: () => undefined, openLab: () => undefined };
+  const inspectors = { inspect: () => undefined, openLab: () => undefined };
   const page = {} as WebContents;
   const openLink = (url: string): Promise<void> => openExternalLink(url, page, log);
   const desktop = {
@@ -202,14 +202,14 @@ async function sendRequests(input: Input): Promise<void> {
     // No input of a test leads to the internet.
     lookAtPage: async () => null,
     showProgress,
-    sights,
+    inspectors,
     startDrag: () => undefined,
     takeUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
   };
-  const computer = createComputer({ home, viewer, groups, ...desktop });
-  serveRequests({ groups: home, viewer, computer }, log);
-  await home.openAll();
+  const computer = createComputer({ manager, windowSession, groups, ...desktop });
+  serveRequests({ groups: manager, windowSession, computer }, log);
+  await manager.openAll();
   opened.length = 0;
   for (let at = 0; at + 1 < input.length; at += 2) {
     const name = REQUEST_NAMES.find((each) => each === textOf(input, at));
@@ -224,7 +224,7 @@ async function sendRequests(input: Input): Promise<void> {
     demand(wrong === null || refused, `${name} was served although ${wrong}`);
   }
   for (const url of opened) demand(/^(https?|mailto):/.test(url), `opened ${url}`);
-  await home.leave();
+  await manager.leave();
   groups.flush();
 }
 

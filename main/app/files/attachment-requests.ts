@@ -1,8 +1,13 @@
 /** Answers what the page asks of the computer about files that came with messages: to save, to open, to drag and to copy them. */
 import { canBeOpened, savedNameOf } from '../../../shared/files/names.ts';
-import { type Answers, type COMPUTER_REQUESTS, REQUESTS } from '../../../shared/ipc/requests.ts';
-import type { MessageId } from '../../../shared/model.ts';
-import { ok } from '../../../shared/result.ts';
+import {
+  type Answers,
+  type Args,
+  type COMPUTER_REQUESTS,
+  REQUESTS,
+} from '../../../shared/ipc/requests.ts';
+import type { MessageId, NodeError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
@@ -12,7 +17,7 @@ import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';
 
 interface SentFileOptions {
-  readonly home: Pick<GroupManager, 'get'>;
+  readonly manager: Pick<GroupManager, 'get'>;
   /** Asks where a file of this name shall be saved; null if nowhere. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
   readonly onSaved: (path: string) => void;
@@ -25,41 +30,34 @@ type SentFileAnswers = Pick<
 >;
 
 export function createSentFiles(options: SentFileOptions): SentFileAnswers {
-  const { askWhereFile, home, onSaved, startDrag } = options;
+  const { askWhereFile, manager, onSaved, startDrag } = options;
   return {
     saveFile: async ({ group, message }) => {
-      const participant = home.get(group)?.participant ?? null;
-      if (participant === null) return REQUESTS.saveFile.unanswered(t.errors.notOpen);
-      const file = participant.files.whole(message);
+      const commands = manager.get(group)?.commands ?? null;
+      if (commands === null) return REQUESTS.saveFile.unanswered(t.errors.notOpen);
+      const file = commands.files.whole(message);
       if (file === null) return REQUESTS.saveFile.unanswered(t.files.notHere);
-      const path = await askWhereFile(await nameOf(participant, message));
+      const path = await askWhereFile(await nameOf(commands, message));
       if (path === null) return ok(null);
       const written = await saveFile(path, file);
       if (!written.ok) return written;
       onSaved(path);
       return ok(path);
     },
-    openFile: async ({ group, message }) => {
-      const participant = home.get(group)?.participant ?? null;
-      if (participant === null) return REQUESTS.openFile.unanswered(t.errors.notOpen);
-      const name = await nameOf(participant, message);
-      if (!canBeOpened(name)) return REQUESTS.openFile.unanswered(t.files.onlySaved);
-      const lent = await participant.files.lend(message, savedNameOf(name));
-      if (!lent.ok) return lent;
-      const problem = await openPath(lent.value);
+    openFile: async (args) => {
+      const copy = await temporaryCopy(manager, args, canBeOpened);
+      if (!copy.ok) return copy;
+      const problem = await openPath(copy.value);
       return problem === '' ? ok(null) : REQUESTS.openFile.unanswered(t.files.notOpened(problem));
     },
-    dragFile: async ({ group, message }) => {
-      const participant = home.get(group)?.participant ?? null;
-      if (participant === null) return REQUESTS.dragFile.unanswered(t.errors.notOpen);
-      const name = savedNameOf(await nameOf(participant, message));
-      const lent = await participant.files.lend(message, name);
-      if (!lent.ok) return lent;
-      startDrag(lent.value);
+    dragFile: async (args) => {
+      const copy = await temporaryCopy(manager, args, () => true);
+      if (!copy.ok) return copy;
+      startDrag(copy.value);
       return ok(null);
     },
     isAnimated: async ({ group, message }) => {
-      const file = home.get(group)?.participant?.files.whole(message) ?? null;
+      const file = manager.get(group)?.commands?.files.whole(message) ?? null;
       return file !== null && isAnimated(file);
     },
     copyPicture: async ({ height, pixels, width }) => {
@@ -70,7 +68,21 @@ export function createSentFiles(options: SentFileOptions): SentFileAnswers {
   };
 }
 
-/** What the sender of a message has called its file. */
-async function nameOf(participant: UserCommands, message: MessageId): Promise<string> {
-  return (await participant.fileOf(message))?.name ?? t.files.media.file;
+/** The path of a read-only copy of an attachment, for another program. `isAllowed` checks the file's name. */
+async function temporaryCopy(
+  manager: SentFileOptions['manager'],
+  { group, message }: Args<'dragFile' | 'openFile'>,
+  isAllowed: (name: string) => boolean,
+): Promise<Result<string, NodeError>> {
+  const refuse = (why: string) => err<NodeError>({ code: 'NOT_READY', message: why, fatal: false });
+  const commands = manager.get(group)?.commands ?? null;
+  if (commands === null) return refuse(t.errors.notOpen);
+  const name = await nameOf(commands, message);
+  if (!isAllowed(name)) return refuse(t.files.onlySaved);
+  return commands.files.lend(message, savedNameOf(name));
+}
+
+/** The file name that the sender gave. */
+async function nameOf(commands: UserCommands, message: MessageId): Promise<string> {
+  return (await commands.fileOf(message))?.name ?? t.files.media.file;
 }

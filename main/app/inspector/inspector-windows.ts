@@ -31,7 +31,7 @@ interface Sight extends Scene {
 }
 
 export interface SightsOptions {
-  readonly home: Pick<GroupManager, 'get'>;
+  readonly manager: Pick<GroupManager, 'get'>;
   readonly startProcess: StartProcess;
   /** Where the peers of a lab store what they do. */
   readonly labFolder: string;
@@ -51,7 +51,7 @@ export class Sights {
 
   /** Shows the protocol of a group, as this app's peer sees it, and the way of a message if somebody asks for one. */
   inspect(group: GroupRef, message: MessageId | null = null): void {
-    const open = this.#options.home.get(group);
+    const open = this.#options.manager.get(group);
     if (open?.phase.kind !== 'open') return;
     const { id } = open.phase.self;
     this.#show(

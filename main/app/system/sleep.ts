@@ -23,7 +23,7 @@ const doubtMs = 10_000;
  */
 export function leaveForSleep(
   monitor: PowerMonitor,
-  sleeper: Pick<SuspendablePeer, 'rest' | 'wake'>,
+  suspendable: Pick<SuspendablePeer, 'rest' | 'wake'>,
   delaySleep: () => Release,
   log: Logger,
 ): () => void {
@@ -36,7 +36,7 @@ export function leaveForSleep(
     // A lock from before may still be held, if no sleep came. It would delay the next sleep for nothing.
     release();
     release = delaySleep();
-    void sleeper.wake();
+    void suspendable.wake();
   };
 
   const rest = (): void => {
@@ -47,7 +47,7 @@ export function leaveForSleep(
       if (monitor.getSystemIdleTime() * 1_000 < doubtMs) wake();
     }, doubtMs);
     const held = release;
-    void sleeper.rest().then(held);
+    void suspendable.rest().then(held);
   };
 
   monitor.on('suspend', rest);

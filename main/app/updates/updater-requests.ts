@@ -8,10 +8,9 @@ import {
 } from 'node:http';
 import { request } from 'node:https';
 import { ElectronHttpExecutor } from 'electron-updater/out/electronHttpExecutor.js';
+import { REDIRECT_CODES } from '../../../shared/http-redirects.ts';
 
 type Question = Omit<RequestOptions, 'headers'> & { readonly headers?: OutgoingHttpHeaders };
-
-const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
 /** Leaves out the id by which the library tells computers apart, and reports redirects by Electron's event, as it expects. */
 export class UpdaterRequests extends ElectronHttpExecutor {
@@ -40,6 +39,6 @@ function redirectOf(response: IncomingMessage, asked: Omit<Question, 'headers'>)
   const { hostname, path, port, protocol } = asked;
   const base = `${protocol ?? 'https:'}//${hostname ?? ''}:${port ?? ''}${path ?? '/'}`;
   const { location } = headers;
-  const isRedirect = REDIRECTS.has(statusCode) && location !== undefined;
+  const isRedirect = REDIRECT_CODES.has(statusCode) && location !== undefined;
   return isRedirect && URL.canParse(location, base) ? new URL(location, base).href : null;
 }

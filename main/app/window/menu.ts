@@ -21,7 +21,7 @@ export interface MenuOptions {
   readonly developer: boolean;
   /** Has the page carry out a command. */
   readonly run: (command: Command) => void;
-  readonly sights: Pick<Sights, 'openRecording'>;
+  readonly inspectors: Pick<Sights, 'openRecording'>;
 }
 
 type Item = MenuItemConstructorOptions;
@@ -35,7 +35,7 @@ export function setMenu(options: MenuOptions): void {
 
 /** The menu as data. */
 function menuTemplate(
-  { data, developer, licences, logs, run, sights }: MenuOptions,
+  { data, developer, licences, logs, run, inspectors }: MenuOptions,
   platform: NodeJS.Platform,
 ): Item[] {
   const mac = platform === 'darwin';
@@ -48,7 +48,10 @@ function menuTemplate(
     click: () => void shell.openPath(licences),
   };
   const about: Item = { label: t.menu.about, click: () => app.showAboutPanel() };
-  const recording: Item = { label: t.menu.openRecording, click: () => void sights.openRecording() };
+  const recording: Item = {
+    label: t.menu.openRecording,
+    click: () => void inspectors.openRecording(),
+  };
   const ending: Item[] = mac ? [itemOf('close')] : [...items('settings'), line, itemOf('quit')];
   return [
     ...(mac ? [macMenu(items('settings'))] : []),

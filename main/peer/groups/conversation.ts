@@ -26,6 +26,7 @@ import { waitingOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewOptions, Views } from '../view/views.ts';
+import type { Timer } from '../platform/runtime.ts';
 
 /** Rows kept: a few screens, so that opening a window needs no second question. */
 const NEWEST_MAX = 200;
@@ -129,7 +130,7 @@ export class Conversation {
   readonly #deleted = new Map<MessageId, PersonKey>();
   /** Messages that an admin has hidden while this is open. */
   readonly #hidden = new Set<MessageId>();
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #onRead: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 

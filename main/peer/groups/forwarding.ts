@@ -9,11 +9,11 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupManager } from './group-manager.ts';
 
 export async function forwardFile(
-  home: Pick<GroupManager, 'get'>,
+  manager: Pick<GroupManager, 'get'>,
   { from, message, text, to }: Args<'forwardFile'>,
 ): Promise<Answer<'forwardFile'>> {
-  const source = home.get(from)?.participant ?? null;
-  const target = home.get(to)?.participant ?? null;
+  const source = manager.get(from)?.commands ?? null;
+  const target = manager.get(to)?.commands ?? null;
   if (source === null || target === null) {
     return REQUESTS.forwardFile.unanswered(t.errors.notOpen);
   }

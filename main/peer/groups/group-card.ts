@@ -1,16 +1,68 @@
-/** A group as the list of groups shows it, from what is known of it. Pure. */
-import { isStuck, isTooFar, type NewestMessage, type Phase } from '../../../shared/ipc/contract.ts';
-import { belongs, type NodeStatus, personOf } from '../../../shared/model.ts';
+/** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
+import {
+  type FormError,
+  type GroupCard,
+  type GroupRef,
+  isStuck,
+  isTooFar,
+  type NewestMessage,
+  type Phase,
+} from '../../../shared/ipc/contract.ts';
+import { belongs, type MemberEntry, type NodeStatus, personOf } from '../../../shared/model.ts';
 import { endingOf } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Line } from './conversation.ts';
+import type { Conversation, Line } from './conversation.ts';
+import { groupOf, titleIn } from './opening.ts';
+import type { GroupRecord } from './settings-store.ts';
 
-/** If there are more people than this, the card gives their number, not their names. */
+/** Most names in a title; further members are only counted. */
 const namedMax = 3;
 
+export interface CardSource {
+  readonly ref: GroupRef;
+  readonly phase: Phase;
+  /** Null until the group has been open once. */
+  readonly record: GroupRecord | null;
+  readonly status: NodeStatus | null;
+  readonly conversation: Pick<Conversation, 'newest' | 'unreadCount' | 'unreadIn'> | null;
+  /** The invite link being joined with; empty without one. */
+  readonly invite: string;
+  /** Why a new group could not be opened. */
+  readonly error: FormError | null;
+}
+
+/** The card without its draft state, which belongs to a window. */
+export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
+  const { conversation, error, invite, phase, record, ref, status } = source;
+  const title = (status === null ? null : titleOf(status)) ?? record?.title ?? titleIn(invite);
+  const diverged = status?.diverged === true || record?.diverged === true;
+  const { calls, count } = conversation?.unreadCount ?? { calls: 0, count: 0 };
+  return {
+    ref,
+    group: record?.group ?? groupOf(invite) ?? '',
+    name: title === '' ? t.words.newGroup : title,
+    state: phase.kind,
+    trouble: error?.message ?? troubleIn(phase, status, diverged),
+    newest: newestOf(conversation?.newest ?? null, status),
+    unread: count,
+    calls,
+    ...(status?.topics && {
+      topics: { unread: conversation?.unreadIn ?? {}, muted: record?.muted ?? [] },
+    }),
+    announced: record?.announced ?? null,
+    friends: record?.friends ?? null,
+    joinedAt: record?.joinedAt ?? Number.MAX_SAFE_INTEGER,
+  };
+}
+
+/** The user's own member entry; null before admission. */
+export function selfIn({ key, members }: NodeStatus): MemberEntry | null {
+  return members.find((member) => member.key === key) ?? null;
+}
+
 /**
- * The title of a group. A group without a name is called by the names of the others in it; null while nobody else is
- * known.
+ * The title of a group. An unnamed group is titled with the other members' names; null while no other
+ * member is known.
  */
 export function titleOf(status: Pick<NodeStatus, 'groupName' | 'key' | 'members'>): string | null {
   const { groupName, key, members } = status;
@@ -24,7 +76,7 @@ export function titleOf(status: Pick<NodeStatus, 'groupName' | 'key' | 'members'
   return t.groups.ofPeople(names.slice(0, namedMax - 1), names.length - namedMax + 1);
 }
 
-/** What is wrong with a group, in a few words; null if nothing is. */
+/** A short description of the group's problem; null if it has none. */
 export function troubleIn(
   phase: Phase,
   status: Pick<NodeStatus, 'key' | 'members'> | null,

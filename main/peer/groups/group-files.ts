@@ -11,7 +11,7 @@ import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { Intake } from '../files/import.ts';
 import { piecesOf, type CompleteFile } from '../files/complete-file.ts';
 import { refusalWords } from './window/error-text.ts';
-import type { Node, RestingNode } from './open-group.ts';
+import type { Node, RestingNode } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {
   readonly #node: RestingNode;

@@ -2,7 +2,7 @@
  * All groups of this user, who is in each of them at the same time. No group waits for another one, and what is wrong
  * with one shows on its own card.
  */
-import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Leaving } from '../node/peer.ts';
@@ -11,10 +11,19 @@ import type { GroupRecord } from './settings-store.ts';
 import type { OnlyHere } from './window/quit-warning.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
 import { groupOf, type Opening, toJoinOn, toReopen } from './opening.ts';
-import type { WindowSession } from './window/window-session.ts';
 import { withTimeout } from '../with-timeout.ts';
 
-/** What the groups need around them. */
+/** Receives the events of all groups; each window has one. */
+export interface GroupListener {
+  readonly hear: (ref: GroupRef, event: GroupEvent) => void;
+  /** Some card may have changed. */
+  readonly renew: () => void;
+  /** A new group could not be opened; its opener has the reason. */
+  readonly refuse: (group: OpenGroup) => void;
+  /** A group was removed from the list. */
+  readonly forget: (ref: GroupRef) => void;
+}
+
 export interface GroupManagerOptions extends Omit<
   OpenGroupOptions,
   'changed' | 'refused' | 'tell'
@@ -34,7 +43,7 @@ export class GroupManager {
   readonly #listed = new Map<GroupRef, OpenGroup>();
   /** Groups that are about to come into the list, or to leave it. */
   readonly #unlisted = new Set<OpenGroup>();
-  readonly #viewers = new Set<WindowSession>();
+  readonly #listeners = new Set<GroupListener>();
   #ended = false;
 
   constructor(options: GroupManagerOptions) {
@@ -45,9 +54,8 @@ export class GroupManager {
     }
   }
 
-  /** Tells a viewer what happens, from now on. */
-  show(viewer: WindowSession): void {
-    this.#viewers.add(viewer);
+  subscribe(listener: GroupListener): void {
+    this.#listeners.add(listener);
   }
 
   /** Nothing is opened or told any more. */
@@ -107,7 +115,8 @@ export class GroupManager {
 
   async #openIdle(ref: GroupRef, opening: Opening): Promise<void> {
     const group = this.#listed.get(ref);
-    if (!this.#ended && group?.isIdle === true) await withTimeout(group.open(opening), turnMs);
+    if (!this.#ended && group?.opener.isIdle === true)
+      await withTimeout(group.opener.open(opening), turnMs);
   }
 
   /**
@@ -122,9 +131,9 @@ export class GroupManager {
     if (this.#ended) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
     const group = this.#newGroup(ref);
     this.#unlisted.add(group);
-    let opened = await group.open(opening);
+    let opened = await group.opener.open(opening);
     if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
-      opened = await group.open({ ...opening, identity: { ...opening.identity, port: 0 } });
+      opened = await group.opener.open({ ...opening, identity: { ...opening.identity, port: 0 } });
     }
     this.#unlisted.delete(group);
     if (!opened.ok) return opened;
@@ -151,8 +160,8 @@ export class GroupManager {
     this.#options.groups.forgetJoin(group.ref);
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
-    for (const viewer of this.#viewers) viewer.forget(group.ref);
-    await group.leave(how);
+    for (const listener of this.#listeners) listener.forget(group.ref);
+    await group.opener.leave(how);
     this.#unlisted.delete(group);
   }
 
@@ -181,26 +190,26 @@ export class GroupManager {
 
   /** The cards of groups may have changed, or something that concerns no single group. */
   changed(): void {
-    if (!this.#ended) for (const viewer of this.#viewers) viewer.renew();
+    if (!this.#ended) for (const listener of this.#listeners) listener.renew();
   }
 
   /** Leaves all groups for now, at the same time. Nothing is opened or told after that. */
   async leave(): Promise<void> {
     this.#ended = true;
     const all = [...this.#listed.values(), ...this.#unlisted];
-    await Promise.all(all.map((group) => group.leave()));
+    await Promise.all(all.map((group) => group.opener.leave()));
   }
 
   #newGroup(ref: GroupRef): OpenGroup {
     const group: OpenGroup = new OpenGroup(ref, {
       ...this.#options,
       tell: (event) => {
-        for (const viewer of this.#viewers) viewer.hear(ref, event);
+        for (const listener of this.#listeners) listener.hear(ref, event);
       },
       changed: () => this.changed(),
       refused: () => {
         this.#options.groups.forgetJoin(ref);
-        for (const viewer of this.#viewers) viewer.refuse(group);
+        for (const listener of this.#listeners) listener.refuse(group);
         this.changed();
       },
     });

@@ -20,13 +20,13 @@ let focused: boolean;
 let selected: string;
 /** What stands on the desktop, in order; `-` takes back what was said of a group. */
 let story: string[];
-let announcer: Notifier;
+let notifier: Notifier;
 let heard = 0;
 
 /** Another message comes. */
 function hear(part: Partial<News> = {}): void {
   heard += 1;
-  announcer.hear({ ...news, message: `m${heard}`, ...part });
+  notifier.hear({ ...news, message: `m${heard}`, ...part });
 }
 
 beforeEach(() => {
@@ -35,7 +35,7 @@ beforeEach(() => {
   focused = false;
   selected = 'lab';
   story = [];
-  announcer = new Notifier({
+  notifier = new Notifier({
     settings: () => settings as Settings,
     isFocused: () => focused,
     isSelected: (group) => group === selected,
@@ -49,52 +49,52 @@ afterEach(() => {
 });
 
 test('a message is announced at once, and what follows it within a moment together', () => {
-  announcer.hear(news);
+  notifier.hear(news);
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
   for (const text of ['and when?', 'anybody?']) hear({ text });
   hear({ group: 'lab', title: 'Lab', text: 'hi' });
   expect(story.splice(0)).toHaveLength(2);
   vi.advanceTimersByTime(5_000);
   expect(story.splice(0)).toEqual(['Lake weekend | 2 new messages']);
-  announcer.hear(news);
+  notifier.hear(news);
   expect(story).toEqual([]);
   vi.advanceTimersByTime(5_000);
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
 test('somebody who asks to join is announced, unless a member sees them in the window', () => {
-  announcer.asked('lake', 'Lake weekend', 'Mia');
+  notifier.asked('lake', 'Lake weekend', 'Mia');
   expect(story.splice(0)).toEqual(['Lake weekend | Mia would like to join Lake weekend.']);
   focused = true;
-  announcer.asked('lake', 'Lake weekend', 'Mia');
+  notifier.asked('lake', 'Lake weekend', 'Mia');
   expect(story).toEqual([]);
 });
 
 test('somebody whom a group has let in hears it, unless they see it in the window', () => {
-  announcer.letIn('lake', 'Lake weekend');
-  announcer.letIn('lake', '');
+  notifier.letIn('lake', 'Lake weekend');
+  notifier.letIn('lake', '');
   const words = 'You are in! The conversation is here.';
   expect(story.splice(0)).toEqual([`Lake weekend | ${words}`, `Lockstep | ${words}`]);
   focused = true;
-  announcer.letIn('lab', 'Lab');
+  notifier.letIn('lab', 'Lab');
   expect(story).toEqual([]);
-  announcer.letIn('lake', 'Lake weekend');
+  notifier.letIn('lake', 'Lake weekend');
   expect(story).toHaveLength(1);
 });
 
 test('what has no room in an announcement is left out in whole letters', () => {
-  announcer.hear({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
+  notifier.hear({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
   expect(story).toEqual([`Lake weekend | Ben: ${'a'.repeat(195)}`]);
 });
 
 test('a name and a text from right to left leave the order of an announcement as it is', () => {
-  announcer.hear({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
+  notifier.hear({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
   expect(story).toEqual(['Lake weekend | \u2068דנה\u2069: \u2068שלום! מה שלומך?\u2069']);
 });
 
 test('without previews nobody reads who said what', () => {
   settings = { ...settings, previews: false };
-  announcer.hear(news);
+  notifier.hear(news);
   expect(story).toEqual(['Lake weekend | New message']);
 });
 
@@ -106,23 +106,23 @@ test.each([
 ] as const)('nothing is announced when %s', (_, chosen, isFocused, part) => {
   settings = { ...settings, ...chosen };
   focused = isFocused;
-  announcer.hear({ ...news, ...part });
+  notifier.hear({ ...news, ...part });
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual([]);
 });
 
 test('who wants mentions and replies alone hears of those', () => {
   settings = { ...settings, notifications: 'calls' };
-  announcer.hear({ ...news, isCall: true });
+  notifier.hear({ ...news, isCall: true });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
 test('a group may be quieter than the settings say, or louder', () => {
-  announcer.hear({ ...news, announced: 'off', isCall: true });
-  announcer.hear({ ...news, announced: 'calls' });
+  notifier.hear({ ...news, announced: 'off', isCall: true });
+  notifier.hear({ ...news, announced: 'calls' });
   expect(story).toEqual([]);
   settings = { ...settings, notifications: 'off' };
-  announcer.hear({ ...news, announced: 'all' });
+  notifier.hear({ ...news, announced: 'all' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
@@ -140,7 +140,7 @@ test('what was missed is one summary, however long it takes to come', () => {
 test('what has been read is taken back, and not announced later', () => {
   hear();
   hear();
-  announcer.seen('lake');
+  notifier.seen('lake');
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
 });
@@ -150,8 +150,8 @@ test('a deleted text is taken back, and not announced later; an edited one is an
   for (const message of ['deleted', 'edited']) hear({ message });
   const author = 'b';
   for (const message of ['on screen', 'deleted'])
-    announcer.correct('lake', { kind: 'deletion', message, author });
-  announcer.correct('lake', { kind: 'edit', message: 'edited', author, text: 'who cooks?' });
+    notifier.correct('lake', { kind: 'deletion', message, author });
+  notifier.correct('lake', { kind: 'edit', message: 'edited', author, text: 'who cooks?' });
   vi.advanceTimersByTime(5_000);
   expect(story).toEqual([
     'Lake weekend | Ben: who drives?',
@@ -163,23 +163,23 @@ test('a deleted text is taken back, and not announced later; an edited one is an
 test('a deleted text that was missed is taken back, too', () => {
   hear({ message: 'deleted', isMissed: true });
   hear({ message: 'missed', isMissed: true });
-  announcer.correct('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
+  notifier.correct('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
   vi.advanceTimersByTime(60_000);
-  announcer.correct('lake', { kind: 'deletion', message: 'missed', author: 'b' });
+  notifier.correct('lake', { kind: 'deletion', message: 'missed', author: 'b' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- summary']);
 });
 
 test('what an admin hides is taken back, whoever has said it', () => {
   for (const message of ['on screen', 'later']) hear({ message });
   for (const message of ['on screen', 'later'])
-    announcer.correct('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
+    notifier.correct('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
   vi.advanceTimersByTime(5_000);
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
 });
 
 test('nobody can take back what somebody else has said', () => {
   hear({ message: 'kept' });
-  announcer.correct('lake', { kind: 'deletion', message: 'kept', author: 'c' });
+  notifier.correct('lake', { kind: 'deletion', message: 'kept', author: 'c' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
@@ -190,8 +190,8 @@ test('news of a list is announced like a mention, also where only those are', ()
     question: 'Who **rides**?',
     turn: { kind: 'seated', label: 'Car' },
   } as const;
-  announcer.turned({ ...news, announced: 'calls' }, turn);
-  announcer.turned({ ...news, group: 'club', announced: 'off' }, turn);
+  notifier.turned({ ...news, announced: 'calls' }, turn);
+  notifier.turned({ ...news, group: 'club', announced: 'off' }, turn);
   expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
 });
 

@@ -10,6 +10,7 @@ import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-store.ts';
 import { FOUNDER_ID, newcomerId } from '../node/membership/ids.ts';
+import type { Through } from './through.ts';
 import type { Prefill } from './window/onboarding-defaults.ts';
 
 /** How a group is to be opened. */
@@ -28,15 +29,6 @@ export interface Opening extends Through {
   readonly target: string;
   /** How the group goes on before it is opened. */
   readonly goOn?: ForkRequest;
-}
-
-/** What leads to a group. */
-export interface Through {
-  /** `[ID:]HOST:PORT` of members. */
-  readonly seeds: readonly string[];
-  readonly invite: string | null;
-  /** A code that a member has read out; null without one. */
-  readonly code: string | null;
 }
 
 /** What may be other than it was when a known group is opened again. */

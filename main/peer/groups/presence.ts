@@ -7,6 +7,8 @@ import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
 import type { PeerKey, PeerView, Seq } from '../../../shared/model.ts';
 import type { Look, Presence as AnyPresence } from '../../../shared/protocol/presence.ts';
 import type { Acquaintance } from './settings-store.ts';
+import { runtime } from '#platform/runtime';
+import type { Timer } from '../platform/runtime.ts';
 
 /** While somebody writes, the others hear it again after this time, milliseconds. */
 const AGAIN_MS = 3_000;
@@ -42,14 +44,14 @@ export interface PresencesOptions {
 export class Presences {
   readonly #options: PresencesOptions;
   /** People who are writing, each with the timer that ends it. */
-  readonly #writing = new Map<PeerKey, NodeJS.Timeout>();
+  readonly #writing = new Map<PeerKey, Timer>();
   readonly #people: Map<PeerKey, Acquaintance>;
   #here: ReadonlySet<PeerKey> = new Set();
   /** Those who were here, or heard by a member, when this was told last. */
   #heard: readonly PeerKey[] = [];
   #toldReadTo: Seq = 0;
   #toldReadAt = -Infinity;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   /** When the others last heard that this app's user writes; null while the user does not write. */
   #toldWritingAt: number | null = null;
 
@@ -95,7 +97,7 @@ export class Presences {
     clearTimeout(timer);
     if (presence.isWriting) {
       const stop = (): void => this.seen(who, { kind: 'writing', isWriting: false });
-      this.#writing.set(who, setTimeout(stop, SILENT_MS).unref());
+      this.#writing.set(who, runtime.unref(setTimeout(stop, SILENT_MS)));
     } else {
       this.#writing.delete(who);
     }
@@ -156,7 +158,7 @@ export class Presences {
   /** This app's user has read on. */
   read(): void {
     const wait = Math.max(0, this.#toldReadAt + READ_MS - performance.now());
-    this.#timer ??= setTimeout(() => this.#tellRead(), wait).unref();
+    this.#timer ??= runtime.unref(setTimeout(() => this.#tellRead(), wait));
   }
 
   /** The settings may be others. */

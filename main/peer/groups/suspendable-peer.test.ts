@@ -12,7 +12,7 @@ import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { PeerOptions } from '../node/peer.ts';
-import type { Node, RestingNode } from './open-group.ts';
+import type { Node, RestingNode } from './peer-handle.ts';
 import { SuspendablePeer } from './suspendable-peer.ts';
 import { NO_FILES, quietDoor, together } from './testing/fake-node.ts';
 
@@ -48,7 +48,7 @@ let ports: (number | null)[];
 let leaving: Promise<void>;
 /** Resolves when nodes that are opened may be open. */
 let opening: Promise<void>;
-let sleeper: SuspendablePeer;
+let suspendable: SuspendablePeer;
 let peer: RestingNode;
 
 beforeEach(async () => {
@@ -58,8 +58,8 @@ beforeEach(async () => {
   ports = [];
   leaving = Promise.resolve();
   opening = Promise.resolve();
-  sleeper = new SuspendablePeer(openNode);
-  const opened = await sleeper.openNode(options, (event) => story.push(`heard ${event.kind}`));
+  suspendable = new SuspendablePeer(openNode);
+  const opened = await suspendable.openNode(options, (event) => story.push(`heard ${event.kind}`));
   if (!opened.ok) throw new Error('the first node opens');
   peer = opened.value;
   expect(story.splice(0)).toEqual(['1 opens', 'heard ready']);
@@ -160,10 +160,10 @@ const status: NodeStatus = {
 };
 
 test('leaves before the sleep and is back after it, and the session hears of neither', async () => {
-  await sleeper.rest();
+  await suspendable.rest();
   expect(story).toEqual(['1 has left']);
   expect(peer.status()).toMatchObject({ leader: null, peers: [{ id: 9, connected: false }] });
-  await sleeper.wake();
+  await suspendable.wake();
   expect(story).toEqual(['1 has left', '2 opens']);
   expect(peer.status()).toEqual(status);
   // The folder's port, or a free one.
@@ -175,13 +175,13 @@ test('leaves before the sleep and is back after it, and the session hears of nei
 test('messages that are written while it is away are sent when it is back, in their order', async () => {
   const left = gate();
   leaving = left.passed;
-  const resting = sleeper.rest();
+  const resting = suspendable.rest();
   await turn();
   const sent = [say('a')];
   left.open();
   await resting;
   sent.push(say('b'));
-  await sleeper.wake();
+  await suspendable.wake();
   expect(await Promise.all(sent)).toEqual([ok('a'), ok('b')]);
   expect(story).toEqual(['1 has left', '2 opens', '2 sends a', '2 sends b']);
 });
@@ -189,29 +189,29 @@ test('messages that are written while it is away are sent when it is back, in th
 test('whatever the lid does while it leaves, it ends as the computer does', async () => {
   const left = gate();
   leaving = left.passed;
-  void sleeper.rest();
+  void suspendable.rest();
   await turn();
-  void sleeper.wake();
-  const resting = sleeper.rest();
+  void suspendable.wake();
+  const resting = suspendable.rest();
   left.open();
   await resting;
   expect(story).toEqual(['1 has left']);
-  void sleeper.wake();
-  void sleeper.rest();
-  await sleeper.wake();
+  void suspendable.wake();
+  void suspendable.rest();
+  await suspendable.wake();
   expect(story).toEqual(['1 has left', '2 opens']);
 });
 
 test('a wake without a sleep before it changes nothing', async () => {
-  await sleeper.wake();
+  await suspendable.wake();
   expect(story).toEqual([]);
 });
 
 test('tries again until the network is up, and says so when that takes long', async () => {
   vi.useFakeTimers();
-  await sleeper.rest();
+  await suspendable.rest();
   refusals = Array.from({ length: 12 }, () => 'BAD_OPTION');
-  const waking = sleeper.wake();
+  const waking = suspendable.wake();
   await vi.advanceTimersByTimeAsync(8_999);
   expect(story).toEqual(['1 has left']);
   await vi.advanceTimersByTimeAsync(3_001);
@@ -220,9 +220,9 @@ test('tries again until the network is up, and says so when that takes long', as
 });
 
 test('a folder that can no longer be opened ends the group, and nothing is tried again', async () => {
-  await sleeper.rest();
+  await suspendable.rest();
   refusals = ['CORRUPT'];
-  await sleeper.wake();
+  await suspendable.wake();
   expect(story).toEqual(['1 has left', 'heard error']);
   const sending = say('a');
   await peer.close();
@@ -230,23 +230,23 @@ test('a folder that can no longer be opened ends the group, and nothing is tried
 });
 
 test('all groups are left before the sleep, and each is back after it', async () => {
-  const other = await sleeper.openNode({ ...options, data: '/elsewhere' }, () => undefined);
+  const other = await suspendable.openNode({ ...options, data: '/elsewhere' }, () => undefined);
   story.length = 0;
-  await sleeper.rest();
+  await suspendable.rest();
   expect(story.toSorted()).toEqual(['1 has left', '2 has left']);
-  await sleeper.wake();
+  await suspendable.wake();
   expect(story.slice(2).toSorted()).toEqual(['3 opens', '4 opens']);
   if (other.ok) await other.value.leave();
   story.length = 0;
-  await sleeper.rest();
+  await suspendable.rest();
   expect(story).toHaveLength(1);
 });
 
 test('closing the app while the node comes back ends that one too', async () => {
-  await sleeper.rest();
+  await suspendable.rest();
   const opened = gate();
   opening = opened.passed;
-  void sleeper.wake();
+  void suspendable.wake();
   await turn();
   const closing = peer.leave();
   opened.open();
@@ -257,14 +257,14 @@ test('closing the app while the node comes back ends that one too', async () => 
 test('closing the app while the group is left for a sleep opens nothing again', async () => {
   const left = gate();
   leaving = left.passed;
-  void sleeper.rest();
+  void suspendable.rest();
   await turn();
-  void sleeper.wake();
+  void suspendable.wake();
   const sending = say('a');
   const closing = peer.leave();
   left.open();
   await closing;
   expect(await sending).toEqual(err(notSent));
-  await sleeper.wake();
+  await suspendable.wake();
   expect(story).toEqual(['1 has left', 'heard closed']);
 });

@@ -11,7 +11,7 @@ import type { Leaving } from '../node/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { unconnected } from '../node/runtime/status.ts';
 import { isEnding } from './window/form-errors.ts';
-import type { Node, OpenNode, RestingNode } from './open-group.ts';
+import type { Node, OpenNode, RestingNode } from './peer-handle.ts';
 
 /** Pause between two tries to open the group again, milliseconds. */
 const retryMs = 1_000;

@@ -10,6 +10,8 @@ import { tellingsIn } from '../../../shared/trace/recording.ts';
 import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../node/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
+import { runtime } from '#platform/runtime';
+import type { Timer } from '../platform/runtime.ts';
 
 /** A member that looks says so this often, milliseconds. */
 const ASK_MS = 3_000;
@@ -42,17 +44,17 @@ export class Sharing {
   #peer: Node | null = null;
   /** The window of this app's user. */
   #window: PeerTraceListener | null = null;
-  #asking: NodeJS.Timeout | null = null;
+  #asking: Timer | null = null;
   /** Members who look, each with the timer that ends it. */
-  readonly #members = new Map<PeerKey, NodeJS.Timeout>();
+  readonly #members = new Map<PeerKey, Timer>();
   #untold: Telling[] = [];
-  #telling: NodeJS.Timeout | null = null;
+  #telling: Timer | null = null;
   /** By how much the clocks of others are behind this one, at most, milliseconds. */
   readonly #behind = new Map<PeerKey, number>();
   /** What members have shown to the window since it began to look. */
   #shownLetters = 0;
   /** Members whose part the window shows, each with the timer that ends it. */
-  readonly #sharing = new Map<PeerId, NodeJS.Timeout>();
+  readonly #sharing = new Map<PeerId, Timer>();
 
   constructor(options: SharingOptions) {
     this.#options = options;
@@ -106,7 +108,7 @@ export class Sharing {
     clearTimeout(timer);
     if (isLooking) {
       const stop = (): void => this.#look(who, false);
-      this.#members.set(who, setTimeout(stop, SILENT_MS).unref());
+      this.#members.set(who, runtime.unref(setTimeout(stop, SILENT_MS)));
     } else this.#members.delete(who);
     if ((timer === undefined) !== isLooking) return;
     this.#watch('members');
@@ -165,7 +167,7 @@ export class Sharing {
     // What is still to come would wait for its time.
     this.#window(own.map((each) => ({ ...each, at: Math.min(each.at + behind, now) })));
     clearTimeout(this.#sharing.get(id));
-    this.#sharing.set(id, setTimeout(() => this.#hush(id), HUSH_MS).unref());
+    this.#sharing.set(id, runtime.unref(setTimeout(() => this.#hush(id), HUSH_MS)));
   }
 
   #hush(id: PeerId): void {

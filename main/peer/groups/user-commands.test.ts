@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { openSettingsStore } from './settings-store.ts';
-import { atHome } from './testing/group-fixture.ts';
+import { createGroupFixture } from './testing/group-fixture.ts';
 import { FakeNode, ready } from './testing/fake-node.ts';
 
 test('invites of the window lead to the site of this build; those that apps hand on are plain', async () => {
@@ -12,17 +12,25 @@ test('invites of the window lead to the site of this build; those that apps hand
   const groups = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const node = new FakeNode();
   node.early = [ready];
-  const { home, viewer } = atHome(node.open, groups, { site: 'https://a.example' });
+  const { manager, windowSession } = createGroupFixture(node.open, groups, {
+    site: 'https://a.example',
+  });
   try {
-    await viewer.startGroup({ id: 7, name: 'Ada', host: '127.0.0.1', port: 0, groupName: 'Lab' });
-    const participant = home.get(viewer.selected ?? '')?.participant;
+    await windowSession.startGroup({
+      id: 7,
+      name: 'Ada',
+      host: '127.0.0.1',
+      port: 0,
+      groupName: 'Lab',
+    });
+    const commands = manager.get(windowSession.selected ?? '')?.commands;
     const link = 'https://a.example/join/#lockstep://x';
-    expect(participant?.getInvites()).toMatchObject([{ link }]);
-    const made = await participant?.makeInvite({ uses: 1, until: 0 });
+    expect(commands?.getInvites()).toMatchObject([{ link }]);
+    const made = await commands?.makeInvite({ uses: 1, until: 0 });
     expect(made).toMatchObject({ ok: true, value: { link } });
-    expect(await participant?.inviteForOne()).toBe('lockstep://x');
+    expect(await commands?.inviteForOne()).toBe('lockstep://x');
   } finally {
-    await home.leave();
+    await manager.leave();
     groups.flush();
     rmSync(folder, { recursive: true });
   }

@@ -22,7 +22,7 @@ import { type Source, withHidden } from '../../export/source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
 import { refusalWords } from './window/error-text.ts';
-import type { Node, RestingNode } from './open-group.ts';
+import type { Node, RestingNode } from './peer-handle.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -47,7 +47,7 @@ export class UserCommands implements ParticipantAnswers {
   }
 
   async makeInvite(terms: Asked<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const made = await this.ask(({ membership: belonging }) => belonging.makeInvite(terms));
+    const made = await this.ask(({ membership }) => membership.makeInvite(terms));
     return made.ok ? ok(this.#toSend(made.value)) : made;
   }
 
@@ -66,8 +66,8 @@ export class UserCommands implements ParticipantAnswers {
 
   /** A plain link with which one person can join within a day; null if there is none now. */
   async inviteForOne(): Promise<string | null> {
-    const made = await this.ask(({ membership: belonging }) =>
-      belonging.makeInvite({ uses: 1, until: Date.now() + DAY_MS }),
+    const made = await this.ask(({ membership }) =>
+      membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS }),
     );
     return made.ok ? made.value.link : null;
   }

@@ -18,29 +18,35 @@ import {
   valueOf,
 } from '../node/testing/peers.ts';
 import { openSettingsStore } from './settings-store.ts';
-import { atHome } from './testing/group-fixture.ts';
+import { createGroupFixture } from './testing/group-fixture.ts';
 
 function appAt(root: string) {
   const groups = openSettingsStore(root, SILENT);
-  const { home, viewer } = atHome(
+  const { manager, windowSession } = createGroupFixture(
     (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
     groups,
   );
   const close = async (): Promise<void> => {
-    await home.leave();
+    await manager.leave();
     groups.flush();
   };
   onTestFinished(close);
-  return { close, groups, home, viewer };
+  return { close, groups, manager, windowSession };
 }
 
 /** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
 async function leftAlone() {
   const root = temporaryFolder();
-  const { close, groups, home, viewer } = appAt(root);
-  await viewer.startGroup({ id: 1, name: 'Ada', host: '127.0.0.1', port: 0, groupName: 'Lab' });
-  const ref = viewer.selected ?? '';
-  const ada = await until(() => must(home.get(ref)?.participant, 'the group is open'));
+  const { close, groups, manager, windowSession } = appAt(root);
+  await windowSession.startGroup({
+    id: 1,
+    name: 'Ada',
+    host: '127.0.0.1',
+    port: 0,
+    groupName: 'Lab',
+  });
+  const ref = windowSession.selected ?? '';
+  const ada = await until(() => must(manager.get(ref)?.commands, 'the group is open'));
   const node = valueOf(await ada.ask((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
   const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
@@ -63,7 +69,7 @@ async function leftAlone() {
     ref,
     root,
     settings,
-    viewer,
+    windowSession,
     close,
     exported,
     folder,
@@ -101,22 +107,26 @@ test('a view that has missed such a deletion carries it out at the next start', 
   const view = (): string => readFileSync(join(folder, 'view.db'), 'latin1');
   expect(view()).toMatch(SECRET);
   const again = appAt(root);
-  await again.home.openAll();
-  await until(() => expect(again.home.get(ref)?.phase.kind).toBe('open'));
+  await again.manager.openAll();
+  await until(() => expect(again.manager.get(ref)?.phase.kind).toBe('open'));
   await again.close();
   expect(view()).not.toMatch(SECRET);
 }, 60_000);
 
 test('a deletion takes the drafts that edit its message, in every topic', async () => {
-  const { groups, message, node, ref: group, settings, viewer } = await leftAlone();
+  const { groups, message, node, ref: group, settings, windowSession } = await leftAlone();
   const waiting = valueOf(await node.messages.sendMessage('not final'));
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
   const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
-  viewer.saveAim({ group, aim: edit(message, 'under the quincetree!') });
-  viewer.saveAim({ group, aim: edit(message, 'under the quincebush!'), topic: trip });
-  viewer.saveAim({ group, aim: edit(waiting, 'still not final'), topic: food });
-  viewer.saveDraft({ group, text: 'a new message' });
+  windowSession.composer.saveAim({ group, aim: edit(message, 'under the quincetree!') });
+  windowSession.composer.saveAim({
+    group,
+    aim: edit(message, 'under the quincebush!'),
+    topic: trip,
+  });
+  windowSession.composer.saveAim({ group, aim: edit(waiting, 'still not final'), topic: food });
+  windowSession.composer.saveDraft({ group, text: 'a new message' });
   groups.flush();
   expect(settings()).toMatch(SECRET);
   valueOf(await node.messages.deleteMessage({ message }));
@@ -126,7 +136,10 @@ test('a deletion takes the drafts that edit its message, in every topic', async 
   await until(() => expect(settings()).not.toContain('still not final'));
   // What a crash has left is gone before the window gets it.
   groups.saveAim(group, edit(message, 'under the quincetree!'));
-  expect(await viewer.getSnapshot({ group })).toMatchObject({ aim: null, draft: 'a new message' });
+  expect(await windowSession.getSnapshot({ group })).toMatchObject({
+    aim: null,
+    draft: 'a new message',
+  });
 }, 60_000);
 
 test('a hiding that is not final leaves the text out of search and exports until it is taken back', async () => {

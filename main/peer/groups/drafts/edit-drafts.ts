@@ -34,6 +34,6 @@ export async function dropDeletedEdits(
 
 async function isDeleted(group: OpenGroup, message: MessageId): Promise<boolean> {
   const waiting = foldWaiting(group.view().waiting).rows;
-  const final = (await group.participant?.findMessages({ messages: [message] })) ?? [];
+  const final = (await group.commands?.findMessages({ messages: [message] })) ?? [];
   return [...waiting, ...final].some(({ id, kind }) => id === message && kind === 'erased');
 }

@@ -9,7 +9,7 @@ import { err } from '../../../../shared/result.ts';
 import { createLogger } from '../../../platform/logger.ts';
 import { type SettingsStore, openSettingsStore } from '../settings-store.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { atHome } from '../testing/group-fixture.ts';
+import { createGroupFixture } from '../testing/group-fixture.ts';
 import { FakeNode, ready, statusAt } from '../testing/fake-node.ts';
 import type { WindowSession } from '../window/window-session.ts';
 
@@ -21,8 +21,8 @@ const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' }
 let root: string;
 let node: FakeNode;
 let groups: SettingsStore;
-let home: GroupManager;
-let viewer: WindowSession;
+let manager: GroupManager;
+let windowSession: WindowSession;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-drafts-'));
@@ -53,36 +53,38 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
   node.early = [ready];
   node.status = (commit) => ({ ...statusAt(commit), topics });
   groups = openSettingsStore(root, log);
-  ({ home, viewer } = atHome(node.open, groups));
-  await home.openAll();
-  await expect.poll(() => home.get(group)?.phase.kind).toBe('open');
+  ({ manager, windowSession } = createGroupFixture(node.open, groups));
+  await manager.openAll();
+  await expect.poll(() => manager.get(group)?.phase.kind).toBe('open');
 }
 
 async function quit(): Promise<void> {
-  await home.leave();
+  await manager.leave();
   groups.flush();
 }
 
 async function draftIn(topic: string | null) {
-  await home.get(group)?.showTopic({ topic });
-  const snapshot = await viewer.getSnapshot({ group });
+  await manager.get(group)?.readState.showTopic({ topic });
+  const snapshot = await windowSession.getSnapshot({ group });
   return [snapshot?.draft, snapshot?.aim];
 }
 
 test('each topic keeps its own text and aim across a restart, until the group is left', async () => {
   writeReleased(undefined);
   await start();
-  viewer.saveDraft({ group, text: 'for everybody' });
-  viewer.saveDraft({ group, text: 'the tent', topic: TRIP });
-  viewer.saveAim({ group, aim: reply, topic: TRIP });
+  windowSession.composer.saveDraft({ group, text: 'for everybody' });
+  windowSession.composer.saveDraft({ group, text: 'the tent', topic: TRIP });
+  windowSession.composer.saveAim({ group, aim: reply, topic: TRIP });
   await draftIn(FOOD);
   await quit();
   await start();
-  expect(viewer.view().groups).toMatchObject([{ draftTopics: [null, TRIP], shownTopic: FOOD }]);
+  expect(windowSession.view().groups).toMatchObject([
+    { draftTopics: [null, TRIP], shownTopic: FOOD },
+  ]);
   expect(await draftIn(FOOD)).toEqual(['', null]);
   expect(await draftIn(null)).toEqual(['for everybody', null]);
   expect(await draftIn(TRIP)).toEqual(['the tent', reply]);
-  await viewer.leaveGroup({ group });
+  await windowSession.leaveGroup({ group });
   expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toMatch(/tent|everybody|reply/);
 });
 
@@ -94,7 +96,10 @@ test.each([
   async (shown, other) => {
     writeReleased(shown ?? undefined, { drafts: { club: 'the tent' }, aims: { club: reply } });
     await start();
-    expect(await viewer.getSnapshot({ group })).toMatchObject({ draft: 'the tent', aim: reply });
+    expect(await windowSession.getSnapshot({ group })).toMatchObject({
+      draft: 'the tent',
+      aim: reply,
+    });
     expect(await draftIn(other)).toEqual(['', null]);
   },
 );
@@ -103,9 +108,14 @@ test('a refused text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
   node.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
-  await viewer.sendMessage({ group, text: 'in the topic', re: null, topic: TRIP });
+  await windowSession.composer.sendMessage({ group, text: 'in the topic', re: null, topic: TRIP });
   await draftIn(null);
-  await viewer.sendMessage({ group, text: 'an answer', re: reply.message, topic: TRIP });
+  await windowSession.composer.sendMessage({
+    group,
+    text: 'an answer',
+    re: reply.message,
+    topic: TRIP,
+  });
   expect(await draftIn(null)).toEqual(['an answer', null]);
   expect(await draftIn(TRIP)).toEqual(['in the topic', null]);
 });

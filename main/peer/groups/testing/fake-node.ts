@@ -17,7 +17,7 @@ import { NOTHING_DECIDED } from '../../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../../shared/view/written-at.ts';
 import type { PeerOptions } from '../../node/peer.ts';
 import { packEntries } from '../../storage/write-codec.ts';
-import type { Node } from '../open-group.ts';
+import type { Node } from '../peer-handle.ts';
 
 /** What a node tells when its group is known. */
 export const ready = {

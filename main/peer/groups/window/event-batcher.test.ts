@@ -5,13 +5,13 @@ import type { Row } from '../../../../shared/view/row.ts';
 import { FRAME_MS, EventBatcher } from './event-batcher.ts';
 
 let sent: string[][];
-let outbox: EventBatcher;
+let batcher: EventBatcher;
 
 beforeEach(() => {
   vi.useFakeTimers();
   vi.advanceTimersByTime(1_000);
   sent = [[]];
-  outbox = new EventBatcher((event) => sent.at(-1)?.push(describeEvent(event)));
+  batcher = new EventBatcher((event) => sent.at(-1)?.push(describeEvent(event)));
 });
 
 afterEach(() => {
@@ -50,27 +50,27 @@ function nextFrame(): void {
 }
 
 test('the first event after a quiet time goes at once, the next ones with the next frame', () => {
-  outbox.push(accepted('a'));
+  batcher.push(accepted('a'));
   vi.advanceTimersByTime(1);
-  outbox.push(accepted('b'));
-  outbox.push(accepted('c'));
+  batcher.push(accepted('b'));
+  batcher.push(accepted('c'));
   nextFrame();
   expect(sent).toEqual([['a'], ['b', 'c']]);
 });
 
 test('rows next to each other become one event; across another one they do not', () => {
-  outbox.push(final(1));
-  outbox.push(final(2, 3));
-  outbox.push(accepted('a'));
-  outbox.push(final(4));
-  outbox.push(final(5));
-  outbox.flush();
+  batcher.push(final(1));
+  batcher.push(final(2, 3));
+  batcher.push(accepted('a'));
+  batcher.push(final(4));
+  batcher.push(final(5));
+  batcher.flush();
   expect(sent).toEqual([['1+2+3', 'a', '4+5']]);
 });
 
 test('rows of different groups stay apart', () => {
-  outbox.push(final(1));
-  outbox.push(finalIn('b', 2));
-  outbox.flush();
+  batcher.push(final(1));
+  batcher.push(finalIn('b', 2));
+  batcher.flush();
   expect(sent).toEqual([['1', '2']]);
 });

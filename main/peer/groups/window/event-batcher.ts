@@ -6,6 +6,7 @@
  * final before the same message was accepted: only neighbours are joined.
  */
 import type { PageEvent } from '../../../../shared/ipc/contract.ts';
+import type { Timer } from '../../platform/runtime.ts';
 
 /** One frame of a 60 Hz screen, milliseconds: nobody can see more often. */
 export const FRAME_MS = 16;
@@ -21,7 +22,7 @@ const REPLACED: ReadonlySet<PageEvent['kind']> = new Set([
 export class EventBatcher {
   readonly #send: (event: PageEvent) => void;
   #queue: PageEvent[] = [];
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #flushedAt = 0;
 
   constructor(send: (event: PageEvent) => void) {

@@ -2,9 +2,7 @@
  * What the first card proposes: a name and a free port. It decides nothing for the person; every value can
  * be changed in the form.
  */
-import { userInfo } from 'node:os';
 import type { NewIdentity } from '../../../../shared/ipc/contract.ts';
-import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { GroupRecord } from '../settings-store.ts';
 import { FIRST_PORT, nextFreePort } from '../../../platform/network/free-port.ts';
 
@@ -23,34 +21,23 @@ export const EVERYWHERE = '0.0.0.0';
 export async function proposeIdentity(
   groups: readonly GroupRecord[],
   prefill: Prefill,
+  accountName: () => string,
 ): Promise<NewIdentity> {
   const host = prefill.host ?? EVERYWHERE;
   const taken = new Set(groups.map((group) => group.port));
   return {
     id: prefill.id ?? null,
-    name: prefill.name ?? groups[0]?.name ?? ownName(),
+    name: prefill.name ?? groups[0]?.name ?? personalName(accountName()),
     host,
     port: prefill.port ?? (await nextFreePort(host, FIRST_PORT, taken)),
   };
 }
 
 /** Names that many accounts have, and that no friend would use. */
-const NOBODYS =
-  /^(?:root|admin|administrator|user|guest|owner|home|office|pc|computer|laptop|desktop|test|student|pi|ubuntu|debian|fedora|defaultuser)\d*$/i;
+const GENERIC_NAMES =
+  /^(?:root|admin|administrator|user|guest|owner|manager|office|pc|computer|laptop|desktop|test|student|pi|ubuntu|debian|fedora|defaultuser)\d*$/i;
 
 /** The account's name, if that may be somebody's. */
-function ownName(): string {
-  const name = accountName();
-  return NOBODYS.test(name) ? '' : name;
-}
-
-/** The account's name, if the system has one that fits. */
-export function accountName(): string {
-  try {
-    const name = userInfo().username;
-    return Buffer.byteLength(name) <= NAME_BYTES_MAX ? name : '';
-  } catch {
-    // An account without an entry in the user database, as in some containers.
-    return '';
-  }
+function personalName(name: string): string {
+  return GENERIC_NAMES.test(name) ? '' : name;
 }

@@ -1,11 +1,10 @@
 /**
- * What one window looks at: a group or the first card, what is typed there, and what it has not been told yet. It answers
- * the page's requests about that. Another window would have a viewer of its own, and both the same groups.
+ * The main process's state for one window: the selected group or the start screen, and the events queued for the
+ * renderer. It answers the requests about that state. A second window would get its own session on the same groups.
  */
 import type {
   AppView,
   FormError,
-  GroupCard,
   GroupEvent,
   GroupRef,
   Invitation,
@@ -17,35 +16,30 @@ import type {
   StartView,
   Update,
 } from '../../../../shared/ipc/contract.ts';
-import {
-  type Answer,
-  type Answers,
-  type Args,
-  REQUESTS,
-  type VIEWER_REQUESTS,
-} from '../../../../shared/ipc/requests.ts';
-import type { MessageId, NodeError, TopicId, TopicView } from '../../../../shared/model.ts';
+import type { Answer, Answers, Args, VIEWER_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { MessageId, NodeError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { hexOf } from '../../bytes.ts';
 import { parseInvite } from '../../keys/invite.ts';
-import { draftKey } from '../drafts/draft-keys.ts';
 import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
 import type { SettingsStore, JoinRecord } from '../settings-store.ts';
-import type { GroupManager } from '../group-manager.ts';
+import type { GroupListener, GroupManager } from '../group-manager.ts';
 import type { Neighbours } from '../discovery.ts';
 import type { OpenGroup } from '../open-group.ts';
-import { groupOf, type Opening, seedsOf, type Through, toJoin, toStart } from '../opening.ts';
+import { groupOf, type Opening, seedsOf, toJoin, toStart } from '../opening.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { FIRST_PORT } from '../../../platform/network/free-port.ts';
 import { EVERYWHERE, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
-import { Drafts } from '../drafts/drafts.ts';
+import { ComposerState } from './composer-state.ts';
+import { StatusPoller } from './status-poller.ts';
+import type { Through } from '../through.ts';
+import type { Timer } from '../../platform/runtime.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 
-/** What a viewer needs around it. */
 export interface WindowSessionOptions {
-  readonly home: GroupManager;
+  readonly manager: GroupManager;
   readonly groups: SettingsStore;
   /** Others in the same network. */
   readonly neighbours: Pick<
@@ -53,6 +47,8 @@ export interface WindowSessionOptions {
     'answer' | 'ask' | 'giveUp' | 'hide' | 'search' | 'show' | 'view'
   >;
   readonly version: string;
+  /** The user's login name; empty if there is no usable one. */
+  readonly accountName: () => string;
   /** A newer version of the app. */
   readonly update: () => Update | null;
   /** The locale of the system's regional settings. */
@@ -69,21 +65,19 @@ export interface WindowSessionOptions {
 
 /** Changes of the cards are sent after this time, milliseconds. By then the page has said what it has read. */
 const cardsMs = 100;
-/** After new entries, the status follows within this time, milliseconds. */
-const statusSoonMs = 50;
 
 /** After these the node's counts are others, which it does not say by itself. */
-const NEWS: ReadonlySet<GroupEvent['kind']> = new Set([
+const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
   'message-ordered',
   'rows-changed',
 ]);
 
-export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
+export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupListener {
+  readonly composer: ComposerState;
   readonly #options: WindowSessionOptions;
-  readonly #outbox: EventBatcher;
-  /** By {@link draftKey}. */
-  readonly #drafts = new Map<string, Drafts>();
+  readonly #events: EventBatcher;
+  readonly #poller: StatusPoller;
   /** Errors that came while their group was not on screen. */
   readonly #notices = new Map<GroupRef, NodeError>();
   #selected: GroupRef | null;
@@ -91,21 +85,26 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
   #start: StartView;
   #decided: Promise<void> = Promise.resolve();
   /** What the page was last told about the app, as text. */
-  #told = '';
+  #lastSent = '';
   #isVisible = true;
-  #cardsTimer: NodeJS.Timeout | null = null;
-  #stopPolling: (() => void) | null = null;
-  #soon: NodeJS.Timeout | null = null;
+  #cardsTimer: Timer | null = null;
 
   constructor(options: WindowSessionOptions) {
-    const { groups, home, prefill, send, version } = options;
+    const { groups, manager, prefill, send, version } = options;
     this.#options = options;
-    this.#outbox = new EventBatcher(send);
+    this.#events = new EventBatcher(send);
+    this.#poller = new StatusPoller(options.statusPolls, () => this.#renewStatus());
+    this.composer = new ComposerState({
+      manager,
+      groups,
+      onDraftChanged: () => this.renew(),
+      onEarlyChanged: () => this.#emitAppView(),
+    });
     this.#selected = [...groups.groups(), ...groups.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
     const proposed = { id: null, name: '', host: EVERYWHERE, port: FIRST_PORT };
     this.#start = { proposed, invite: '', isCopied: false, error: null, version };
-    home.show(this);
+    manager.subscribe(this);
   }
 
   /** The page is told nothing until it is known what it shows first. */
@@ -120,16 +119,9 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
 
   /** What the app shows, whichever group is selected. */
   view(): AppView {
-    const { groups, home, neighbours } = this.#options;
+    const { groups, manager, neighbours } = this.#options;
     return {
-      groups: home.list().map((group) => {
-        const early = group.phase.kind === 'open' ? [] : groups.early(addresseeOf(group));
-        return {
-          ...group.card(),
-          ...this.#draftsOnCard(group.ref),
-          ...(early.length > 0 && { early }),
-        };
-      }),
+      groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
       selected: this.#selected,
       settings: groups.settings(),
       region: this.#options.region,
@@ -144,23 +136,24 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
   async getApp(): Promise<AppView> {
     await this.#decided;
     const view = this.view();
-    this.#told = JSON.stringify(view);
+    this.#lastSent = JSON.stringify(view);
     return view;
   }
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<Snapshot | null> {
-    const { groups, home } = this.#options;
-    await Promise.all([home.get(ref)?.count(), dropDeletedEdits(groups, home.get(ref))]);
-    this.#outbox.flush();
-    const group = home.get(ref);
+    const { groups, manager } = this.#options;
+    await Promise.all([manager.get(ref)?.count(), dropDeletedEdits(groups, manager.get(ref))]);
+    this.#events.flush();
+    const group = manager.get(ref);
     if (group === null) return null;
     const view = group.view();
     const notice = this.#notices.get(ref) ?? null;
     this.#notices.delete(ref);
     const isOpen = view.phase.kind === 'open';
     const { topic } = view.conversation;
-    if (view.status !== null && topic === undefined) this.#adoptOrphans(ref, view.status.topics);
-    const draft = isOpen || view.phase.kind === 'joining' ? this.#draftOf(ref, topic).words() : '';
+    if (view.status !== null && topic === undefined)
+      this.composer.adoptOrphans(ref, view.status.topics);
+    const draft = isOpen || view.phase.kind === 'joining' ? this.composer.textOf(ref, topic) : '';
     return { ...view, draft, aim: isOpen ? groups.aim(ref, topic) : null, notice };
   }
 
@@ -169,83 +162,8 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
     return null;
   }
 
-  /** Until the disk has the message, the text is kept as a draft. */
-  async sendMessage({
-    group: ref,
-    re,
-    text,
-    topic,
-  }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
-    const participant = this.#options.home.get(ref)?.participant ?? null;
-    if (participant === null) return REQUESTS.sendMessage.unanswered(t.errors.notOpen);
-    const sent = participant.ask(({ messages: speech }) =>
-      speech.sendMessage(text, { re: re ?? undefined, topic }),
-    );
-    // An answer goes into the topic of its message, also when it is written in the view of all topics.
-    const isInTopic = this.#options.groups.group(ref)?.topic !== undefined;
-    return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
-  }
-
-  /** Keeps a message until the group has let this user in. That may have happened while the page asked. */
-  sendEarly({ group: ref, text }: Args<'sendEarly'>): null {
-    this.#changeEarly(ref, (texts) => [...texts, text]);
-    this.#sendEarlyOnes(ref);
-    return null;
-  }
-
-  deleteEarly({ group: ref, index }: Args<'deleteEarly'>): null {
-    this.#changeEarly(ref, (texts) => texts.toSpliced(index, 1));
-    return null;
-  }
-
-  #changeEarly(ref: GroupRef, change: (texts: readonly string[]) => readonly string[]): void {
-    const { groups, home } = this.#options;
-    const group = home.get(ref);
-    if (group === null) return;
-    const to = addresseeOf(group);
-    groups.saveEarly(to, change(groups.early(to)));
-    this.#tellCards();
-  }
-
-  /** Each text is a part of the draft until the node has it. So a crash neither loses it nor sends it twice. */
-  #sendEarlyOnes(ref: GroupRef): void {
-    const { groups, home } = this.#options;
-    const group = home.get(ref);
-    if (group?.phase.kind !== 'open') return;
-    const to = addresseeOf(group);
-    for (const text of groups.early(to)) void this.sendMessage({ group: ref, text, re: null });
-    groups.saveEarly(to, []);
-  }
-
   forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
-    return forwardFile(this.#options.home, args);
-  }
-
-  /** Keeps unsent text, also of a group that is just being left. */
-  saveDraft({ group, text, topic }: Args<'saveDraft'>): null {
-    const of = this.#options.home.get(group);
-    if (of === null) return null;
-    // The page saves what is typed while it is typed.
-    of.presences.typed(text === '');
-    this.#draftOf(group, topic).setWords(text);
-    this.renew();
-    return null;
-  }
-
-  returnToDraft({ group, text, topic }: Args<'returnToDraft'>): null {
-    if (this.#options.home.get(group) !== null) this.#draftOf(group, topic).takeBack(text);
-    this.renew();
-    return null;
-  }
-
-  /** Keeps what the unsent text is to be. */
-  saveAim({ aim, group, topic }: Args<'saveAim'>): null {
-    const of = this.#options.home.get(group);
-    if (of === null) return null;
-    of.presences.typed(aim?.kind !== 'edit' || aim.typed === aim.text);
-    this.#options.groups.saveAim(group, aim, topic);
-    void dropDeletedEdits(this.#options.groups, of);
-    return null;
+    return forwardFile(this.#options.manager, args);
   }
 
   startGroup(form: StartForm): Promise<Result<null, FormError>> {
@@ -263,11 +181,11 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
       invite: invite === '' ? null : invite,
       code: code === '' ? null : code,
     };
-    const { groups, home } = this.#options;
+    const { groups, manager } = this.#options;
     const ref = groups.newRef();
     const joined = await this.#enter(toJoin(wished, through), ref);
     if (joined.ok) this.#endJoins(groupOf(invite));
-    const isJoining = home.get(ref)?.phase.kind === 'joining';
+    const isJoining = manager.get(ref)?.phase.kind === 'joining';
     if (isJoining) groups.rememberJoin({ ref, ...wished, ...through });
     return joined;
   }
@@ -282,24 +200,24 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
 
   /** The first card then shows what was typed. */
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
-    const group = this.#options.home.get(ref);
+    const group = this.#options.manager.get(ref);
     if (group?.phase.kind !== 'joining') return null;
-    this.#options.groups.saveEarly(addresseeOf(group), []);
-    if (this.#selected === ref) this.showForm(group.wished ?? {});
-    await this.#options.home.drop(group);
+    this.composer.discardEarly(group);
+    if (this.#selected === ref) this.showForm(group.opener.wished ?? {});
+    await this.#options.manager.drop(group);
     return null;
   }
 
   /** Offers to join a group anew, as somebody new. */
   joinAgain({ group }: Args<'joinAgain'>): null {
-    const link = this.#options.home.get(group)?.participant?.rejoinLink() ?? null;
+    const link = this.#options.manager.get(group)?.commands?.rejoinLink() ?? null;
     if (link !== null) this.showForm({ invite: link });
     return null;
   }
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
-    const group = this.#options.home.get(ref);
-    if (group !== null) await this.#options.home.leaveForGood(group);
+    const group = this.#options.manager.get(ref);
+    if (group !== null) await this.#options.manager.leaveForGood(group);
     return null;
   }
 
@@ -311,13 +229,13 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
     const { by = '', group, name, seeds } = invite.value;
-    const known = this.#options.home.knownBy(link)?.ref ?? null;
+    const known = this.#options.manager.knownBy(link)?.ref ?? null;
     return ok({ group: hexOf(group), name, by, seeds, known });
   }
 
   async showNearby({ group, isOn }: Args<'showNearby'>): Promise<null> {
-    const { home, neighbours } = this.#options;
-    const name = home.get(group)?.card().name;
+    const { manager, neighbours } = this.#options;
+    const name = manager.get(group)?.card().name;
     if (!isOn) neighbours.hide(group);
     else if (name !== undefined) await neighbours.show(group, name);
     return null;
@@ -341,10 +259,10 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
 
   /** Shows a group, or with null the first card. The others stay open. */
   select(ref: GroupRef | null): void {
-    const { groups, home } = this.#options;
-    const group = ref === null ? null : home.get(ref);
-    if ((ref !== null && group === null) || home.hasEnded) return;
-    if (group !== null && group.refusal !== null) {
+    const { groups, manager } = this.#options;
+    const group = ref === null ? null : manager.get(ref);
+    if ((ref !== null && group === null) || manager.hasEnded) return;
+    if (group !== null && group.opener.refusal !== null) {
       this.#backToForm(group);
       return;
     }
@@ -356,14 +274,14 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
       groups.note(ref, { openedAt: Date.now() });
       this.#start = { ...this.#start, error: null };
     }
-    this.#tellCards();
+    this.#emitAppView();
   }
 
   /** Shows a group, and in it this message. */
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.select(ref);
     // It may belong to another topic than the one that was on screen.
-    await this.#options.home.get(ref)?.showTopic({ topic: null });
+    await this.#options.manager.get(ref)?.readState.showTopic({ topic: null });
     this.hear(ref, { kind: 'message-wanted', payload: message });
   }
 
@@ -402,9 +320,9 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
 
   /** Tells the page what happens in the selected group. */
   hear(ref: GroupRef, event: GroupEvent): void {
-    const { groups, home } = this.#options;
-    if (event.kind === 'phase-changed') this.#sendEarlyOnes(ref);
-    if (mayBringDeletion(event)) void dropDeletedEdits(groups, home.get(ref));
+    const { groups, manager } = this.#options;
+    if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
+    if (mayBringDeletion(event)) void dropDeletedEdits(groups, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#notices.set(ref, event.payload);
       return;
@@ -412,21 +330,19 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
     // A wrong clock concerns all groups, so the one on screen says it.
     const group = event.kind === 'error-reported' ? this.#selected : ref;
     if (group === null || group !== this.#selected) return;
-    this.#outbox.push({ ...event, group });
-    if (event.kind === 'phase-changed') this.#outbox.flush();
-    if (NEWS.has(event.kind) && this.#stopPolling !== null) {
-      this.#soon ??= setTimeout(() => this.#renewStatus(), statusSoonMs);
-    }
+    this.#events.push({ ...event, group });
+    if (event.kind === 'phase-changed') this.#events.flush();
+    if (ENTRY_EVENTS.has(event.kind)) this.#poller.pollSoon();
   }
 
   #isSeen(ref: GroupRef, { code }: NodeError): boolean {
-    const isOpen = this.#options.home.get(ref)?.phase.kind === 'open';
+    const isOpen = this.#options.manager.get(ref)?.phase.kind === 'open';
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
   /** The cards may have changed. */
   renew(): void {
-    this.#cardsTimer ??= setTimeout(() => this.#tellCards(), cardsMs);
+    this.#cardsTimer ??= setTimeout(() => this.#emitAppView(), cardsMs);
   }
 
   /** A new group could not be opened; it says why. */
@@ -436,8 +352,8 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
 
   /** A group is no longer in the list. */
   forget(ref: GroupRef): void {
-    if (this.#selected === ref) this.select(this.#options.home.list()[0]?.ref ?? null);
-    this.#tellCards();
+    if (this.#selected === ref) this.select(this.#options.manager.list()[0]?.ref ?? null);
+    this.#emitAppView();
   }
 
   /** Opens a group that is new here. The form stays on screen until it is known that it can go on. */
@@ -449,10 +365,10 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
     const { port } = opening.identity;
     // If another program has taken the port that the app has proposed, the app chooses another one and says nothing.
     const isAnyPort = port === this.#start.proposed.port && port !== this.#options.prefill.port;
-    const entered = await this.#options.home.enter(ref, opening, isAnyPort);
+    const entered = await this.#options.manager.enter(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
     // A group that answers at once is open before it is in the list.
-    this.#sendEarlyOnes(ref);
+    this.composer.flushEarly(ref);
     this.#prefill = {};
     this.#start = { ...this.#start, invite: '', error: null };
     // If the person has turned to another group meanwhile, that one stays on screen.
@@ -465,19 +381,19 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
    * invite help.
    */
   async #showGroupOf(invite: string): Promise<boolean> {
-    const group = this.#options.home.knownBy(invite);
+    const group = this.#options.manager.knownBy(invite);
     if (group === null) return false;
     this.select(group.ref);
-    if (!group.hasCompany) await group.reopen({ seeds: seedsOf(invite) });
+    if (!group.hasCompany) await group.opener.reopen({ seeds: seedsOf(invite) });
     return true;
   }
 
   /** This user has a newer invite to the group. With both they would become two members. */
   #endJoins(id: string | null): void {
-    const { home } = this.#options;
+    const { manager } = this.#options;
     for (const { ref } of this.#joinsTo(id)) {
-      const group = home.get(ref);
-      if (group !== null) void home.drop(group);
+      const group = manager.get(ref);
+      if (group !== null) void manager.drop(group);
     }
   }
 
@@ -489,86 +405,41 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS> {
 
   /** Nothing came of a join: the form shows the reason at its field. */
   #backToForm(group: OpenGroup): void {
-    const { refusal } = group;
+    const { refusal } = group.opener;
     if (refusal !== null) this.showForm(refusal.wished, refusal.error);
-    void this.#options.home.drop(group);
+    void this.#options.manager.drop(group);
   }
 
   /** Renews what the first card proposes. A port that was proposed here is replaced silently if it is taken later. */
   async propose(): Promise<NewIdentity> {
-    const proposed = await proposeIdentity(this.#options.groups.groups(), this.#prefill);
+    const { accountName, groups } = this.#options;
+    const proposed = await proposeIdentity(groups.groups(), this.#prefill, accountName);
     this.#start = { ...this.#start, proposed };
     this.renew();
     return proposed;
   }
 
-  #draftOf(ref: GroupRef, topic: TopicId | undefined): Drafts {
-    const key = draftKey(ref, topic);
-    const known = this.#drafts.get(key) ?? new Drafts(this.#options.groups, ref, topic);
-    this.#drafts.set(key, known);
-    return known;
-  }
-
-  #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
-    const { groups } = this.#options;
-    const shownTopic = groups.group(ref)?.topic;
-    const draftTopics = groups
-      .draftTopics(ref)
-      .filter((topic) => this.#draftOf(ref, topic).words() !== '')
-      .map((topic) => topic ?? null);
-    const hasDraft = draftTopics.length > 0;
-    return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
-  }
-
-  /** A group that has gone on without some members may have lost topics. Their drafts move to the view of all topics. */
-  #adoptOrphans(ref: GroupRef, topics: readonly TopicView[] = []): void {
-    const { groups } = this.#options;
-    for (const topic of groups.draftTopics(ref)) {
-      if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
-      const orphan = this.#draftOf(ref, topic);
-      this.#draftOf(ref, undefined).takeBack(orphan.words());
-      orphan.setWords('');
-      groups.saveAim(ref, null, topic);
-    }
-  }
-
-  /** Keeps the figures of a group up to date while somebody can see them. */
+  /** Polls the selected group's status while the window is visible. */
   #watch(): void {
-    this.#stopWatching();
-    if (!this.#isVisible || this.#selected === null) return;
-    this.#renewStatus();
-    this.#stopPolling = this.#options.statusPolls.add(() => this.#renewStatus());
+    if (this.#isVisible && this.#selected !== null) this.#poller.start();
+    else this.#poller.stop();
   }
 
   #renewStatus(): void {
-    if (this.#soon !== null) clearTimeout(this.#soon);
-    this.#soon = null;
-    const { hasEnded } = this.#options.home;
-    if (hasEnded) this.#stopWatching();
-    else if (this.#selected !== null) this.#options.home.get(this.#selected)?.renewStatus();
+    const { manager } = this.#options;
+    if (manager.hasEnded) this.#poller.stop();
+    else if (this.#selected !== null) manager.get(this.#selected)?.renewStatus();
   }
 
-  #stopWatching(): void {
-    this.#stopPolling?.();
-    if (this.#soon !== null) clearTimeout(this.#soon);
-    this.#stopPolling = null;
-    this.#soon = null;
-  }
-
-  #tellCards(): void {
+  #emitAppView(): void {
     if (this.#cardsTimer !== null) clearTimeout(this.#cardsTimer);
     this.#cardsTimer = null;
-    if (this.#options.home.hasEnded) return;
+    if (this.#options.manager.hasEnded) return;
     const payload = this.view();
     const text = JSON.stringify(payload);
-    if (text === this.#told) return;
-    this.#told = text;
-    this.#outbox.push({ kind: 'app-changed', payload });
-    this.#outbox.flush();
+    if (text === this.#lastSent) return;
+    this.#lastSent = text;
+    this.#events.push({ kind: 'app-changed', payload });
+    this.#events.flush();
   }
-}
-
-/** Early messages are kept for the group that an invite names. If the invite is refused, they go out with the next one. */
-function addresseeOf({ ref, wished }: OpenGroup): string {
-  return groupOf(wished?.invite ?? '') ?? ref;
 }

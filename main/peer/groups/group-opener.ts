@@ -1,0 +1,448 @@
+/**
+ * Opens, reopens and leaves one group's peer, and owns the group's phase (opening, joining, open, ended). It retries
+ * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
+ * are dropped.
+ */
+import { nextFreePort } from '../../platform/network/free-port.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import {
+  type FormError,
+  type GroupRef,
+  type Identity,
+  isAstray,
+  type Phase,
+} from '../../../shared/ipc/contract.ts';
+import type { FileState, NodeError, NodeEvent, PeerId, Seq } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { Logger } from '../logger.ts';
+import { isElsewhere } from '../network/addresses.ts';
+import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
+import { newcomerId } from '../node/membership/ids.ts';
+import type { Leaving, openPeer } from '../node/peer.ts';
+import { withTimeout } from '../with-timeout.ts';
+import type { Conversation } from './conversation.ts';
+import { selfIn } from './group-card.ts';
+import { removeFolder } from './group-folders.ts';
+import { invitedBy, type Opening, type Reopening, seedsOf, toReopen, wishedIn } from './opening.ts';
+import type { OpenNode, RestingNode } from './peer-handle.ts';
+import type { GroupRecord, SettingsStore } from './settings-store.ts';
+import type { UserCommands } from './user-commands.ts';
+import { likeliestOf, warningWords } from './window/error-text.ts';
+import { formErrorFor } from './window/form-errors.ts';
+import type { Prefill } from './window/onboarding-defaults.ts';
+
+export interface GroupOpenerOptions {
+  readonly openNode: OpenNode<RestingNode>;
+  readonly groups: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>;
+  readonly log: Logger;
+  /** Passed to each peer that is opened. */
+  readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
+}
+
+/** The peer events that do not affect the phase. */
+export type ContentEvent = Exclude<NodeEvent, { kind: 'closed' | 'error' | 'gone-on' | 'ready' }>;
+
+export interface GroupOpenerListener {
+  readonly onStarted: (peer: RestingNode) => void;
+  /** The peer was opened on a fork that branches off after this sequence number. */
+  readonly onForked: (after: Seq) => void;
+  /** The peer knows its group. Returns the objects that live as long as the attempt; `fail` ends the attempt. */
+  readonly onReady: (
+    attempt: Readonly<OpeningAttempt>,
+    peer: RestingNode,
+    ready: PeerReadyEvent,
+    fail: (error: NodeError) => void,
+  ) => { readonly conversation: Conversation; readonly commands: UserCommands };
+  /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
+  readonly onOpened: (
+    attempt: Readonly<OpeningAttempt>,
+    peer: RestingNode,
+    hasWaited: boolean,
+  ) => void;
+  /** Called for cancelled attempts too. */
+  readonly onFinal: (attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]) => void;
+  readonly onEvent: (event: ContentEvent) => void;
+  /** A non-fatal error, worded for the user. */
+  readonly onWarning: (warning: NodeError) => void;
+  readonly onPhase: (phase: Phase) => void;
+  /** A new group could not be opened: see {@link GroupOpener.refusal}. */
+  readonly onRefused: () => void;
+  readonly onLeaving: (peer: RestingNode) => void;
+}
+
+/** Why starting or joining failed, with the values that the user entered. */
+export interface Refusal {
+  readonly error: FormError;
+  readonly wished: Prefill;
+}
+
+export type PeerReadyEvent = Extract<NodeEvent, { kind: 'ready' }>;
+
+/** One attempt to open the group. */
+export interface OpeningAttempt {
+  readonly opening: Opening;
+  /** Settles once the peer has started, or failed to. */
+  opened: Promise<unknown>;
+  peer: RestingNode | null;
+  ready: PeerReadyEvent | null;
+  /** Set together with `commands` once the peer is ready. */
+  conversation: Conversation | null;
+  commands: UserCommands | null;
+  /** A fatal error has been reported. */
+  failed: boolean;
+  /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
+  isShown: boolean;
+  /** A fatal error that the peer reported while it was starting. */
+  earlyError: NodeError | null;
+  /** Why joining makes no progress. */
+  obstacle: Obstacle;
+  /** The last UNREACHABLE warning for each address. */
+  readonly unreachable: Map<string, NodeError>;
+}
+
+type Obstacle = Pick<Extract<Phase, { kind: 'joining' }>, 'notice' | 'deadEnd' | 'isHere'>;
+
+/** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
+const leaveMaxMs = 3_500;
+const dataIsGone: NodeError = {
+  code: 'CORRUPT',
+  message:
+    'The data of this group is gone from its folder. Leave the group here, and join it again.',
+  fatal: true,
+};
+
+export class GroupOpener {
+  readonly #ref: GroupRef;
+  readonly #options: GroupOpenerOptions;
+  readonly #listener: GroupOpenerListener;
+  #phase: Phase = { kind: 'opening' };
+  #attempt: OpeningAttempt | null = null;
+  /** Identifies a fork that other members have made and this peer may follow. */
+  #offeredFork: Uint8Array | null = null;
+  #refusal: Refusal | null = null;
+  /** Resolves when all earlier peers of this group have closed. */
+  #leaving: Promise<unknown> = Promise.resolve();
+
+  constructor(ref: GroupRef, options: GroupOpenerOptions, listener: GroupOpenerListener) {
+    this.#ref = ref;
+    this.#options = options;
+    this.#listener = listener;
+  }
+
+  get phase(): Phase {
+    return this.#phase;
+  }
+
+  /** Why a new group could not be opened, for the form to show; otherwise null. */
+  get refusal(): Refusal | null {
+    return this.#refusal;
+  }
+
+  /** No attempt has been made yet. */
+  get isIdle(): boolean {
+    return this.#attempt === null && this.#phase.kind === 'opening';
+  }
+
+  /** The current attempt's form values, to prefill the form again. */
+  get wished(): Prefill | null {
+    return this.#attempt === null ? null : wishedIn(this.#attempt.opening);
+  }
+
+  /** Null before the first attempt, and after the group was left or has ended. */
+  get attempt(): Readonly<OpeningAttempt> | null {
+    return this.#attempt;
+  }
+
+  /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
+  open(opening: Opening): Promise<Result<null, FormError>> {
+    const attempt: OpeningAttempt = {
+      opening,
+      opened: Promise.resolve(),
+      peer: null,
+      ready: null,
+      conversation: null,
+      commands: null,
+      failed: false,
+      isShown: false,
+      earlyError: null,
+      obstacle: { notice: null },
+      unreachable: new Map(),
+    };
+    this.#attempt = attempt;
+    this.#refusal = null;
+    // A group stays on screen while it is reopened.
+    if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    const opened = this.#start(attempt);
+    attempt.opened = opened;
+    return opened;
+  }
+
+  /** Forks the group without members who never return, or follows another member's fork. */
+  fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
+    const goOn = forkDecisionOf(how, this.#offeredFork);
+    this.#offeredFork = null;
+    return goOn === null ? Promise.resolve(ok(null)) : this.reopen({ goOn });
+  }
+
+  /** Opens a stored group, after leaving it if it is open. */
+  async reopen(asked: Reopening = {}): Promise<Result<null, FormError>> {
+    await this.leave();
+    const record = this.#record();
+    if (record === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
+    // Another caller has reopened it meanwhile.
+    if (this.#attempt !== null) return ok(null);
+    return this.open(toReopen(record, asked));
+  }
+
+  /**
+   * Leaves the group for now or for good, gracefully if the others answer in time. Also waits for peers that are
+   * still starting or closing.
+   */
+  async leave(how?: Leaving): Promise<void> {
+    const attempt = this.#attempt;
+    this.#attempt = null;
+    await this.#untilEnded(this.#leaveGroupOf(attempt, how));
+  }
+
+  async #leaveGroupOf(attempt: OpeningAttempt | null, how?: Leaving): Promise<void> {
+    if (attempt === null) return;
+    const { opened, commands, peer, ready } = attempt;
+    // `#start` notices the cancellation and closes the peer.
+    if (peer === null) return withTimeout(opened, leaveMaxMs);
+    if (ready === null) return this.#discard(attempt);
+    const begun = performance.now();
+    this.#listener.onLeaving(peer);
+    await withTimeout(
+      Promise.all([commands?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
+      leaveMaxMs,
+    );
+    this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });
+  }
+
+  #untilEnded(work: Promise<void>): Promise<unknown> {
+    this.#leaving = Promise.all([this.#leaving, work]);
+    return this.#leaving;
+  }
+
+  #record(): GroupRecord | null {
+    return this.#options.groups.group(this.#ref);
+  }
+
+  async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
+    const { anywhere, goOn, groupName, identity, invite, code, seeds } = attempt.opening;
+    const { groups, log, openNode, presence } = this.#options;
+    const data = groups.folderOf(this.#ref);
+    const onHolders = (file: FileState): void =>
+      this.#onNodeEvent(attempt, { kind: 'file', ...file });
+    const onFinal = (entries: readonly Entry[]): void => this.#listener.onFinal(attempt, entries);
+    const opened = await openNode(
+      {
+        ...{ data, ...identity, anywhere, groupName, invite, code, seeds },
+        ...{ log, onFinal, onHolders, presence, readsOn: true },
+        ...(goOn && { goOn }),
+      },
+      (event) => this.#onNodeEvent(attempt, event),
+    );
+    if (!opened.ok) return this.#fail(attempt, opened.error);
+    attempt.peer = opened.value;
+    this.#listener.onStarted(attempt.peer);
+    if (this.#attempt !== attempt) {
+      // Cancelled, or left, while the peer was starting.
+      await this.#discard(attempt);
+      return ok(null);
+    }
+    if (attempt.earlyError !== null) return this.#onEnd(attempt, attempt.earlyError);
+    if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
+    else this.#becomeJoining(attempt);
+    return ok(null);
+  }
+
+  #becomeJoining({ obstacle, opening }: OpeningAttempt): void {
+    const { invite, target } = opening;
+    const invited = invite !== null && { invited: invitedBy(invite) };
+    this.#setPhase({ kind: 'joining', target, ...invited, ...obstacle });
+  }
+
+  #onNodeEvent(attempt: OpeningAttempt, event: NodeEvent): void {
+    if (attempt !== this.#attempt) return;
+    if (event.kind === 'ready') {
+      attempt.ready = event;
+      if (attempt.peer !== null) void this.#becomeOpen(attempt, attempt.peer, event);
+    } else if (event.kind === 'error') {
+      if (event.error.fatal || event.error.code === 'ROLLED_BACK')
+        this.#onFatal(attempt, event.error);
+      else this.#onWarning(attempt, event.error);
+    } else if (event.kind === 'closed') {
+      if (attempt.ready !== null && !attempt.failed) this.#becomeEnded();
+    } else if (event.kind === 'gone-on') this.#onForked(event);
+    else this.#listener.onEvent(event);
+  }
+
+  /** A peer that was online at the fork follows it; the user of one that returns later is asked. */
+  #onForked({ by, isHere, roots }: Extract<NodeEvent, { kind: 'gone-on' }>): void {
+    this.#offeredFork = roots;
+    if (isHere) void this.fork('along');
+    else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, goneOnBy: by });
+  }
+
+  #onWarning(attempt: OpeningAttempt, error: NodeError): void {
+    if (this.#phase.kind !== 'open') {
+      this.#onObstacle(attempt, error);
+      return;
+    }
+    // The invite dialog shows this where it matters, and users who are offline know it anyway.
+    if (error.code === 'BLOCKED') return;
+    // A member has closed their app. The member list already shows who is offline.
+    if (error.code === 'UNREACHABLE') return;
+    this.#reportError(error);
+  }
+
+  #reportError(error: NodeError): void {
+    const payload = { ...error, message: warningWords(error) };
+    this.#listener.onWarning(payload);
+  }
+
+  /** Handles a warning that arrives before the group is open. */
+  #onObstacle(attempt: OpeningAttempt, error: NodeError): void {
+    if (error.code === 'UNREACHABLE') {
+      // The DHT route answers later than a local address that leads to an unrelated host.
+      if (isAstray(error.deadEnd) && seedsOf(attempt.opening.invite ?? '').some(isElsewhere))
+        return;
+      attempt.unreachable.set(error.about ?? '', error);
+      const likeliest = likeliestOf(attempt.unreachable.values()) ?? error;
+      const { deadEnd } = likeliest;
+      attempt.obstacle = { notice: warningWords(likeliest), ...(deadEnd && { deadEnd }) };
+    } else if (error.code === 'BLOCKED' || error.code === 'INCOMPLETE') {
+      attempt.obstacle = { notice: warningWords(error), isHere: true };
+    } else {
+      // Clock skew still matters once the group is open.
+      if (error.code === 'CLOCK') this.#reportError(error);
+      return;
+    }
+    if (this.#phase.kind === 'joining') this.#becomeJoining(attempt);
+  }
+
+  #onFatal(attempt: OpeningAttempt, error: NodeError): void {
+    if (attempt.failed) return;
+    attempt.failed = true;
+    attempt.earlyError = error;
+    // While the peer is starting, `#start` handles the error.
+    if (attempt.peer !== null) void this.#onEnd(attempt, error);
+  }
+
+  #onEnd(attempt: OpeningAttempt, error: NodeError): Promise<Result<null, FormError>> {
+    const isUnluckyId = error.code === 'ID_TAKEN' && !attempt.opening.hasChosenId;
+    if (isUnluckyId) return this.#retryWith(attempt, newcomerId());
+    // The peer has already stored a new id in its data folder.
+    if (error.code === 'ROLLED_BACK') return this.#retryWith(attempt, attempt.opening.identity.id);
+    return this.#fail(attempt, error);
+  }
+
+  /**
+   * Retries under another id, because a member has taken this one or the data folder was restored from an old copy. The
+   * peer keeps its own messages, and the window keeps its content meanwhile.
+   */
+  async #retryWith(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
+    const { conversation, opening, peer } = attempt;
+    this.#options.log.info('another-id', { id: opening.identity.id });
+    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
+    if (this.#attempt !== attempt) return ok(null);
+    const identity = { ...opening.identity, id, name: null };
+    return this.open({ ...opening, identity });
+  }
+
+  /** Ends an attempt after a fatal error. Of a new group only the error is kept. */
+  async #fail(attempt: OpeningAttempt, error: NodeError): Promise<Result<null, FormError>> {
+    const { opening } = attempt;
+    const isWanted = this.#attempt === attempt;
+    const known = this.#record() !== null;
+    if (isWanted) {
+      this.#options.log.error('group-ended', { code: error.code, message: error.message });
+      this.#attempt = null;
+      if (known) this.#setPhase({ kind: 'ended', error });
+    }
+    await this.#untilEnded(this.#discard(attempt));
+    const { host, port } = opening.identity;
+    const isTaken = error.code === 'PORT_IN_USE';
+    const free = isTaken ? await nextFreePort(host, port + 1) : null;
+    const asked = { byInvite: opening.invite !== null, withCode: opening.code !== null, known };
+    const formError = formErrorFor(error, opening.identity, asked, free);
+    if (isWanted && !known) {
+      this.#phase = { kind: 'ended', error };
+      this.#refusal = { error: formError, wished: wishedIn(opening) };
+      this.#listener.onRefused();
+    }
+    return err(formError);
+  }
+
+  async #becomeOpen(
+    attempt: OpeningAttempt,
+    peer: RestingNode,
+    ready: PeerReadyEvent,
+  ): Promise<void> {
+    const { group, host, id, key, port } = ready;
+    if (attempt.opening.goOn !== undefined) this.#listener.onForked(peer.status().commit);
+    const record = this.#record();
+    if (record !== null && record.group !== group) {
+      // The data folder was empty, so the peer has founded a new group in it.
+      attempt.failed = true;
+      await this.#fail(attempt, dataIsGone);
+      return;
+    }
+    const openedAt = Date.now();
+    const { commands, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
+      this.#onFatal(attempt, error),
+    );
+    attempt.conversation = conversation;
+    attempt.commands = commands;
+    await conversation.begin(peer.last.history.waiting());
+    // A fork may have dropped the topic that was selected last.
+    await conversation.show(
+      peer.status().topics?.find(({ id }) => id === record?.topic)?.id ?? null,
+    );
+    if (attempt !== this.#attempt || attempt.failed) return;
+    const name = attempt.opening.identity.name ?? selfIn(peer.status())?.name ?? record?.name ?? '';
+    const self: Identity = { id, name, host, port };
+    this.#options.groups.rememberGroup({
+      ...(record ?? { ...newRecord, openedAt, activeAt: openedAt, joinedAt: openedAt }),
+      ...self,
+      ref: this.#ref,
+      group,
+    });
+    this.#options.log.info('group-open', { group, id, port });
+    const hasWaited = record === null && this.#phase.kind === 'joining';
+    // On this phase change the renderer requests a snapshot, which covers all earlier events.
+    attempt.isShown = true;
+    this.#setPhase({ kind: 'open', self, key, group });
+    this.#listener.onOpened(attempt, peer, hasWaited);
+  }
+
+  #becomeEnded(): void {
+    void this.#attempt?.conversation?.close();
+    this.#attempt = null;
+    this.#setPhase({ kind: 'ended', error: null });
+  }
+
+  #setPhase(phase: Phase): void {
+    this.#phase = phase;
+    this.#listener.onPhase(phase);
+  }
+
+  /** Closes the peer at once, and deletes its folder unless the group is stored. */
+  async #discard({ conversation, peer }: OpeningAttempt): Promise<void> {
+    const { groups, log } = this.#options;
+    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
+    if (this.#record() === null) await removeFolder(groups.folderOf(this.#ref), log);
+  }
+}
+
+/** Initial values in the record of a new group. */
+const newRecord = {
+  title: '',
+  readTo: null,
+  announced: null,
+  people: {},
+  compared: [],
+  diverged: false,
+} as const;

@@ -1,0 +1,59 @@
+/** The parts of a peer that the group layer uses. They are structural types, so that tests can pass a fake peer. */
+import type {
+  BelongingAnswers,
+  ListAnswers,
+  SpeechAnswers,
+  TopicAnswers,
+} from '../../../shared/ipc/requests.ts';
+import type { NodeError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { FileSharing } from '../files/file-sharing.ts';
+import type { MembershipCommands } from '../node/commands/membership-commands.ts';
+import type { MessageCommands } from '../node/commands/message-commands.ts';
+import type { History } from '../node/history.ts';
+import type { openPeer, Peer } from '../node/peer.ts';
+
+/** One running peer. `Pick` drops the private members, which a fake could not provide. */
+export type Node = Pick<
+  Peer,
+  'clocks' | 'decidedFrom' | 'sendPresence' | 'status' | 'diagnose' | 'watch' | 'leave' | 'close'
+> & {
+  readonly messages: Pick<MessageCommands, 'sendFile' | 'sendMessage'> & SpeechAnswers;
+  readonly lists: ListAnswers;
+  readonly topics: TopicAnswers;
+  readonly membership: Pick<
+    MembershipCommands,
+    'groupCode' | 'invites' | 'makeInvite' | 'rejoinLink'
+  > &
+    BelongingAnswers;
+  readonly history: Pick<History, 'entries' | 'packedEntries' | 'waiting'>;
+  readonly files: Pick<
+    FileSharing,
+    | 'findHolders'
+    | 'free'
+    | 'hasRoom'
+    | 'hear'
+    | 'lend'
+    | 'loaded'
+    | 'read'
+    | 'stateOf'
+    | 'take'
+    | 'undelivered'
+    | 'want'
+  >;
+};
+
+/** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */
+export interface RestingNode extends Pick<
+  Node,
+  'sendPresence' | 'status' | 'watch' | 'leave' | 'close'
+> {
+  /** The running instance, or the last one while suspended. */
+  readonly last: Node;
+  /** Resolves with the running instance; while suspended, only after the resume. */
+  readonly present: () => Promise<Node>;
+}
+
+export type OpenNode<Kind> = (
+  ...args: Parameters<typeof openPeer>
+) => Promise<Result<Kind, NodeError>>;

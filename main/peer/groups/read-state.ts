@@ -1,0 +1,85 @@
+/**
+ * The user's read state in one group: read positions, the selected topic and muted topics. It is persisted in the
+ * settings store, and the conversation counts unread messages from it.
+ */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { Asked, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
+import type { Seq, TopicId } from '../../../shared/model.ts';
+import type { Conversation } from './conversation.ts';
+import type { GroupRecord, SettingsStore } from './settings-store.ts';
+
+export interface ReadStateOptions {
+  readonly groups: Pick<SettingsStore, 'group' | 'muteTopic' | 'note'>;
+  /** Null while the group is not open. */
+  readonly conversation: () => Conversation | null;
+  /** True while the group is being reopened and the renderer still shows the previous conversation. */
+  readonly isRendererStale: () => boolean;
+  /** Called when the user has read the group up to some position. */
+  readonly onRead: () => void;
+}
+
+export class ReadState implements ReadStateAnswers {
+  readonly #ref: GroupRef;
+  readonly #options: ReadStateOptions;
+
+  constructor(ref: GroupRef, options: ReadStateOptions) {
+    this.#ref = ref;
+    this.#options = options;
+  }
+
+  markRead({ seq, topic }: Asked<'markRead'>): null {
+    // The sequence numbers on screen may belong to other messages by now.
+    if (this.#options.isRendererStale()) return null;
+    if (topic !== undefined) {
+      void this.#markReadIn(topic, seq);
+      return null;
+    }
+    this.#conversation?.markRead(seq);
+    const readTo = Math.max(seq, this.#record()?.readTo ?? 0);
+    this.#options.groups.note(this.#ref, { readTo });
+    this.#options.onRead();
+    return null;
+  }
+
+  /** Reading the last unread topic marks the whole group as read. */
+  async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
+    const conversation = this.#conversation;
+    if (conversation === null) return;
+    this.#options.groups.note(this.#ref, { readIn: { ...this.#record()?.readIn, [topic]: seq } });
+    conversation.markReadIn(topic);
+    await conversation.count();
+    const isAllRead =
+      conversation.unreadCount.count + Object.keys(conversation.unreadIn).length === 0;
+    if (isAllRead && conversation === this.#conversation) this.markRead({ seq });
+  }
+
+  async showTopic({ topic }: Asked<'showTopic'>): Promise<null> {
+    this.#options.groups.note(this.#ref, { topic: topic ?? undefined });
+    await this.#conversation?.show(topic);
+    return null;
+  }
+
+  async muteTopic({ isMuted, topic }: Asked<'muteTopic'>): Promise<null> {
+    this.#options.groups.muteTopic(this.#ref, topic, isMuted);
+    await this.#conversation?.count();
+    return null;
+  }
+
+  /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
+  rewindTo(after: Seq): void {
+    const { readIn = {}, readTo = null } = this.#record() ?? {};
+    if (readTo !== null && readTo > after) this.#options.groups.note(this.#ref, { readTo: after });
+    const kept = Object.entries(readIn).map(
+      ([topic, seq]) => [topic, Math.min(seq, after)] as const,
+    );
+    if (kept.length > 0) this.#options.groups.note(this.#ref, { readIn: Object.fromEntries(kept) });
+  }
+
+  #record(): GroupRecord | null {
+    return this.#options.groups.group(this.#ref);
+  }
+
+  get #conversation(): Conversation | null {
+    return this.#options.conversation();
+  }
+}

@@ -1,0 +1,8 @@
+/** How a joining peer reaches a group: seed addresses, an invite link or a spoken code. */
+export interface Through {
+  /** `[ID:]HOST:PORT` of members. */
+  readonly seeds: readonly string[];
+  readonly invite: string | null;
+  /** A short code that a member has read out; null without one. */
+  readonly code: string | null;
+}

@@ -1,0 +1,162 @@
+/**
+ * A window's unsent text: the draft of each group and topic, and early messages, which the user writes before being
+ * admitted. A text stays in the draft until the peer has persisted it, so a crash cannot lose it.
+ */
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { GroupCard, GroupRef } from '../../../../shared/ipc/contract.ts';
+import {
+  type Answer,
+  type Answers,
+  type Args,
+  type COMPOSER_REQUESTS,
+  REQUESTS,
+} from '../../../../shared/ipc/requests.ts';
+import type { TopicId, TopicView } from '../../../../shared/model.ts';
+import { draftKey } from '../drafts/draft-keys.ts';
+import { Drafts } from '../drafts/drafts.ts';
+import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { OpenGroup } from '../open-group.ts';
+import { groupOf } from '../opening.ts';
+import type { SettingsStore } from '../settings-store.ts';
+
+export interface ComposerStateOptions {
+  readonly manager: Pick<GroupManager, 'get'>;
+  readonly groups: SettingsStore;
+  readonly onDraftChanged: () => void;
+  readonly onEarlyChanged: () => void;
+}
+
+export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
+  readonly #options: ComposerStateOptions;
+  /** By {@link draftKey}. */
+  readonly #drafts = new Map<string, Drafts>();
+
+  constructor(options: ComposerStateOptions) {
+    this.#options = options;
+  }
+
+  async sendMessage({
+    group: ref,
+    re,
+    text,
+    topic,
+  }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
+    const commands = this.#options.manager.get(ref)?.commands ?? null;
+    if (commands === null) return REQUESTS.sendMessage.unanswered(t.errors.notOpen);
+    const sent = commands.ask(({ messages }) =>
+      messages.sendMessage(text, { re: re ?? undefined, topic }),
+    );
+    // A reply goes into its parent's topic even from the all-topics view, whose draft it then belongs to.
+    const isInTopic = this.#options.groups.group(ref)?.topic !== undefined;
+    return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
+  }
+
+  /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
+  sendEarly({ group: ref, text }: Args<'sendEarly'>): null {
+    this.#changeEarly(ref, (texts) => [...texts, text]);
+    this.flushEarly(ref);
+    return null;
+  }
+
+  deleteEarly({ group: ref, index }: Args<'deleteEarly'>): null {
+    this.#changeEarly(ref, (texts) => texts.toSpliced(index, 1));
+    return null;
+  }
+
+  #changeEarly(ref: GroupRef, change: (texts: readonly string[]) => readonly string[]): void {
+    const { groups, manager } = this.#options;
+    const group = manager.get(ref);
+    if (group === null) return;
+    const to = addresseeOf(group);
+    groups.saveEarly(to, change(groups.early(to)));
+    this.#options.onEarlyChanged();
+  }
+
+  /** Sends the early messages if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
+  flushEarly(ref: GroupRef): void {
+    const { groups, manager } = this.#options;
+    const group = manager.get(ref);
+    if (group?.phase.kind !== 'open') return;
+    const to = addresseeOf(group);
+    for (const text of groups.early(to)) void this.sendMessage({ group: ref, text, re: null });
+    groups.saveEarly(to, []);
+  }
+
+  /** Persists a draft, even while its group is closing. */
+  saveDraft({ group, text, topic }: Args<'saveDraft'>): null {
+    const of = this.#options.manager.get(group);
+    if (of === null) return null;
+    // The renderer saves as the user types, so this also drives the typing indicator.
+    of.presences.typed(text === '');
+    this.#draftOf(group, topic).setWords(text);
+    this.#options.onDraftChanged();
+    return null;
+  }
+
+  returnToDraft({ group, text, topic }: Args<'returnToDraft'>): null {
+    if (this.#options.manager.get(group) !== null) this.#draftOf(group, topic).takeBack(text);
+    this.#options.onDraftChanged();
+    return null;
+  }
+
+  /** Persists the draft's target: the message that it replies to or edits. */
+  saveAim({ aim, group, topic }: Args<'saveAim'>): null {
+    const of = this.#options.manager.get(group);
+    if (of === null) return null;
+    of.presences.typed(aim?.kind !== 'edit' || aim.typed === aim.text);
+    this.#options.groups.saveAim(group, aim, topic);
+    void dropDeletedEdits(this.#options.groups, of);
+    return null;
+  }
+
+  /** The text in the composer of a group or topic. */
+  textOf(ref: GroupRef, topic: TopicId | undefined): string {
+    return this.#draftOf(ref, topic).words();
+  }
+
+  /** The draft state and the early messages that a group's card shows. */
+  onCard(group: OpenGroup): Pick<GroupCard, 'draftTopics' | 'early' | 'hasDraft' | 'shownTopic'> {
+    const early = group.phase.kind === 'open' ? [] : this.#options.groups.early(addresseeOf(group));
+    return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early }) };
+  }
+
+  discardEarly(group: OpenGroup): void {
+    this.#options.groups.saveEarly(addresseeOf(group), []);
+  }
+
+  #draftOf(ref: GroupRef, topic: TopicId | undefined): Drafts {
+    const key = draftKey(ref, topic);
+    const known = this.#drafts.get(key) ?? new Drafts(this.#options.groups, ref, topic);
+    this.#drafts.set(key, known);
+    return known;
+  }
+
+  #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
+    const { groups } = this.#options;
+    const shownTopic = groups.group(ref)?.topic;
+    const draftTopics = groups
+      .draftTopics(ref)
+      .filter((topic) => this.#draftOf(ref, topic).words() !== '')
+      .map((topic) => topic ?? null);
+    const hasDraft = draftTopics.length > 0;
+    return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
+  }
+
+  /** A fork may have dropped topics. Their drafts move to the view of all topics. */
+  adoptOrphans(ref: GroupRef, topics: readonly TopicView[] = []): void {
+    const { groups } = this.#options;
+    for (const topic of groups.draftTopics(ref)) {
+      if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
+      const orphan = this.#draftOf(ref, topic);
+      this.#draftOf(ref, undefined).takeBack(orphan.words());
+      orphan.setWords('');
+      groups.saveAim(ref, null, topic);
+    }
+  }
+}
+
+/** The storage key of early messages: the group id in the invite, so that they survive a refused invite and go out with the next. */
+function addresseeOf({ opener, ref }: OpenGroup): string {
+  return groupOf(opener.wished?.invite ?? '') ?? ref;
+}

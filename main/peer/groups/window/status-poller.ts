@@ -1,0 +1,46 @@
+/** Refreshes the status on screen: periodically, and shortly after new entries, which change counts without an event. */
+import type { SharedTimer } from '../../network/shared-timer.ts';
+import type { Timer } from '../../platform/runtime.ts';
+
+/** Delay between new entries and the refresh, milliseconds. */
+const soonMs = 50;
+
+export class StatusPoller {
+  readonly #ticks: Pick<SharedTimer, 'add'>;
+  readonly #refresh: () => void;
+  #unsubscribe: (() => void) | null = null;
+  #soon: Timer | null = null;
+
+  constructor(ticks: Pick<SharedTimer, 'add'>, refresh: () => void) {
+    this.#ticks = ticks;
+    this.#refresh = refresh;
+  }
+
+  /** Refreshes now, and then on every tick. */
+  start(): void {
+    this.stop();
+    this.#poll();
+    this.#unsubscribe = this.#ticks.add(() => this.#poll());
+  }
+
+  /** Does nothing while the poller is stopped. */
+  pollSoon(): void {
+    if (this.#unsubscribe !== null) this.#soon ??= setTimeout(() => this.#poll(), soonMs);
+  }
+
+  stop(): void {
+    this.#unsubscribe?.();
+    this.#unsubscribe = null;
+    this.#cancelSoon();
+  }
+
+  #poll(): void {
+    this.#cancelSoon();
+    this.#refresh();
+  }
+
+  #cancelSoon(): void {
+    if (this.#soon !== null) clearTimeout(this.#soon);
+    this.#soon = null;
+  }
+}

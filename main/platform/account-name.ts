@@ -1,0 +1,13 @@
+import { userInfo } from 'node:os';
+import { NAME_BYTES_MAX } from '../../shared/model.ts';
+
+/** The user's login name; empty if there is none, or if it is too long for a member name. */
+export function accountName(): string {
+  try {
+    const name = userInfo().username;
+    return Buffer.byteLength(name) <= NAME_BYTES_MAX ? name : '';
+  } catch {
+    // An account without an entry in the user database, as in some containers.
+    return '';
+  }
+}
