@@ -1,7 +1,6 @@
 /**
- * Electron's entry: wiring only. What must happen before Electron is ready happens here at once; the
- * rest in `boot`. Nothing here waits at the top level: in a package that would keep Electron from
- * ever becoming ready.
+ * Entry point of Electron's main process: wiring only. Setup that must precede Electron's `ready` event runs at module
+ * level, the rest in `boot`. There is no top-level await: in a packaged app it would keep `ready` from ever firing.
  */
 import { withTimeout } from './peer/with-timeout.ts';
 import { Neighbours } from './peer/groups/discovery.ts';
@@ -82,13 +81,13 @@ import { WAYS_OUT } from './link-preview/network.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
-/** The page with the newest release; null for a build that has none. */
+/** URL of the latest release; null if this build has none. */
 const releases = app.isPackaged ? releasesOf(process.resourcesPath) : null;
-/** The site that leads people in who have no Lockstep yet; null for a build that has none. */
+/** URL of the site that invite links point to, for people without Lockstep; null if this build has none. */
 const site = app.isPackaged ? siteOf(app.getAppPath()) : process.env['LOCKSTEP_SITE'] || null;
-/** The window waits this long for its first group before it shows that it is opening, milliseconds. */
+/** How long the window waits for its first group before it shows the opening state, milliseconds. */
 const patienceMs = 1_000;
-/** How often the status on screen is renewed, milliseconds. */
+/** Polling interval of the status on screen, milliseconds. */
 const statusPollMs = 1_000;
 
 let log: Logger = createLogger({ level: 'info' });
@@ -103,16 +102,16 @@ enableSandbox();
 denyHosts();
 // Otherwise Electron builds a menu of its own before ours.
 Menu.setApplicationMenu(null);
-// A clone has no shortcut. Windows then knows the app by its program.
+// A source checkout has no Start menu shortcut, so Windows identifies the app by its executable.
 app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath);
-// Until it is known what somebody has chosen.
+// The system language applies until the settings are loaded.
 speak('system', app.getPreferredSystemLanguages()[0] ?? 'en', 'en');
 const line = readCommandLine(process.argv.slice(1));
-// Everybody on this computer can read the command line of a process. The new title takes its place.
+// Every local user can read a process's command line. Setting the title overwrites the invite in it.
 if (hasInvite(process.argv)) process.title = 'lockstep';
 start(line);
 
-/** Takes the data folder, or hands over to the app that has it. */
+/** Locks the data folder, or hands over to the instance that holds the lock. */
 function start(line: CommandLine): void {
   const root = line.data === null ? dataFolder(app.getPath('userData')) : resolve(line.data);
   let groups: SettingsStore;
@@ -120,7 +119,7 @@ function start(line: CommandLine): void {
     makePrivateFolder(root);
     app.setPath('userData', root);
     app.setPath('sessionData', join(root, 'browser'));
-    // The lock is a file of the data folder: one app for each.
+    // The lock file is in the data folder, so the limit is one instance per folder.
     if (!app.requestSingleInstanceLock({ link: line.link })) {
       process.stderr.write(`${root} is open in another Lockstep window, which is now in front.\n`);
       app.exit(0);
@@ -150,7 +149,7 @@ function start(line: CommandLine): void {
   });
 }
 
-/** Opens peers with what the command line sets for all of them. */
+/** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
   { bootstrap, leadAfterMs }: CommandLine,
   around: { readonly nearby: Neighbours; readonly room: DiskQuota },
@@ -174,7 +173,7 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
     manager.get(group)?.commands?.files.whole(message) ?? null;
   guardPage(groups.settings(), findFile);
   const hidden = isStartedAtLogin(line);
-  // First of all: its page takes longest, and the groups open meanwhile.
+  // The window comes first: its renderer loads slowest, and the groups open meanwhile.
   const window = openWindow({
     groups,
     preload,
@@ -228,7 +227,7 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   serveRequests({ groups: manager, windowSession, computer }, log);
   leaveOnClose(window, { ...services, groups, tray });
   followLinks(window, windowSession);
-  // An app without a window and without an icon could not be reached.
+  // With neither a window nor a tray icon, the user could not reach the app.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
 
@@ -239,7 +238,7 @@ interface MainWindow {
   readonly toFront: () => void;
 }
 
-/** Opens the groups of this user, and finds others in the same network. */
+/** Opens the user's groups and starts local discovery. */
 function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow) {
   if (groups.groups().length > 0) prepareThread();
   const views = new Views(log);
@@ -286,7 +285,7 @@ function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow
   return { manager, neighbours, notifications, rest, room, updates, windowSession, views };
 }
 
-/** Hears of new versions, if this build names a place for them. */
+/** Starts checking for updates, if this build has a release URL. */
 function openUpdates(changed: () => void): Updates {
   const installs = canInstall(process.resourcesPath);
   const loadUpdater = async () =>
@@ -303,24 +302,24 @@ function openUpdates(changed: () => void): Updates {
   return updates;
 }
 
-/** Opens an address for which somebody has clicked in the window. */
+/** Opens a link that the user has clicked. */
 async function openLink(window: BrowserWindow, url: string): Promise<void> {
   await openExternalLink(url, window.webContents, log);
 }
 
-/** Asks the site behind an address for which somebody has clicked in the window. */
+/** Fetches a link preview that the user has asked for. */
 async function lookAtPage(window: BrowserWindow, url: string): Promise<PageLook | null> {
   const isMeant = await isPreviewWanted(url, window.webContents);
-  // Its reader of HTML is large, and most starts never need it.
+  // Loaded lazily: the HTML parser is large, and most runs never need it.
   return isMeant ? (await import('./link-preview/preview.ts')).lookAt(url, WAYS_OUT) : null;
 }
 
-/** How much of a long task is done, in the system's list of windows. */
+/** Shows a long task's progress in the taskbar or dock; null removes it. */
 function showProgress(window: BrowserWindow, share: number | null): void {
   if (!window.isDestroyed()) window.setProgressBar(share ?? -1);
 }
 
-/** Windows that show the protocol at work. */
+/** The inspector and lab windows. */
 function createInspectors(manager: GroupManager, root: string, { lab }: CommandLine): Sights {
   const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
   const labFolder = join(root, 'lab');
@@ -330,7 +329,7 @@ function createInspectors(manager: GroupManager, root: string, { lab }: CommandL
   return inspectors;
 }
 
-/** What the system does for the app. `words` are those of the command line that starts it. */
+/** Applies the settings that involve the operating system. `words` are the arguments for the start at login. */
 function applyToSystem(now: Settings, before: Settings, words: readonly string[]): void {
   nativeTheme.themeSource = now.theme;
   const isSame = now.spelling === before.spelling && now.language === before.language;
@@ -339,7 +338,7 @@ function applyToSystem(now: Settings, before: Settings, words: readonly string[]
   if (isOn !== startsAtLogin(before)) startAtLogin(isOn, words, log);
 }
 
-/** What the page may do, before there is one. */
+/** Hardens Electron's session. Must run before a renderer exists. */
 function guardPage({ spelling }: Settings, findFile: FindFile): void {
   checkSpelling(spelling, log);
   servePage(join(dist, 'renderer'), findFile, log);
@@ -348,7 +347,7 @@ function guardPage({ spelling }: Settings, findFile: FindFile): void {
   denyDownloads(log);
 }
 
-/** The icon in the tray, as soon as the system answers that it has a place for it. */
+/** The tray icon appears once the desktop confirms that it has a tray. */
 function openTray(groups: SettingsStore, open: () => void): TrayIcon {
   const tray = new TrayIcon({
     pictures: join(dirname(dist), 'build'),
@@ -360,7 +359,7 @@ function openTray(groups: SettingsStore, open: () => void): TrayIcon {
   return tray;
 }
 
-/** Keeps the computer awake, if somebody wants the app to be always on. */
+/** Blocks system sleep while the always-on setting is on. */
 function keepAwake(groups: SettingsStore): Wakefulness {
   const wakefulness = new Wakefulness({
     blocker: powerSaveBlocker,
@@ -371,7 +370,7 @@ function keepAwake(groups: SettingsStore): Wakefulness {
   return wakefulness;
 }
 
-/** A packaged app has its icon from the system; a clone brings it along. */
+/** A packaged app gets its icon from the system; a source checkout needs the file. */
 function developmentIcon(): string | null {
   const icon = join(dirname(dist), 'build', 'icon.png');
   return !app.isPackaged && existsSync(icon) ? icon : null;

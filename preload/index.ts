@@ -1,7 +1,7 @@
 /**
- * The only bridge between page and main process: `window.lockstep`, one named function per request, and one for what
- * happens. It decides nothing. It must never hand the page Electron's event object, an `ipcRenderer`, or a way to name a
- * channel of its own choice.
+ * The preload script, the only bridge between renderer and main process. `window.lockstep` has one function per request
+ * and one to subscribe to events; it has no logic. It must never expose Electron's event object, `ipcRenderer`, or a
+ * way to choose a channel.
  */
 import { contextBridge, ipcRenderer } from 'electron';
 import type { PageEvent } from '../shared/ipc/contract.ts';
@@ -10,13 +10,13 @@ import { SIGHT_CHANNELS, type SightBridge, type SightView } from '../shared/ipc/
 import type { MessageId } from '../shared/model.ts';
 import type { Fact } from '../shared/trace/events.ts';
 
-/** As the type `LockstepBridge` says. The main process checks the arguments. */
+/** Implements `LockstepBridge`. The main process validates the arguments. */
 const bridge = {
   ...Object.fromEntries(
     REQUEST_NAMES.map((name) => [name, (args: unknown) => ipcRenderer.invoke(name, args)]),
   ),
   hear: (listener: (event: PageEvent) => void) => {
-    // Electron's event object stays here: its `sender` would give the page the whole of ipcRenderer.
+    // Electron's event object is not passed on: its `sender` would expose all of ipcRenderer.
     const forward = (_event: unknown, event: PageEvent): void => listener(event);
     ipcRenderer.on(EVENTS, forward);
     return () => void ipcRenderer.removeListener(EVENTS, forward);
@@ -36,7 +36,7 @@ const sight: SightBridge = {
   },
 };
 
-// Each page gets what it needs, and nothing of the other's.
+// Each page gets only its own bridge.
 if (location.pathname === '/inspector.html')
   contextBridge.exposeInMainWorld('lockstepSight', sight);
 else contextBridge.exposeInMainWorld('lockstep', bridge);

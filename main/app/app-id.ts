@@ -1,21 +1,20 @@
-/** How the systems know the app, and where it keeps its data. */
+/** The app's id in the operating system, and its default data folder. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { userFolder } from '../platform/fs/user-folder.ts';
 
 /**
- * Windows finds by it which notifications, which shortcut and which start at login belong together. The installer gives it to
- * the shortcut: electron-builder.yml has it, too.
+ * The AppUserModelID, by which Windows ties notifications, the shortcut and the login item together. The installer sets
+ * it on the shortcut, so electron-builder.yml repeats it.
  */
 export const APP_ID = 'chat.lockstep.app';
 
-/** Both are there as soon as somebody has used the app. */
+/** Both exist once the app has been used. */
 const TRACES = ['lockstep.json', 'groups'];
 
 /**
- * The data folder where nobody has named one. `usual`: the one that Electron proposes. On Windows that one may travel with
- * somebody's account to other computers, where a second app would go on with the same keys. So only data that are there
- * already stay there.
+ * The default data folder. `usual` is Electron's default. On Windows that folder may roam with the user's account to
+ * other computers, where a second app would run with the same keys, so it is used only if it already holds data.
  */
 export function dataFolder(
   usual: string,
@@ -23,6 +22,6 @@ export function dataFolder(
   env: Readonly<Record<string, string | undefined>> = process.env,
 ): string {
   if (platform !== 'win32' || TRACES.some((name) => existsSync(join(usual, name)))) return usual;
-  // LOCKSTEP_HOME is for terminal peers.
+  // LOCKSTEP_HOME applies to headless peers only.
   return join(userFolder({ ...env, LOCKSTEP_HOME: undefined }, platform), 'app');
 }

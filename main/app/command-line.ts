@@ -1,16 +1,15 @@
 /**
- * The window's command line: where its data lives, and whether it joins, starts or only opens. It
- * decides what the words mean and refuses nothing that Chromium or a debugger added; what is missing
- * or wrong is answered with a sentence that the first card can show. Pure.
+ * Parses the desktop app's command line: the data folder, and whether to join, start or only open a group. Options
+ * added by Chromium or a debugger are ignored. Each missing or invalid value yields a sentence for the start screen.
+ * Pure.
  */
 import { parseArgs } from 'node:util';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { PEER_ID_MAX } from '../../shared/model.ts';
 import { parseTile, type Tile } from './window/tile.ts';
 
-/** What to do at start. */
 export interface CommandLine {
-  /** Root of everything this window keeps; null for the per-user folder. */
+  /** The data root; null for the per-user default. */
   readonly data: string | null;
   readonly id: number | null;
   readonly host: string | null;
@@ -18,31 +17,33 @@ export interface CommandLine {
   readonly name: string | null;
   /** `[ID:]HOST:PORT`, in the order given. */
   readonly seeds: readonly string[];
-  /** `host:port` of nodes in place of those of the public network, for tests. */
+  /** `host:port` of DHT bootstrap nodes that replace the public ones, for tests. */
   readonly bootstrap: readonly string[];
-  /** How long a new voter waits before it takes the lead from others; null: as the founder's id implies. */
+  /**
+   * How long a new voter waits before it takes over the leadership; null for the default that the founder's id implies.
+   */
   readonly leadAfterMs: number | null;
   /** Join through this invite without the form. */
   readonly invite: string | null;
   /** Start a new group without the form. */
   readonly startGroup: boolean;
-  /** What that group is called. */
+  /** The new group's name. */
   readonly groupName: string | null;
-  /** Show no window at first, where a tray icon can bring it. */
+  /** Start without a window, if there is a tray icon to open it from. */
   readonly hidden: boolean;
-  /** Take this part of the screen, with the status panel in sight and the peer's role in the title. */
+  /** Tile the window, with the status panel open and the peer's role in the title. */
   readonly tile: Tile | null;
   /** Open the lab beside the window. */
   readonly lab: boolean;
-  /** An invite link that the system opened: fills the form, joins nothing by itself. */
+  /** An invite link passed by the operating system. It prefills the form and never joins automatically. */
   readonly link: string | null;
-  /** Options that make no sense, each as one sentence. */
+  /** One sentence for each invalid option. */
   readonly problems: readonly string[];
 }
 
 /**
- * Reads the words after the program (and, unpackaged, after the app's folder). Unknown options are
- * left alone: Chromium and Playwright add theirs to the same line.
+ * Parses the arguments after the executable (unpackaged: after the app's folder). Unknown options are ignored, because
+ * Chromium and Playwright add their own.
  */
 export function readCommandLine(words: readonly string[]): CommandLine {
   const { values, positionals } = parseArgs({
@@ -119,7 +120,7 @@ export function actsByItself(line: CommandLine): boolean {
   return line.startGroup || line.invite !== null || line.seeds.length > 0;
 }
 
-/** Whether these words let somebody into a group. */
+/** Whether the arguments contain an invite, which is a secret. */
 export function hasInvite(words: readonly string[]): boolean {
   return words.some((word) => isInviteLink(word) || word.startsWith('--invite'));
 }

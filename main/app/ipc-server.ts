@@ -1,7 +1,7 @@
 /**
- * The main process's end of the bridge: answers requests, sends events. It decides who may ask (the page's own top frame),
- * checks with what, and finds who answers. It must never let an exception cross: Electron would pass on its message,
- * which may name files, and nothing else of it.
+ * The main process's side of IPC: handles the renderer's requests and sends it events. It checks the sender (only the
+ * app's own top frame), validates the arguments, and routes to the handler. Exceptions never cross: Electron would
+ * forward their message, which may contain file paths, and drop everything else.
  */
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
 import type { GroupRef, PageEvent } from '../../shared/ipc/contract.ts';
@@ -30,13 +30,13 @@ import type { UserCommands } from '../peer/groups/user-commands.ts';
 import type { Logger } from '../peer/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 
-/** A group; while it is open, its participant answers, too. */
+/** A group's handlers. `commands` is null unless the group is open. */
 type AnsweringGroup = GroupAnswers & {
   readonly readState: ReadStateAnswers;
   readonly commands: UserCommands | null;
 };
 
-/** The objects that answer the page. Requests about a group go to that group. */
+/** The request handlers. Requests about a group are routed to that group. */
 export interface Answerers {
   readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
   readonly windowSession: Answers<typeof VIEWER_REQUESTS> & {
@@ -45,7 +45,7 @@ export interface Answerers {
   readonly computer: Answers<typeof COMPUTER_REQUESTS>;
 }
 
-/** Serves every request. Call once, before the page is loaded. */
+/** Registers a handler for every request. Call once, before the renderer loads. */
 export function serveRequests(answerers: Answerers, log: Logger): void {
   for (const name of REQUEST_NAMES) serveRequest(name, answerers, log);
 }
@@ -70,7 +70,7 @@ function serveRequest(name: RequestName, answerers: Answerers, log: Logger): voi
   });
 }
 
-/** Calls the method of that name, with arguments that were checked for it. */
+/** Calls the handler method named like the request. The arguments are already validated. */
 function answer(name: RequestName, args: object, by: Answerers): unknown {
   if (isIn(VIEWER_REQUESTS, name))
     return Reflect.apply(by.windowSession[name], by.windowSession, [args]);
@@ -118,7 +118,7 @@ function isFromPage(event: IpcMainInvokeEvent): boolean {
   return frame.url.startsWith(`${PAGE_ORIGIN}/`);
 }
 
-/** Sends one event to the window; a window that is gone needs none. */
+/** Sends an event to the renderer; does nothing if the window is destroyed. */
 export function sendEvent(window: BrowserWindow, event: PageEvent): void {
   if (window.isDestroyed() || window.webContents.isDestroyed()) return;
   window.webContents.send(EVENTS, event);

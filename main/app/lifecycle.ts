@@ -1,8 +1,7 @@
 /**
- * How the app ends, and what reaches it from outside while it runs: closing hides the window, quitting leaves
- * all groups first, a second start brings the window to the front, a `lockstep://` link goes to its group or the first card.
- * Closing must never leave an app that nobody can reach, and quitting must never wait for longer than a
- * graceful leave may take.
+ * The app's lifecycle: closing hides the window, quitting leaves all groups first, a second instance focuses the
+ * window, and a `lockstep://` link opens its group or the start screen. Closing must never leave the app running but
+ * unreachable, and quitting must never take longer than a graceful leave may.
  */
 import {
   app,
@@ -27,12 +26,11 @@ import type { TrayIcon } from './system/tray.ts';
 import type { Updates } from './updates/updates.ts';
 import { focusWindow } from './window/window.ts';
 
-/** Longest wait for a page that is being closed, for a notification to show, and for a thread to end, milliseconds. */
+/** Timeout for a notification to show and for a worker to end, milliseconds. */
 const lastWordsMs = 500;
-/** The page may take this long to store a recording and the files that wait, milliseconds. */
+/** Time for the renderer to persist a voice recording and unsent attachments, milliseconds. */
 const handOverMs = 3_000;
 
-/** What the closing of the window needs. */
 export interface Closing {
   readonly manager: GroupManager;
   readonly windowSession: WindowSession;
@@ -42,13 +40,13 @@ export interface Closing {
   readonly neighbours: Pick<Neighbours, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
   readonly updates: Pick<Updates, 'isTaken' | 'keep' | 'replace'>;
-  /** Leaves all groups, and opens them again if somebody goes on using the computer. */
+  /** Leaves all groups, and reopens them if the user turns out to be still active. */
   readonly rest: () => void;
 }
 
 /**
- * Closing the window hides it where a tray icon brings it back. Elsewhere, and whenever somebody quits, the app
- * leaves all groups for now and ends. Before that it asks if something has not been sent.
+ * Closing the window hides it if a tray icon can bring it back. Otherwise, and on quit, the app leaves all groups and
+ * exits, after a confirmation if anything is unreplicated.
  */
 export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
   let quits = false;
@@ -59,14 +57,15 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
   });
   window.on('close', (event) => {
     event.preventDefault();
-    // If somebody closes the window again, nothing changes: the leave ends soon anyway.
+    // A repeated close is ignored: the leave has a timeout.
     if (isClosing) return;
     isClosing = true;
     void (async () => {
       const staysInTray = !quits && (await closing.tray.renew());
-      // An app that is always on goes on without an icon, too. Its window then stays in the list of windows.
+      // With always-on, the app keeps running without a tray icon too, and its window is minimised.
       const isAlwaysOn = !quits && closing.groups.settings().alwaysOn === true;
-      // Whoever quits means it. A window is also closed by people who go on waiting for a group.
+      // An explicit quit skips the question about unfinished joins; a user who only closes the window may still be
+      // waiting.
       const mayStop = async (): Promise<boolean> =>
         (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
         (await mayEnd(window, closing.manager, sessionEnd));
@@ -77,7 +76,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
         await leaveAndQuit(window, closing);
         return;
       }
-      // Without an icon the window stays, or nobody could reach the app.
+      // Without a tray icon the window stays visible, or the app would be unreachable.
       if (staysInTray || (await closing.tray.renew())) window.hide();
       quits = false;
       isClosing = false;
@@ -94,20 +93,20 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
   app.on('window-all-closed', () => app.quit());
 }
 
-/** Quits when the computer shuts down or its user logs out. The signal says that to whoever is waiting for an answer. */
+/** Quits on system shutdown or logout. The returned signal then aborts any open dialog. */
 function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): AbortSignal {
   const end = new AbortController();
   const quit = (): void => {
     end.abort();
     app.quit();
   };
-  // macOS and Linux wait a few seconds with a shutdown for an app that asks for it.
+  // macOS and Linux delay a shutdown by a few seconds for an app that asks.
   powerMonitor.on('shutdown', (event?: { preventDefault: () => void }) => {
     event?.preventDefault();
     quit();
   });
-  // Windows asks all programs first, and ends them soon after they have answered. So the goodbye is said, and everything
-  // written, when it asks. Electron 33 does not name that event.
+  // Windows queries all programs first and ends them soon after they answer, so the app leaves and flushes on the
+  // query. Electron 33's types lack this event.
   (window as NodeJS.EventEmitter).on('query-session-end', () => {
     groups.flush();
     rest();
@@ -121,7 +120,7 @@ function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): Abo
   return end.signal;
 }
 
-/** Asks about messages and files that nobody else has yet, if there are any. The end of the session is no time for questions. */
+/** Asks for confirmation if there are unreplicated messages or files, except at shutdown or logout. */
 async function mayEnd(
   window: BrowserWindow,
   manager: GroupManager,
@@ -131,7 +130,7 @@ async function mayEnd(
   return question === null || sessionEnd.aborted || ask(window, sessionEnd, question);
 }
 
-/** Tells somebody whom no group has let in yet that nobody waits in a closed app. */
+/** Asks for confirmation if a join is unfinished, since it makes no progress while the app is closed. */
 async function mayStopWaiting(
   window: BrowserWindow,
   { groups }: Closing,
@@ -143,8 +142,8 @@ async function mayStopWaiting(
 }
 
 /**
- * Tells somebody who has invited others that nobody can join through a closed app, once for each group. Whoever is asked
- * about unsent messages hears it there.
+ * Warns, once per group, that invited people cannot join while the app is closed; true if the user keeps it open.
+ * Skipped if the question about unreplicated messages will be asked, which says the same.
  */
 async function keepsDoorOpen(
   window: BrowserWindow,
@@ -164,7 +163,7 @@ async function keepsDoorOpen(
   }));
 }
 
-/** Whether somebody chooses the second button. The end of the session chooses it, too. */
+/** Whether the user picks the second button. Shutdown or logout counts as picking it. */
 async function ask(
   window: BrowserWindow,
   sessionEnd: AbortSignal,
@@ -189,18 +188,18 @@ async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<vo
   const explained = manager.isAnyOpen ? explain(groups, t.notifications.isAway) : null;
   await Promise.all([manager.leave(), lastWords(window), explained]);
   groups.flush();
-  // Electron can crash when it ends while a thread still runs.
+  // Electron can crash if it exits while a worker is still running.
   await withTimeout(views.close(), lastWordsMs);
   window.destroy();
-  // A new version may start before this one has ended.
+  // The updated app may start before this one has exited.
   app.releaseSingleInstanceLock();
   updates.replace();
   app.quit();
 }
 
 /**
- * Tells the page that it is about to go, as unloading it would, while its requests are still answered:
- * what was typed or recorded last is handed over now (renderer/store/before-unload.ts). A page that hangs is not waited for long.
+ * Dispatches `pagehide` in the renderer while its requests are still handled, so that it can persist the latest draft
+ * or recording (renderer/store/before-unload.ts). A hung renderer runs into the timeout.
  */
 async function lastWords(window: BrowserWindow): Promise<void> {
   const page = window.webContents;
@@ -215,15 +214,15 @@ async function lastWords(window: BrowserWindow): Promise<void> {
   await withTimeout(answered, handOverMs);
 }
 
-/** Whoever waits for a group wants to know each time that the app goes on with it. */
+/** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */
 async function explainStay(groups: SettingsStore): Promise<void> {
   if (groups.joins().length > 0) await say(t.joining.goesOn);
   else await explain(groups, t.notifications.goesOn);
 }
 
 /**
- * Explains once what closing the window means: people who know other chats expect to be reachable all the time. It
- * counts as explained when the system has shown the notification. Not every system can show one.
+ * Explains once what closing the window means, since users of other chat apps expect to stay reachable. It counts as
+ * explained only when the notification was shown, which not every system can do.
  */
 async function explain(groups: SettingsStore, words: Words): Promise<void> {
   if (!groups.closingExplained()) await say(words, () => groups.noteClosingExplained());
@@ -248,7 +247,7 @@ async function say(words: Words, onShown?: () => void): Promise<void> {
   await shown;
 }
 
-/** A second start and links of the system reach this window. */
+/** Focuses the window when a second instance starts, and handles invite links from the operating system. */
 export function followLinks(window: BrowserWindow, windowSession: WindowSession): void {
   app.on('second-instance', (_event, _words, _folder, data) => {
     focusWindow(window);
@@ -262,7 +261,7 @@ export function followLinks(window: BrowserWindow, windowSession: WindowSession)
   });
 }
 
-/** The invite link that a second start has handed over. That start may be of another version. */
+/** The invite link from a second instance. The data is validated, because that instance may be another version. */
 function linkIn(data: unknown): string | null {
   if (typeof data !== 'object' || data === null || !('link' in data)) return null;
   return typeof data.link === 'string' && isInviteLink(data.link) ? data.link : null;

@@ -1,10 +1,10 @@
 /**
- * What the window shows before anybody has touched it: what the command line asks for, else the group that
- * somebody turned to last, else a group that has not answered yet, else the first card. A command line that names a peer
- * the folder already is resumes it, so that the same command can be given every time.
+ * Decides the first screen. In order: what the command line asks for, the most recently selected group, an unfinished
+ * join, the start screen. A command line that names a peer already stored in the data folder resumes it, so the same
+ * command works every time.
  *
- * People copy an invitation, install Lockstep, and open it. So its first start in a new data root looks for one on the
- * clipboard. It does that once, and keeps nothing else that is there.
+ * Users typically copy an invite, install Lockstep and open it. So the first start in a new data root checks the
+ * clipboard for an invite, once, and keeps nothing else from it.
  */
 import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
@@ -16,7 +16,7 @@ import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { accountName } from '../platform/account-name.ts';
 import type { Prefill } from '../peer/groups/window/onboarding-defaults.ts';
 
-/** The values that the command line gives to the form. */
+/** Form values from the command line. */
 export function prefillFrom(line: CommandLine): Prefill {
   return {
     ...(line.id === null ? {} : { id: line.id }),
@@ -27,18 +27,16 @@ export function prefillFrom(line: CommandLine): Prefill {
   };
 }
 
-/** What the first step needs. */
 export interface FirstStepOptions {
   readonly manager: GroupManager;
   readonly windowSession: WindowSession;
   readonly groups: SettingsStore;
-  /** The text on the clipboard. */
   readonly readClipboard: () => Promise<string>;
 }
 
 /**
- * Shows the first group, or the first card, and resolves when it is known how that went. All other groups of
- * this machine open after it; nobody waits for them.
+ * Shows the first group or the start screen, and resolves when the outcome is known. The other groups then open in the
+ * background.
  */
 export async function takeFirstStep(options: FirstStepOptions, line: CommandLine): Promise<void> {
   await showFirst(options, line);
@@ -70,7 +68,7 @@ async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<
   else windowSession.showForm(isFirstStart ? await copiedInvite(options) : {});
 }
 
-/** The invitation that somebody has copied, without the words around it. */
+/** The invite link on the clipboard, without the surrounding text. */
 async function copiedInvite({ readClipboard }: FirstStepOptions): Promise<Prefill> {
   const found = parseInvite(await readClipboard().catch(() => ''));
   return found.ok ? { invite: formatInvite(found.value), isCopied: true } : {};
@@ -82,7 +80,7 @@ async function enter(
   line: CommandLine,
 ): Promise<Result<null, FormError>> {
   const proposal = await windowSession.propose();
-  // Nobody can be asked here.
+  // There is no form to ask for a name, so even a generic login name will do.
   const proposed = { ...proposal, name: proposal.name || accountName() };
   if (line.startGroup)
     return windowSession.startGroup({ ...proposed, groupName: line.groupName ?? '' });

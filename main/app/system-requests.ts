@@ -1,6 +1,6 @@
 /**
- * Answers the page's requests to the computer that the app runs on: its clipboard, its files, its windows. They are
- * not for a page that is open elsewhere.
+ * Handles the renderer's requests that involve the local machine: clipboard, files and windows. They must not be served
+ * to a remote page.
  */
 import { clipboard, shell } from 'electron';
 import type { ExportForm, PageLook, Settings } from '../../shared/ipc/contract.ts';
@@ -17,36 +17,34 @@ import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import type { Sights } from './inspector/inspector-windows.ts';
 
-/** The parts of the app on which requests about this computer act. */
 export interface ComputerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly windowSession: Pick<WindowSession, 'showInvite'>;
   readonly groups: SettingsStore;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<Sights, 'inspect' | 'openLab'>;
-  /** Applies the settings that have changed to the system. */
+  /** Applies changed settings. */
   readonly applySettings: (settings: Settings, before: Settings) => void;
-  /** Opens an address outside of the app, if somebody has clicked for it. */
+  /** Opens a URL outside the app, if the user has clicked. */
   readonly openLink: (url: string) => Promise<void>;
-  /** Asks the site behind a link how it looks, if somebody has clicked for it. */
+  /** Fetches a link preview, if the user has clicked. */
   readonly lookAtPage: (url: string) => Promise<PageLook | null>;
   readonly takeUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
-  /** Asks where a conversation of this name shall be saved; null if nowhere. */
+  /** Shows the save dialog for an export with this title; null if the user cancels. */
   readonly askWhere: (title: string, form: ExportForm) => Promise<string | null>;
-  /** Asks where a file of this name shall be saved; null if nowhere. */
+  /** Shows the save dialog for this file name; null if the user cancels. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
   /** Drags this file out of the window. */
   readonly startDrag: (path: string) => void;
-  /** Shows how much of a long task is done, from 0 to 1; null when it has ended. */
+  /** Shows a long task's progress, from 0 to 1; null when it has ended. */
   readonly showProgress: (share: number | null) => void;
 }
 
-/** Answers the requests that are about this computer, and not about one group. */
 export function createComputer(options: ComputerOptions): Answers<typeof COMPUTER_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, groups, manager, lookAtPage, openLink } = options;
   const { hasTray, room, showProgress, inspectors, takeUpdate, windowSession } = options;
-  /** Where something was saved last. The page never names a file. */
+  /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
   return {
     exportConversation: async ({ form, group }) => {

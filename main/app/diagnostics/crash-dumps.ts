@@ -1,16 +1,16 @@
 /**
- * What helps to find a fault. If a program of Electron crashes, no code of ours can log why, so Electron writes a dump of it.
- * Dumps stay on this computer, beside the log, and the menu shows both to somebody who reports a fault.
+ * Crash dumps. When an Electron process crashes natively, our code cannot log why, so Electron writes a minidump. Dumps
+ * are never uploaded: they stay beside the log, and the menu shows both to a user who reports a bug.
  */
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, crashReporter, dialog, shell } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 
-/** A dump can hold words of a conversation, also deleted ones, so none is kept for longer, milliseconds. */
+/** Retention of dumps, milliseconds. A dump can contain message texts, including deleted ones. */
 const DUMP_AGE_MAX_MS = 7 * 24 * 60 * 60 * 1000;
 
-/** Has crashes written into the folder of logs. Call it before Electron is ready: what starts later is watched, too. */
+/** Writes crash dumps below the log folder. Call before Electron is ready, so that all later processes are covered. */
 export function keepDumps(logs: string): void {
   const folder = join(logs, 'crashes');
   forgetOldDumps(folder, Date.now());
@@ -18,7 +18,7 @@ export function keepDumps(logs: string): void {
   crashReporter.start({ uploadToServer: false });
 }
 
-/** Removes the dumps that are too old, and what Electron has written about them. */
+/** Deletes expired dumps and their metadata files. */
 export function forgetOldDumps(folder: string, now: number): void {
   try {
     for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
@@ -27,11 +27,11 @@ export function forgetOldDumps(folder: string, now: number): void {
       if (isOfDump && now - statSync(path).mtimeMs > DUMP_AGE_MAX_MS) rmSync(path);
     }
   } catch {
-    // Nothing has crashed yet, or another window of this user removes the same ones.
+    // There are no dumps yet, or another instance is deleting the same files.
   }
 }
 
-/** Says what to send, and shows it. */
+/** Tells the user which files to send with a bug report, and opens their folder. */
 export async function reportFault(logs: string): Promise<void> {
   const { question, show, words } = t.failures.report;
   const { response } = await dialog.showMessageBox({

@@ -1,20 +1,20 @@
 /**
- * The end of a process that has a bug. An exception that nobody expected, or a broken invariant, may
- * mean that what this node believes is no longer so: it says so, and ends before it can tell others.
- * The database is written in transactions, so the next start finds what was promised.
+ * Fail-stop on bugs. After an uncaught exception or a broken invariant the peer's state cannot be trusted, so the app
+ * reports the error and exits before that state reaches other peers. Database writes are transactional, so the next
+ * start finds everything that was acknowledged.
  */
 import { app, dialog } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Logger } from '../../peer/logger.ts';
 
-/** Exit code after a bug, told apart from one that a person caused. */
+/** Exit code after a bug, distinct from the one for user errors. */
 const bugExitCode = 70;
 
 /** Ends the app on any unexpected exception. Call first. */
 export function endOnBugs(log: () => Logger, logFile: () => string | null): void {
   let ending = false;
   const end = (error: unknown): void => {
-    // A second exception while the dialog is up has nothing to add.
+    // Later exceptions are ignored while the dialog is open.
     if (ending) return;
     ending = true;
     const words = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,6 +1,6 @@
 /**
- * Where a desktop app's log goes: into a file in the data folder that a person can send, and to stderr for people who
- * started the app in a terminal. There are two files of bounded size; the older one has what came before.
+ * The desktop app's log: a rotated file in the data folder that users can send, and stderr for those who start the app
+ * in a terminal. There are two files of bounded size, the current one and its predecessor.
  */
 import { renameSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,10 +9,10 @@ import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
 import { createLogger, isLogLevel, LOG_LEVELS } from '../../platform/logger.ts';
 import type { Logger } from '../../peer/logger.ts';
 
-/** A log file that has reached this size is set aside, bytes. Both files together stay below one megabyte. */
+/** Size at which the log is rotated, bytes. Both files together stay below one megabyte. */
 const logBytesMax = 480 * 1024;
 
-/** The log of one data root. A `level` that is none means `info`, and the log says so. */
+/** Opens the log of a data root. An unknown `level` falls back to `info`, with a warning. */
 export function openLogFile(root: string, level: string): { log: Logger; file: string } {
   const folder = join(root, 'logs');
   const file = join(folder, 'lockstep.log');
@@ -27,7 +27,7 @@ export function openLogFile(root: string, level: string): { log: Logger; file: s
   return { log, file };
 }
 
-/** Appends lines to a file; when it is full it takes the place of the old one, and a new one begins. */
+/** Returns a function that appends lines to `file` and rotates it to `old` when it is full. */
 export function boundedFile(file: string, old: string): (line: string) => void {
   let size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
@@ -35,18 +35,18 @@ export function boundedFile(file: string, old: string): (line: string) => void {
       unlessImpossible(() => retryWhileBusySync(() => renameSync(file, old)));
       size = 0;
     }
-    // If the file could not be set aside, it begins anew all the same.
+    // If the rotation failed, the file is truncated anyway.
     const flag = size === 0 ? 'w' : 'a';
     unlessImpossible(() => writeFileSync(file, line, { mode: 0o600, flag }));
     size += Buffer.byteLength(line);
   };
 }
 
-/** Nobody reads stderr, or the disk is full: a log line is never worth an exception. */
+/** Ignores write errors, such as a closed stderr or a full disk: logging must never throw. */
 function unlessImpossible(write: () => void): void {
   try {
     write();
   } catch {
-    // The file and stderr are written one after the other. If one fails, the other may still work.
+    // The file and stderr are written separately, so the other one may still work.
   }
 }

@@ -1,4 +1,4 @@
-/** Answers what the page asks of the computer about files that came with messages: to save, to open, to drag and to copy them. */
+/** Handles the renderer's requests to save, open, drag and copy attachments. */
 import { canBeOpened, savedNameOf } from '../../../shared/files/names.ts';
 import {
   type Answers,
@@ -18,7 +18,7 @@ import { copyPixels } from './picture-clipboard.ts';
 
 interface SentFileOptions {
   readonly manager: Pick<GroupManager, 'get'>;
-  /** Asks where a file of this name shall be saved; null if nowhere. */
+  /** Shows the save dialog for this file name; null if the user cancels. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
   readonly onSaved: (path: string) => void;
   readonly startDrag: (path: string) => void;

@@ -1,15 +1,18 @@
 /**
- * Hands a file to the system's drag and drop. On Linux and Windows `startDrag` blocks the main process until the drop, so
- * the other peers see this one pause for that long.
+ * Drags a file out of the window. On Linux and Windows `startDrag` blocks the main process until the drop, so the other
+ * peers see this one pause for that long.
  */
 import { nativeImage, type WebContents } from 'electron';
 import { takeHold } from '../security/user-activation.ts';
 
-/** The sheet of paper that follows the pointer, pixels. The file's own icon would mean decoding what others have sent. */
+/** Size of the generic drag icon, pixels. A preview of the file would mean decoding untrusted content. */
 const SHEET = { width: 24, height: 32 };
 const [PAPER, EDGE] = [250, 110];
 
-/** Only while the mouse button is still down: a large file may have taken long to copy, and no script can hold a button. */
+/**
+ * Starts only while the mouse button is still down: copying a large file may have taken long, and a script cannot fake
+ * a held button.
+ */
 export function startDrag(page: WebContents, file: string): void {
   if (page.isDestroyed() || !takeHold(page)) return;
   const { height, width } = SHEET;

@@ -1,4 +1,4 @@
-/** Exporting a conversation: where to, in which form, and what people are told when it fails. */
+/** Exports a conversation to a file: the save dialog, the write, and the error texts. */
 import type { BrowserWindow } from 'electron';
 import { dialog } from 'electron';
 import type { ExportForm } from '../../../shared/ipc/contract.ts';
@@ -10,7 +10,7 @@ import { FORMS } from '../../export/formats.ts';
 import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { Interrupted, type Source } from '../../export/source.ts';
 
-/** Asks where a conversation of this name shall be saved; null if nowhere. */
+/** Shows the save dialog for a conversation with this title; null if the user cancels. */
 export async function askWhere(
   window: BrowserWindow,
   title: string,
@@ -25,7 +25,7 @@ export async function askWhere(
   return canceled || filePath === '' ? null : filePath;
 }
 
-/** Writes it. The file is there once all of it is. */
+/** Writes the export atomically. */
 export async function exportTo(
   path: string,
   source: Source,

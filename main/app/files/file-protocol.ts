@@ -1,32 +1,32 @@
 /**
- * Answers what the page shows and plays of the group's files, at `lockstep-app://files/GROUP/MESSAGE`. That is an origin of
- * its own: nothing in a file could reach the page. The type follows from the first bytes, never from a name, and nothing is
- * decoded here.
+ * Serves attachments to the renderer at `lockstep-app://files/GROUP/MESSAGE`. The separate origin keeps a file's
+ * content from reaching the app's page. The content type is sniffed from the first bytes, never taken from the name,
+ * and nothing is decoded here.
  */
 import { DRAWN_PIXELS_MAX, headOf, kindOf } from '../../../shared/files/sniff.ts';
 import { PIECE_BYTES } from '../../../shared/files/pieces.ts';
 import { stillOf } from '../../peer/files/first-frame.ts';
 import type { CompleteFile } from '../../peer/files/complete-file.ts';
 
-/** The file of a message, if all of it is here. */
+/** A message's file; null unless it is fully downloaded. */
 export type FindFile = (group: string, message: string) => CompleteFile | null;
 
-/** The viewer shows larger pictures than the rows, up to this many pixels. */
+/** Pixel limit in the image viewer, which shows larger images than the message list. */
 const LARGE_PIXELS_MAX = 200_000_000;
 
 const HEADERS = {
   'content-security-policy': "default-src 'none'; sandbox",
   'x-content-type-options': 'nosniff',
-  // The page may read the pixels that it shows, to copy them.
+  // The renderer may read an image's pixels in order to copy it.
   'access-control-allow-origin': 'lockstep-app://app',
-  // A deleted file leaves this computer.
+  // A deleted file must not survive in the HTTP cache.
   'cache-control': 'no-store',
   'accept-ranges': 'bytes',
 };
 
 /**
- * Answers a request for the path `/GROUP/MESSAGE`; null if there is nothing to show. Pictures stand still unless the page asks
- * for one that is `moving`.
+ * Answers a request for `/GROUP/MESSAGE`; null if there is nothing to show. An animated image is served as its first
+ * frame unless the query has `moving`.
  */
 export async function answerFile(
   { pathname, searchParams }: Pick<URL, 'pathname' | 'searchParams'>,
@@ -55,7 +55,7 @@ export async function answerFile(
   return new Response(body, { status: 206, headers: { ...headers, ...length, ...place } });
 }
 
-/** The bytes that a player asks for, up to `to` without that one; null for a range outside of the file. */
+/** Parses an HTTP `Range` header; `to` is exclusive. Null if the range is not satisfiable. */
 function partIn(
   range: string | null,
   size: number,
@@ -68,7 +68,9 @@ function partIn(
   return from < to ? { from, to } : null;
 }
 
-/** Reads on as fast as the page takes it. Each read ends with a piece, because every piece that it touches is checked whole. */
+/**
+ * Streams with backpressure. Reads end at chunk boundaries, because every chunk that a read touches is verified whole.
+ */
 function bytesOf(file: CompleteFile, from: number, to: number): ReadableStream<Uint8Array> {
   let at = from;
   return new ReadableStream({

@@ -1,14 +1,17 @@
-/** Hands a file to the program that the system has for it. */
+/** Opens a file with the system's default application. */
 import { shell } from 'electron';
 
-/** Resolves with what went wrong, or an empty string. On Linux Electron may never answer, so nothing is waited for there. */
+/**
+ * Resolves with an error message, or an empty string. On Linux Electron's promise may never settle, so it is not
+ * awaited there.
+ */
 export async function openPath(
   path: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
   const opened = shell.openPath(path);
   if (platform !== 'linux') return opened;
-  // Electron rejects an answer that it has dropped, long after the file was opened.
+  // Electron may reject the abandoned promise long after the file was opened.
   opened.catch(() => undefined);
   return '';
 }

@@ -1,8 +1,11 @@
-/** Puts a picture on the system's clipboard. Only pixels come here: nothing is decoded that a page or a member has made. */
+/**
+ * Copies an image to the system clipboard. It takes raw pixels, so the main process decodes nothing from the renderer
+ * or another member.
+ */
 import * as electron from 'electron';
 import type { NativeImage } from 'electron';
 
-/** Electron 33 takes pictures, and Electron 45 what the clipboard of the web takes. */
+/** Electron 33 has `writeImage`; Electron 45 follows the web's Clipboard API. */
 type AnyClipboard =
   | { readonly writeImage: (image: NativeImage) => void }
   | { readonly write: (items: readonly object[]) => Promise<void> };

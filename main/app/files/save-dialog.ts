@@ -1,4 +1,4 @@
-/** Saves files that came with messages, where somebody wants them. */
+/** Saves an attachment to a path that the user chooses. */
 import type { BrowserWindow } from 'electron';
 import { app, dialog } from 'electron';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { quarantine } from '../../platform/fs/quarantine.ts';
 import { piecesOf, type CompleteFile } from '../../peer/files/complete-file.ts';
 
-/** Asks where a file of this name shall be saved; null if nowhere. The system's dialog asks before it replaces one. */
+/** Shows the save dialog; null if the user cancels. The dialog itself confirms overwriting. */
 export async function askWhereFile(window: BrowserWindow, name: string): Promise<string | null> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title: t.files.saveAs,

@@ -1,6 +1,6 @@
 /**
- * Windows that show the protocol of real peers at work: an inspector for each group that somebody wants to look into,
- * and one lab. Closing such a window ends what it shows, and nothing is recorded any more.
+ * The windows that visualise the protocol of real peers: one inspector per group, and one lab. Closing a window stops
+ * its trace recording and, for the lab, its peers.
  */
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
@@ -20,11 +20,11 @@ import { confine, pagePreferences, SIGHT_URL } from '../security/hardening.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
 import { background, focusWindow } from '../window/window.ts';
 
-/** Processes report the same moment up to this much apart, milliseconds. */
+/** Maximum delay between trace events of the same moment from different local processes, milliseconds. */
 const PROCESSES_APART_MS = 150;
-/** The same for members, who tell it over the network a few times a second. */
+/** The same for remote members, which send their events in batches a few times a second. */
 const MEMBERS_APART_MS = 600;
-/** What a window shows, and what can be done there. */
+/** A window's trace source and its actions. */
 interface Sight extends Scene {
   readonly view: Pick<SightView, 'kind' | 'recording' | 'title'>;
   readonly act: (asked: unknown) => void;
@@ -33,7 +33,7 @@ interface Sight extends Scene {
 export interface SightsOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly startProcess: StartProcess;
-  /** Where the peers of a lab store what they do. */
+  /** The data folder of the lab's peers. */
   readonly labFolder: string;
   /** Path of the bundled preload script. */
   readonly preload: string;
@@ -49,7 +49,7 @@ export class Sights {
     this.#options = options;
   }
 
-  /** Shows the protocol of a group, as this app's peer sees it, and the way of a message if somebody asks for one. */
+  /** Opens the inspector on this peer's view of a group, optionally following one message. */
   inspect(group: GroupRef, message: MessageId | null = null): void {
     const open = this.#options.manager.get(group);
     if (open?.phase.kind !== 'open') return;
@@ -69,7 +69,7 @@ export class Sights {
     );
   }
 
-  /** Starts a lab, or shows the one that there is. */
+  /** Starts the lab, or focuses it if it is running. */
   openLab(): void {
     const { labFolder, log, startProcess } = this.#options;
     this.#show(null, () => {
@@ -91,7 +91,7 @@ export class Sights {
     });
   }
 
-  /** Asks for a recording, and shows it. */
+  /** Lets the user pick a recording file, and opens it. */
   async openRecording(): Promise<void> {
     const { canceled, filePaths } = await dialog.showOpenDialog({
       title: t.sight.open,
@@ -167,7 +167,7 @@ function openSight(
     isClosing = true;
     void facts.end().finally(() => window.destroy());
   });
-  // A window can also end without being asked to close.
+  // A window can be destroyed without a `close` event.
   window.once('closed', () => void facts.end());
   window.loadURL(SIGHT_URL).catch((error: Error) => {
     log.error('page-not-loaded', { reason: error.message });
@@ -175,7 +175,7 @@ function openSight(
   return window;
 }
 
-/** Saves a recording where somebody wants it. */
+/** Saves a recording to a path that the user chooses. */
 async function save(window: BrowserWindow, facts: readonly Fact[]): Promise<void> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title: t.sight.save,

@@ -1,6 +1,6 @@
 /**
- * Starts the headless peer beside the app. The packaged app can't be run as plain Node, so this is a process of
- * Electron's; those get their commands through a port, because they have no standard input.
+ * Starts a headless peer for the lab. The packaged app cannot run as plain Node, so this is an Electron utility
+ * process. Those have no stdin, so commands go through a message port.
  */
 import { once } from 'node:events';
 import { utilityProcess } from 'electron';
@@ -17,12 +17,12 @@ export function startLabProcess(program: string): StartProcess {
     const output = child.stdout;
     output?.on('data', onOutput);
     child.once('exit', () => {
-      // Electron removes all listeners at the end, and the last output of the process is still to come.
+      // Electron removes all listeners on exit, before the process's last output has arrived.
       setImmediate(() => output?.on('data', onOutput));
       onExit();
     });
     await once(child, 'spawn');
-    // The receiver is a process and no page, so there is no origin to name.
+    // The receiver is a process and not a page, so there is no target origin.
     // oxlint-disable-next-line unicorn/require-post-message-target-origin
     return { pid: child.pid, write: (line) => child.postMessage(line) };
   };

@@ -1,6 +1,6 @@
 /**
- * Records what happens in a group while somebody looks, and tells a window what is new. It must not slow the group down:
- * while more happens than anybody can follow, it looks away.
+ * Records a group's trace events while an inspector is open, and sends new ones to its window. Recording must not slow
+ * the group down, so it pauses while events come faster than a person can follow.
  */
 import type { PeerId } from '../../../shared/model.ts';
 import type { Fact, Telling } from '../../../shared/trace/events.ts';
@@ -8,40 +8,37 @@ import { Gatherer } from '../../../shared/trace/collector.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { monotonicNow } from '../../peer/clock.ts';
 
-/** What can be looked at. */
+/** A source of trace events. */
 export interface Scene {
-  /** The peers that tell what happens to them. */
+  /** The peers that emit events. */
   readonly watched: readonly PeerId[];
-  /** How much later a window hears of something, milliseconds. Until then, what several peers tell is put in order. */
+  /** The reordering delay, milliseconds: events are held this long, so that those of several peers can be sorted. */
   readonly lateMs: () => number;
   readonly begin: (witness: (told: readonly (Telling | Fact)[]) => void) => void;
-  /** Nothing is to be told until it begins again; left out where that cannot be. */
+  /** Pauses the events until the next `begin`; absent if the source cannot pause. */
   readonly rest?: () => void;
   readonly end: () => Promise<void>;
 }
 
 export interface Recording {
-  /** Everything that the window was told. */
+  /** All events sent to the window so far. */
   readonly all: readonly Fact[];
   readonly end: () => Promise<void>;
 }
 
-/** A window gets what is new this often, milliseconds. */
+/** Interval at which new events are sent to the window, milliseconds. */
 const TELL_MS = 100;
 
-/** If more than this is told within {@link TELL_MS}, nobody can follow it: some hundred messages. */
+/** More events than this within {@link TELL_MS} pause the recording. That is a few hundred messages. */
 const TOLD_AT_ONCE_MAX = 2_000;
 
-/** How long it then looks away, milliseconds. */
+/** Length of that pause, milliseconds. */
 const REST_MS = 2_000;
 
-/**
- * A recording with this many facts is full. It takes some hundred megabytes, and a group at rest needs hours to get
- * there.
- */
+/** Maximum events in a recording. They take a few hundred megabytes, and an idle group needs hours to get there. */
 const FACTS_MAX = 400_000;
 
-/** Begins to look, and tells what is new until it is ended or the recording is full. */
+/** Starts recording, and passes new events to `tell` until the recording is ended or full. */
 export function record(scene: Scene, tell: (fresh: readonly Fact[]) => void): Recording {
   const all: Fact[] = [];
   let fresh: Fact[] = [];

@@ -1,8 +1,8 @@
 /**
- * What the page may do, one function per item of Electron's security checklist
- * (electronjs.org/docs/latest/tutorial/security). The page is served from our own scheme under a
- * strict policy, goes nowhere, opens nothing, and gets nearly no permission. None of these may be loosened for a test or
- * for development.
+ * Renderer hardening, one function per item of Electron's security checklist
+ * (electronjs.org/docs/latest/tutorial/security). The page is served from a custom scheme under a strict Content
+ * Security Policy, cannot navigate or open windows, and gets almost no permissions. None of this may be loosened for
+ * tests or development.
  */
 import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
@@ -28,25 +28,24 @@ import { answerFile, type FindFile } from '../files/file-protocol.ts';
 
 const scheme = 'lockstep-app';
 
-/** Origin of the page, and of every frame that may call the main process. */
+/** Origin of the app's pages, the only one allowed to call the main process. */
 export const PAGE_ORIGIN = `${scheme}://app`;
 
-/** Origin of the pictures, sounds and videos that came with messages. */
+/** Origin of attachments: images, audio and video. */
 const FILES_ORIGIN = `${scheme}://files`;
 
-/** Address of the page. */
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`;
 
-/** Address of the page that shows the protocol at work. */
+/** URL of the inspector's page. */
 export const SIGHT_URL = `${PAGE_ORIGIN}/inspector.html`;
 
-/** The only worker of the page: the HEIC decoder. */
+/** The renderer's only worker: the HEIC decoder. */
 const HEIC_WORKER_URL = `${PAGE_ORIGIN}/heic-worker.js`;
 
 /** That worker alone may compile WebAssembly. It loads nothing and connects to nothing. */
 const HEIC_WORKER_POLICY = "default-src 'none'; script-src 'wasm-unsafe-eval'";
 
-/** Everything the page needs is beside it, but for files that it shows; it connects to nothing and evaluates no text. */
+/** The page loads only its own bundle and attachments. It makes no connections and cannot use `eval`. */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -64,7 +63,7 @@ export const CONTENT_SECURITY_POLICY = [
   "require-trusted-types-for 'script'",
 ].join('; ');
 
-/** Of an address that somebody is asked about: more would make the question larger than the screen. */
+/** Characters of a URL shown in a confirmation dialog; more would make the dialog larger than the screen. */
 const SHOWN_LETTERS = 300;
 
 const contentTypes: Readonly<Record<string, string>> = {
@@ -85,16 +84,16 @@ export function registerPageScheme(): void {
       scheme,
       privileges: {
         ...{ standard: true, secure: true, supportFetchAPI: false, stream: true },
-        // Without it no answer can allow the page to read the pixels of a picture.
+        // Needed for the CORS header that lets the renderer read an image's pixels.
         corsEnabled: true,
-        // Chromium keeps the page's scripts compiled for the next start.
+        // Lets Chromium cache the compiled scripts for the next start.
         codeCache: true,
       },
     },
   ]);
 }
 
-/** Items 7 and 18: serves the built page, each file with its type and the policy, and what came with messages. */
+/** Items 7 and 18: serves the built renderer with content types and the CSP, and serves attachments. */
 export function servePage(folder: string, findFile: FindFile, log: Logger): void {
   protocol.handle(scheme, async (request) => {
     const url = new URL(request.url);
@@ -125,14 +124,14 @@ export function servePage(folder: string, findFile: FindFile, log: Logger): void
   });
 }
 
-/** Item 4, process sandboxing, for every page of the app. As root Chromium can't start one. */
+/** Item 4: process sandboxing for every renderer. Chromium cannot start the sandbox as root. */
 export function enableSandbox(): void {
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
 }
 
 /**
- * Item 5: the page may fill the screen with a video, and record sound for a click. It is granted nothing else, neither when
- * it asks nor when it looks.
+ * Item 5: the renderer may go fullscreen for a video, and record audio after a user gesture. All other permission
+ * requests and all permission checks are denied.
  */
 export function limitPermissions(): void {
   session.defaultSession.setPermissionRequestHandler((page, permission, answer, details) => {
@@ -155,16 +154,19 @@ async function isGranted(
   if (permission !== 'media' || mediaTypes?.join() !== 'audio') return false;
   const { agree, question } = t.voice;
   if (!takePress(page) && !(await isWanted({ agree, question }))) return false;
-  // Windows and Linux don't ask for each program.
+  // Windows and Linux have no per-app microphone prompt.
   return process.platform !== 'darwin' || systemPreferences.askForMediaAccess('microphone');
 }
 
-/** Chromium itself finds no host, whatever it or the page wishes for. Must run before the app is ready. */
+/**
+ * Disables host resolution in Chromium, for the renderer and for Chromium's own requests. Must run before the app is
+ * ready.
+ */
 export function denyHosts(): void {
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ^NOTFOUND');
 }
 
-/** What every page of the app runs with: a sandbox, a world of its own, and nothing of Node. */
+/** The settings of every renderer: sandbox, context isolation, no Node integration. */
 export function pagePreferences(preload: string): WebPreferences {
   return {
     preload,
@@ -178,7 +180,7 @@ export function pagePreferences(preload: string): WebPreferences {
   };
 }
 
-/** Keeps what is shown to one page of ours. */
+/** Confines `contents` to one of the app's pages. */
 export function confine(contents: WebContents, page: string, log: Logger): void {
   denyNavigation(contents, log, page);
   denyNewWindows(contents, log);
@@ -187,12 +189,12 @@ export function confine(contents: WebContents, page: string, log: Logger): void 
   noteClicks(contents);
 }
 
-/** Calls from page to page pass by the policy and the resolver: without a proxy none of their packets leaves. */
+/** WebRTC bypasses the CSP and the resolver rules. With this policy and no proxy, it sends no packets. */
 function denyCalls(contents: WebContents): void {
   contents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');
 }
 
-/** The page asks the network for nothing: what the policy should have stopped ends here. */
+/** Cancels every network request of a renderer, as a second line of defence behind the CSP. */
 export function denyNetwork(log: Logger): void {
   session.defaultSession.webRequest.onBeforeRequest((details, answer) => {
     if (!isOwn(details)) {
@@ -204,7 +206,7 @@ export function denyNetwork(log: Logger): void {
   });
 }
 
-/** The page itself, what it has in its text, and files where they are only shown or played. */
+/** Allowed: the app's own files, `data:` and DevTools URLs, and attachments loaded as images or media. */
 function isOwn({
   resourceType,
   url,
@@ -213,7 +215,7 @@ function isOwn({
   return [`${PAGE_ORIGIN}/`, 'devtools:', 'data:'].some((start) => url.startsWith(start));
 }
 
-/** No page saves a file by itself: the main process writes what is exported. */
+/** Renderers cannot download files; the main process writes exports. */
 export function denyDownloads(log: Logger): void {
   session.defaultSession.on('will-download', (event, item) => {
     event.preventDefault();
@@ -221,7 +223,7 @@ export function denyDownloads(log: Logger): void {
   });
 }
 
-/** Item 13: the page stays where it is; a reload of itself is no navigation away. */
+/** Item 13: blocks navigation, except for a reload of the same page. */
 export function denyNavigation(contents: WebContents, log: Logger, page = PAGE_URL): void {
   const stay = (event: { preventDefault: () => void }, url: string): void => {
     if (url === page) return;
@@ -233,7 +235,7 @@ export function denyNavigation(contents: WebContents, log: Logger, page = PAGE_U
   contents.on('will-frame-navigate', (event) => stay(event, event.url));
 }
 
-/** Item 14: no new windows; a link that a person clicked goes to the system's browser. */
+/** Item 14: no new windows. A link that the user has clicked opens in the system's browser. */
 function denyNewWindows(contents: WebContents, log: Logger): void {
   contents.setWindowOpenHandler(({ url }) => {
     void openExternalLink(url, contents, log);
@@ -246,12 +248,12 @@ export function denyWebviews(contents: WebContents): void {
   contents.on('will-attach-webview', (event) => event.preventDefault());
 }
 
-/** Whether somebody is being asked something. */
+/** Whether a confirmation dialog is open. */
 let isAsking = false;
 
 /**
- * Item 15: opens a link of a page in the system's browser or mail program, if it is one that may be opened. Each takes a
- * click of its own: an address can carry away what a page knows.
+ * Item 15: opens an allowed link in the system's browser or mail program. Each call consumes a user click, because a
+ * URL can exfiltrate the renderer's data.
  */
 export async function openExternalLink(
   text: string,
@@ -270,7 +272,7 @@ export async function openExternalLink(
   }
 }
 
-/** Whether somebody wants the site behind an address to be asked for a preview. Each time takes a click of its own, too. */
+/** Whether the user wants a link preview fetched. Each call consumes a user click, or asks. */
 export async function isPreviewWanted(address: string, page: WebContents): Promise<boolean> {
   const detail = fitLength(address, SHOWN_LETTERS);
   return takeClick(page) || isWanted({ ...t.links.asking, detail });
@@ -284,11 +286,14 @@ function isOpenedAnyway(link: string): Promise<boolean> {
 interface Question {
   readonly question: string;
   readonly detail?: string;
-  /** What the button says that agrees. */
+  /** Label of the confirm button. */
   readonly agree: string;
 }
 
-/** A screen reader presses buttons and follows links without a click, so somebody is asked; one thing at a time. */
+/**
+ * Asks for confirmation, one dialog at a time. This is the fallback for screen readers, which activate controls without
+ * a click.
+ */
 async function isWanted({ agree, question, ...more }: Question): Promise<boolean> {
   if (isAsking) return false;
   isAsking = true;

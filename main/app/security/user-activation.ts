@@ -1,25 +1,25 @@
 /**
- * When somebody has clicked in a page. The system tells this to the main process, and no script can pretend it: so a
- * page that was taken over can't do what takes a click.
+ * Tracks user activation in the main process. Input events come from the operating system and scripts cannot forge
+ * them, so a compromised renderer cannot trigger actions that require a click.
  */
 import type { WebContents } from 'electron';
 
-/** A page that is busy answers a click this much later at most, milliseconds. */
+/** How long a click stays valid, milliseconds; a busy renderer may react this late. */
 const ANSWER_MS = 5_000;
 
-/** When the last click came that nothing has used, by the monotonic clock. */
+/** Monotonic time of the last unconsumed click. */
 const unused = new WeakMap<WebContents, number>();
 
-/** The same for the space bar. It presses buttons, and stands in every text. */
+/** The same for the space bar, tracked separately because it activates buttons but also occurs in all typing. */
 const unusedSpace = new WeakMap<WebContents, number>();
 
-/** When the mouse button went down, while it is held. People hold it on the microphone for as long as they speak. */
+/** When the mouse button went down, while it is held. Users hold it on the microphone button while they speak. */
 const held = new WeakMap<WebContents, number>();
 
-/** Pages that have used the button while it was down: letting it go is no further click. */
+/** Renderers that consumed the press while the button was down, so that its release is not another click. */
 const spent = new WeakSet<WebContents>();
 
-/** Notes every click, tap, Enter and space in a page from now on. */
+/** Starts tracking clicks, taps, Enter and space in a renderer. */
 export function noteClicks(page: WebContents): void {
   const note = (map = unused): void => void map.set(page, performance.now());
   page.on('input-event', (_event, { type }) => {
@@ -36,12 +36,12 @@ export function noteClicks(page: WebContents): void {
   });
 }
 
-/** Whether somebody has just clicked in the page. Each click counts once. */
+/** Consumes a recent click; false if there is none. */
 export function takeClick(page: WebContents): boolean {
   return takeFrom(unused, page);
 }
 
-/** Whether somebody may just have pressed a button of the page, also with the space bar, or holds it. */
+/** Consumes a recent click, space key or held mouse button; false if there is none. */
 export function takePress(page: WebContents): boolean {
   if (takeFrom(held, page)) {
     spent.add(page);
@@ -50,7 +50,7 @@ export function takePress(page: WebContents): boolean {
   return takeFrom(unusedSpace, page) || takeClick(page);
 }
 
-/** Whether the mouse button is down in the page. Each press counts once: a drag of the system swallows its release. */
+/** Whether the mouse button is down. Each press counts once, because a native drag swallows the release event. */
 export function takeHold(page: WebContents): boolean {
   return held.delete(page);
 }

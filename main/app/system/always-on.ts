@@ -1,16 +1,15 @@
 /**
- * An app that is always on starts at login, and keeps the computer awake while that has power. The screen may sleep.
+ * Always-on mode: the app starts at login and blocks system sleep while on mains power. The display may still sleep.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 
-/** Whether the app starts with the computer. */
 export function startsAtLogin({ alwaysOn, startAtLogin }: Settings): boolean {
   return startAtLogin || alwaysOn === true;
 }
 
-/** Whether the app goes on when its window is closed. */
+/** Whether the app keeps running when its window is closed. */
 export function goesOnClosed({ alwaysOn, keepRunning }: Settings): boolean {
   return keepRunning || alwaysOn === true;
 }
@@ -23,18 +22,18 @@ interface PowerSaveBlocker {
 
 interface WakefulnessOptions {
   readonly blocker: PowerSaveBlocker;
-  /** Whether people want the computer to stay awake. */
+  /** Whether the always-on setting is on. */
   readonly isWanted: () => boolean;
   readonly isOnBattery: () => boolean;
 }
 
-/** Not every system tells when somebody unplugs it. So it is asked this often, milliseconds. */
+/** Polling interval of the power source, milliseconds: not every system reports unplugging. */
 const askMs = 60_000;
 
-/** Keeps the computer awake for the others in the groups. */
+/** Blocks system sleep, so that this peer stays available to its groups. */
 export class Wakefulness {
   readonly #options: WakefulnessOptions;
-  /** Null while the computer may sleep. */
+  /** The blocker's id; null while the computer may sleep. */
   #block: number | null = null;
   #timer: NodeJS.Timeout | null = null;
 
@@ -42,7 +41,7 @@ export class Wakefulness {
     this.#options = options;
   }
 
-  /** Does what people have chosen in the settings. */
+  /** Applies the current setting and power source. */
   renew(): void {
     const { blocker, isOnBattery, isWanted } = this.#options;
     const isOn = isWanted();
@@ -62,7 +61,7 @@ export class Wakefulness {
   }
 }
 
-/** Whether a Linux computer runs on its battery, which Electron does not know there. */
+/** Whether a Linux computer runs on battery, which Electron does not report there. */
 export function isDischarging(supplies = '/sys/class/power_supply'): boolean {
   const read = (supply: string, fact: string): string => {
     try {

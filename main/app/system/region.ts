@@ -1,13 +1,13 @@
-/** Where the system's regional settings are: they say how it writes numbers and times, whatever language it speaks. */
+/** Detects the system's regional locale, which determines number and time formats independently of the language. */
 import { app } from 'electron';
 
-/** Their locale, like `de-DE`. */
+/** A locale such as `de-DE`. */
 export function systemRegion(): string {
-  // Linux has them in its environment, where Electron does not look.
+  // Linux sets it in environment variables that Electron ignores.
   return regionIn(process.env) ?? localeOf(app.getSystemLocale()) ?? app.getLocale();
 }
 
-/** The region that is named there, like `LC_TIME=de_DE.UTF-8`; null if none is. */
+/** The locale from variables such as `LC_TIME=de_DE.UTF-8`; null if none is set. */
 export function regionIn(environment: Readonly<Record<string, string | undefined>>): string | null {
   const { LANG, LC_ALL, LC_TIME } = environment;
   return localeOf(
@@ -15,7 +15,10 @@ export function regionIn(environment: Readonly<Record<string, string | undefined
   );
 }
 
-/** A system's name for a locale as others know it, also `en_US_POSIX` and `sr-Latn-RS`; null for `C`, which has no region. */
+/**
+ * Normalises a system locale name such as `en_US_POSIX` or `sr-Latn-RS` to language-REGION; null for `C`, which has no
+ * region.
+ */
 export function localeOf(name: string): string | null {
   const [, language, place] =
     /^([a-z]{2,3})(?:[_-][A-Z][a-z]{3})?[_-]([A-Z]{2})(?![A-Za-z])/.exec(name) ?? [];

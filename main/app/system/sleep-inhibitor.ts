@@ -1,33 +1,32 @@
 /**
- * Keeps a Linux computer from sleeping for the moment that a goodbye takes. logind waits for programs that
- * hold a delay lock, five seconds at most. Electron holds one as well, but lets go of it as soon as the
- * handler of `suspend` returns, which is before anybody has heard the goodbye.
+ * Delays system sleep on Linux until the peers have left their groups. logind waits up to five seconds for holders of a
+ * delay lock. Electron holds one too, but releases it when the `suspend` handler returns, before the leave has reached
+ * any peer.
  *
- * The lock is a file descriptor that comes over D-Bus, and Node cannot receive those. So systemd's own
- * program holds it for us. It runs `cat`, which ends with its input: when we close that, or when this
- * process ends in whatever way.
+ * The lock is a file descriptor passed over D-Bus, which Node cannot receive, so `systemd-inhibit` holds it. That runs
+ * `cat`, which exits when its stdin closes: when the lock is released, or when this process ends for any reason.
  */
 import { spawn } from 'node:child_process';
 import type { Logger } from '../../peer/logger.ts';
 
-/** Lets the computer sleep. */
+/** Releases the delay lock. */
 export type Release = () => void;
 
 const holdLock =
   'exec systemd-inhibit --what=sleep --mode=delay --who=Lockstep --why="Leaving the group" cat';
 
 /**
- * Every program that the app starts inherits Chromium's sockets. With one that kept them, about every fourth
- * window stayed empty where the GPU process could not start: probably Chromium waited for sockets of that
- * process to close. So all are closed first; bash can do that for any number, and plain sh cannot.
+ * Closes inherited file descriptors, because every child inherits Chromium's sockets. With a child that kept them,
+ * about one window in four stayed blank where the GPU process could not start, probably because Chromium waited for
+ * that process's sockets to close. bash can close any descriptor number; plain sh cannot.
  */
 const closeInherited =
   'for path in /proc/self/fd/*; do fd=${path##*/}; if ((fd > 2)); then exec {fd}>&-; fi; done';
 
-/** Takes the lock. Where there is no logind, the log says so, and the computer does not wait for the goodbye. */
+/** Takes the delay lock. Without logind it logs a warning, and sleep is not delayed. */
 export function delaySleep(log: Logger): Release {
   if (process.platform !== 'linux') return () => undefined;
-  // Detached: Ctrl+C in a terminal is meant for the app, which still has to leave.
+  // Detached, so that Ctrl+C in a terminal reaches only the app, which still has to leave.
   const holder = spawn('bash', ['-c', `${closeInherited}; ${holdLock}`], {
     stdio: ['pipe', 'ignore', 'pipe'],
     detached: true,
@@ -41,7 +40,7 @@ export function delaySleep(log: Logger): Release {
   holder.once('close', (code) => {
     if (code !== null && code > 0) failed(complaint.trim());
   });
-  // Writing never happens; closing may find that the program has ended already.
+  // Nothing is ever written, but closing fails if the child has already exited.
   holder.stdin.on('error', () => undefined);
   return () => holder.stdin.end();
 }

@@ -1,25 +1,27 @@
 /**
- * When the computer sleeps and wakes: the group is left before and opened again after. It decides from what
- * the system says, and doubts a sleep that never comes.
+ * Leaves all groups before the computer sleeps and reopens them when it wakes. It follows the system's power events,
+ * and recovers from an announced sleep that never happens.
  */
 import type { Logger } from '../../peer/logger.ts';
 import type { Release } from './sleep-inhibitor.ts';
 import type { SuspendablePeer } from '../../peer/groups/suspendable-peer.ts';
 
-/** What the system says; Electron's powerMonitor. */
+/** The used part of Electron's powerMonitor. */
 export interface PowerMonitor {
   on(event: 'suspend', listener: () => void): unknown;
   on(event: 'resume', listener: () => void): unknown;
-  /** Seconds since somebody last used keyboard or mouse. */
+  /** Seconds since the last keyboard or mouse input. */
   getSystemIdleTime(): number;
 }
 
-/** Somebody who uses the computer so long after its goodbye proves that it is awake, milliseconds. */
+/**
+ * Interval of the check for user input after a `suspend` event, milliseconds. Input proves that the computer is awake.
+ */
 const doubtMs = 10_000;
 
 /**
- * Leaves the group before each sleep, and comes back after it. `delaySleep` makes the system wait for that. The returned
- * function does the same for an end of the session that somebody may still cancel.
+ * Suspends the peers before each sleep and resumes them after it. `delaySleep` makes the system wait for the leave. The
+ * returned function does the same for a logout that the user may still cancel.
  */
 export function leaveForSleep(
   monitor: PowerMonitor,
@@ -33,7 +35,7 @@ export function leaveForSleep(
   const wake = (): void => {
     log.info('computer-wakes');
     clearInterval(doubt);
-    // A lock from before may still be held, if no sleep came. It would delay the next sleep for nothing.
+    // The previous lock is still held if no sleep happened, and would delay the next one needlessly.
     release();
     release = delaySleep();
     void suspendable.wake();
@@ -42,7 +44,7 @@ export function leaveForSleep(
   const rest = (): void => {
     log.info('computer-sleeps');
     clearInterval(doubt);
-    // Windows announces some sleeps that never come, and then does not say that they are over.
+    // Windows announces some sleeps that never happen, and then sends no `resume`.
     doubt = setInterval(() => {
       if (monitor.getSystemIdleTime() * 1_000 < doubtMs) wake();
     }, doubtMs);

@@ -1,6 +1,6 @@
 /**
- * Starting with the computer, without a window. macOS and Windows keep a list that Electron knows; desktops of
- * Linux start what has a file in one folder.
+ * Starts the app at login, without a window. macOS and Windows use Electron's login items; Linux desktops use an XDG
+ * autostart file.
  */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -11,10 +11,9 @@ import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import type { Logger } from '../../peer/logger.ts';
 import type { CommandLine } from '../command-line.ts';
 
-/** With this option the app opens no window at first. */
 const withoutWindow = '--hidden';
 
-/** Makes the app start with the computer, or stops that. `words` are the options of this run. */
+/** Turns the start at login on or off. `words` are the arguments to start with. */
 export function startAtLogin(isOn: boolean, words: readonly string[], log: Logger): void {
   const command = commandWith(words);
   if (process.platform !== 'linux') {
@@ -54,7 +53,7 @@ export function renewStartAtLogin(
 }
 
 function commandWith(words: readonly string[]): readonly string[] {
-  // An AppImage runs from a place that is another one each time.
+  // An AppImage is mounted at a different path on each run.
   const program = app.isPackaged
     ? [process.env['APPIMAGE'] ?? process.execPath]
     : [process.execPath, app.getAppPath()];
@@ -70,13 +69,13 @@ function changeEntry(log: Logger, change: (file: string) => void): void {
   }
 }
 
-/** Whether this start is one with the computer. macOS hands over no words, but remembers why it started an app. */
+/** Whether the app was started at login. macOS passes no arguments, but reports the reason for the launch. */
 export function isStartedAtLogin({ hidden }: Pick<CommandLine, 'hidden'>): boolean {
   if (process.platform !== 'darwin') return hidden;
   return hidden || app.getLoginItemSettings().wasOpenedAtLogin;
 }
 
-/** A command for the list that Windows keeps; Electron quotes each argument. macOS starts the app without options. */
+/** A Windows login item; Electron quotes each argument. macOS starts the app without arguments. */
 export function loginItem([path = '', ...args]: readonly string[]): {
   readonly path: string;
   readonly args: string[];
@@ -84,7 +83,7 @@ export function loginItem([path = '', ...args]: readonly string[]): {
   return { path, args };
 }
 
-/** The file that makes a desktop run this command. */
+/** The content of the autostart `.desktop` file for this command. */
 export function desktopEntry(command: readonly string[]): string {
   const lines = [
     '[Desktop Entry]',
@@ -101,7 +100,7 @@ function execLine(command: readonly string[]): string {
   return `Exec=${command.map(quoted).join(' ')}`;
 }
 
-/** By the rules of the Desktop Entry Specification: a value's own escapes come on top of those in quotes. */
+/** Quotes by the Desktop Entry Specification: string-value escapes apply on top of the quoting escapes. */
 function quoted(word: string): string {
   const inQuotes = word.replaceAll(/["`$\\]/g, '\\$&').replaceAll('%', '%%');
   return `"${inQuotes.replaceAll('\\', '\\\\')}"`;

@@ -1,6 +1,6 @@
 /**
- * The icon in the tray, from which people come back to an app without a window. Not every desktop of Linux
- * shows such icons, and Electron does not know: we ask the desktop itself.
+ * The tray icon, which reopens the hidden window. Not every Linux desktop has a tray and Electron cannot tell, so the
+ * desktop is queried over D-Bus.
  */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
@@ -8,23 +8,21 @@ import { promisify } from 'node:util';
 import { Menu, nativeImage, Tray } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 
-/** What the icon needs. */
 export interface TrayOptions {
-  /** The folder that has its pictures: `build`. */
+  /** The folder with the icons: `build`. */
   readonly pictures: string;
-  /** Whether people want it. */
+  /** Whether the settings call for a tray icon. */
   readonly isWanted: () => boolean;
   readonly open: () => void;
   readonly quit: () => void;
 }
 
-/** Longest wait for the desktop's answer, milliseconds. */
+/** Timeout of the D-Bus query, milliseconds. */
 const answerMs = 1_000;
-/** Pause between two questions while the desktop itself is starting, milliseconds. */
+/** Delay between queries while the desktop is starting, milliseconds. */
 const retryMs = 1_000;
 const retries = 20;
 
-/** The icon of one app. */
 export class TrayIcon {
   readonly #options: TrayOptions;
   readonly #platform: NodeJS.Platform;
@@ -40,7 +38,7 @@ export class TrayIcon {
     return showsIcons(this.#platform);
   }
 
-  /** Shows the icon where it is wanted, or takes it away. True if people can see it now. */
+  /** Shows or removes the icon according to the settings. True if it is visible now. */
   async renew(): Promise<boolean> {
     if (!this.#options.isWanted()) {
       this.#tray?.destroy();
@@ -54,7 +52,7 @@ export class TrayIcon {
     return true;
   }
 
-  /** The same at the start of a session, when the desktop may not be complete yet. */
+  /** Retries `renew`, for a start at login, when the desktop's tray may not be up yet. */
   async untilShown(): Promise<boolean> {
     for (let tries = 0; tries < retries && this.#options.isWanted(); tries += 1) {
       if (await this.renew()) return true;
@@ -66,11 +64,12 @@ export class TrayIcon {
   #make(): Tray {
     const { open, pictures } = this.#options;
     const isMac = this.#platform === 'darwin';
-    // The name `Template` lets macOS paint it as the menu bar needs it. Electron finds the larger one beside it.
+    // The name `Template` makes macOS tint the icon for the menu bar. Electron finds the high-resolution file beside
+    // it.
     const icon = isMac ? 'menu-bar/Template.png' : 'icons/32x32.png';
     const tray = new Tray(nativeImage.createFromPath(join(pictures, icon)));
     tray.setToolTip('Lockstep');
-    // On macOS a click opens the menu, and would do both.
+    // On macOS a click opens the menu, and must not open the window too.
     if (!isMac) tray.on('click', open);
     return tray;
   }
@@ -87,10 +86,10 @@ export class TrayIcon {
 
 const watcher = 'org.kde.StatusNotifierWatcher';
 
-/** Whether the desktop has a place for icons, and shows them. */
+/** Whether the desktop has a tray. */
 async function showsIcons(platform: NodeJS.Platform): Promise<boolean> {
   if (platform !== 'linux') return true;
-  // Without a bus there is no desktop to ask, and asking would start one.
+  // Without a session bus there is no desktop to ask, and `dbus-send` would start a bus.
   if (process.env['DBUS_SESSION_BUS_ADDRESS'] === undefined) return false;
   const question = [
     ...['--session', '--print-reply=literal', `--dest=${watcher}`, '/StatusNotifierWatcher'],

@@ -1,11 +1,11 @@
-/** Where this build looks for new versions and sends newcomers, and whether it can install a version. */
+/** This build's release URL and site URL, and whether it can update itself. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The packaging writes it if the build names a place for releases. */
+/** Written by the packager if the build has a release URL. */
 const SETTINGS = 'app-update.yml';
 
-/** Where the releases of this build lie, `PAGE/download`; null if it has none. */
+/** The release page: the configured URL without its `/download`. Null if this build has none. */
 export function releasesOf(resources: string): string | null {
   try {
     const settings = readFileSync(join(resources, SETTINGS), 'utf8');
@@ -23,12 +23,15 @@ export function siteOf(folder: string): string | null {
   return site ?? null;
 }
 
-/** macOS lets only signed programs replace themselves, and an unpacked archive belongs to whoever has unpacked it. */
+/**
+ * Whether the app can replace itself. macOS allows that only for signed apps, and an unpacked archive is the user's to
+ * manage.
+ */
 export function canInstall(
   resources: string,
   platform: NodeJS.Platform = process.platform,
 ): boolean {
-  // Only the installer leaves this beside the program.
+  // Only the installer creates this file.
   if (platform === 'win32') return existsSync(join(resources, '..', 'Uninstall Lockstep.exe'));
   if (platform !== 'linux') return false;
   return process.env['APPIMAGE'] !== undefined || isPackage(resources);

@@ -1,4 +1,4 @@
-/** The updater's HTTP requests, made by Node: Chromium may ask nobody in this app. */
+/** The updater's HTTP requests. They go through Node, because Chromium's networking is disabled in this app. */
 import {
   type ClientRequest,
   type IncomingMessage,
@@ -12,14 +12,17 @@ import { REDIRECT_CODES } from '../../../shared/http-redirects.ts';
 
 type Question = Omit<RequestOptions, 'headers'> & { readonly headers?: OutgoingHttpHeaders };
 
-/** Leaves out the id by which the library tells computers apart, and reports redirects by Electron's event, as it expects. */
+/**
+ * Strips the header with which electron-updater identifies a computer, and reports redirects through Electron's
+ * `redirect` event, as the library expects.
+ */
 export class UpdaterRequests extends ElectronHttpExecutor {
   override createRequest(
     { headers = {}, ...options }: Question,
     callback: (response: IncomingMessage) => void,
   ): never {
     const { 'x-user-staging-id': _, ...said } = headers;
-    // Tests bring their releases along.
+    // Tests serve their releases on loopback.
     const isLocal = options.protocol === 'http:' && options.hostname === '127.0.0.1';
     const asked: ClientRequest = (isLocal ? requestLocal : request)(
       { ...options, headers: said },

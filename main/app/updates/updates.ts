@@ -1,13 +1,13 @@
 /**
- * Hears of new versions. Where the system lets a program replace itself, the new one is fetched, and a click starts it; elsewhere
- * a click opens its page. The address is a setting of the build: without it nothing is asked.
+ * Checks for updates. Where the app can replace itself, the new version is downloaded and a click installs it;
+ * elsewhere a click opens the release page. The release URL is a build setting; without it no request is made.
  */
 import type { AppUpdater } from 'electron-updater';
 import type { Update } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { Logger } from '../../peer/logger.ts';
 
-/** The first question waits until the app has started, milliseconds. */
+/** Delay of the first check, so that it does not slow the startup, milliseconds. */
 const FIRST_MS = 10_000;
 const AGAIN_MS = 86_400_000;
 const NEWS_LINES = 3;
@@ -16,15 +16,15 @@ const NEWS_LINES = 3;
 export type Updater = Pick<AppUpdater, 'checkForUpdates' | 'once' | 'quitAndInstall'>;
 
 export interface UpdatesOptions {
-  /** Loads it with the first question. Null: this build has no place for releases. */
+  /** Loads the updater at the first check. Null if this build has no release URL. */
   readonly load: (() => Promise<Updater>) | null;
-  /** The new program can take the place of this one. */
+  /** Whether the app can replace itself. */
   readonly canInstall: boolean;
-  /** Ends the app as if somebody had closed it. */
+  /** Quits as if the user had asked to. */
   readonly quit: () => void;
-  /** Starts this version again once it has ended. */
+  /** Relaunches the current version after it exits. */
   readonly restart: () => void;
-  /** There is a newer version now. */
+  /** Called when an update was found. */
   readonly changed: () => void;
   readonly log: Logger;
 }
@@ -44,7 +44,7 @@ export class Updates {
     return this.#found;
   }
 
-  /** Asks now and then, beginning soon. */
+  /** Checks shortly after startup, and then daily. */
   start(): void {
     if (this.#options.load === null) return;
     setTimeout(() => void this.look(), FIRST_MS).unref();
@@ -62,12 +62,12 @@ export class Updates {
       this.#found = { version, news, isReady: canInstall && (await this.#comes(answer)) };
       changed();
     } catch (error) {
-      // Without a network there is nothing to hear. Tomorrow it is asked again.
+      // Usually the network is down. The next daily check tries again.
       log.info('no-update-heard', { why: (error as Error).message });
     }
   }
 
-  /** False if the new program can't be fetched: its page may know why. */
+  /** Waits for the download. False if it fails, in which case the user is sent to the release page. */
   async #comes({
     downloadPromise,
   }: {
@@ -82,7 +82,7 @@ export class Updates {
     }
   }
 
-  /** Somebody wants the new version. `openPage` opens the page that has it. */
+  /** The user accepts the update: quits to install it, or calls `openPage` if it is not downloaded. */
   take(openPage: () => void): void {
     if (this.#found === null) return;
     this.#isTaken = this.#found.isReady;
@@ -90,17 +90,17 @@ export class Updates {
     else openPage();
   }
 
-  /** The app ends for a moment only: the new version is about to start. */
+  /** Whether the app is quitting only to restart into the new version. */
   get isTaken(): boolean {
     return this.#isTaken;
   }
 
-  /** The app does not end after all. */
+  /** Cancels the installation because the quit was cancelled. */
   keep(): void {
     this.#isTaken = false;
   }
 
-  /** The app is about to end. Starts the new version if somebody wants it, or this one again if that fails. */
+  /** Call just before exit. Installs an accepted update, and relaunches the current version if that fails. */
   replace(): void {
     if (!this.#isTaken) return;
     this.#updater?.once('error', this.#options.restart);
@@ -108,7 +108,7 @@ export class Updates {
   }
 }
 
-/** The first points of a list in the notes of a release. */
+/** The first bullet points of the release notes. */
 export function newsIn(notes: string): readonly string[] {
   const points = notes.split(/^[-*] /mu).slice(1, NEWS_LINES + 1);
   return points.map((point) => {

@@ -1,6 +1,6 @@
 /**
- * What a right click offers: the words under it to copy or to replace, the link, the misspelled word. It
- * decides the items only; roles act on the page by themselves. Pure.
+ * Builds the context menu: edit commands, copying a link, and spelling suggestions. It only chooses the items;
+ * Electron's roles do the editing. Pure.
  */
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,15 +11,14 @@ export type RightClick = Pick<
   'dictionarySuggestions' | 'editFlags' | 'isEditable' | 'linkURL' | 'misspelledWord'
 >;
 
-/** What the menu does itself, because Electron has no role for it. */
+/** Actions for which Electron has no role. */
 export interface ContextActions {
   readonly copy: (text: string) => void;
-  /** Puts a word in the place of the misspelled one. */
+  /** Replaces the misspelled word. */
   readonly replaceWord: (word: string) => void;
   readonly learnWord: (word: string) => void;
 }
 
-/** The menu as data. */
 export function contextMenu(
   click: RightClick,
   actions: ContextActions,
@@ -42,7 +41,7 @@ export function contextMenu(
     .flatMap((items, index) => (index === 0 ? items : [{ type: 'separator' as const }, ...items]));
 }
 
-/** What the system does itself, in the app's language: Electron's own labels are English. */
+/** A role item with a localised label; Electron's own labels are English. */
 export function itemOf(role: keyof typeof t.menu.roles): MenuItemConstructorOptions {
   return { role, label: t.menu.roles[role] };
 }

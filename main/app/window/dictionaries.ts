@@ -1,4 +1,4 @@
-/** Languages whose spelling the app can check, and the files that come with the app. */
+/** The spell-check languages and their bundled dictionary files. */
 export const DICTIONARIES = {
   'en-US': 'en-US-10-1.bdic',
   'en-GB': 'en-GB-10-1.bdic',
@@ -7,13 +7,13 @@ export const DICTIONARIES = {
 
 export type Language = keyof typeof DICTIONARIES;
 
-/** The names under which Chromium may look for a dictionary. That of Electron 45 has a newer one for English. */
+/** The file names under which Chromium may look for a dictionary. Electron 45 expects a newer name for English. */
 export function namesOf(language: Language): readonly string[] {
   const name = DICTIONARIES[language];
   return language === 'de-DE' ? [name] : [name, `${language}-10-2.bdic`];
 }
 
-/** What somebody with these languages writes in: English, in one of its spellings, and perhaps German. */
+/** The spell-check languages for these preferred languages: one variant of English, and German if it is listed. */
 export function writtenBy(spoken: readonly string[]): readonly Language[] {
   const english = spoken.find((one) => /^en\b/.test(one)) ?? 'en-US';
   const speaksGerman = spoken.some((one) => /^de\b/.test(one));

@@ -1,6 +1,6 @@
 /**
- * The native menu: every command with its shortcut, in the places that each system expects. What the page does is named
- * and carried out there (shared/ui-commands.ts); it also hears the shortcut first, so that nothing happens twice.
+ * The native menu: every command with its shortcut, where each platform expects it. UI commands (shared/ui-commands.ts)
+ * run in the renderer, which also sees their shortcuts first, so that none runs twice.
  */
 import { app, Menu, shell, type MenuItemConstructorOptions } from 'electron';
 import { type Command, keysOf } from '../../../shared/ui-commands.ts';
@@ -9,17 +9,16 @@ import { itemOf } from './context-menu.ts';
 import { reportFault } from '../diagnostics/crash-dumps.ts';
 import type { Sights } from '../inspector/inspector-windows.ts';
 
-/** What the menu's own commands need. */
 export interface MenuOptions {
-  /** Folder of everything this app keeps. */
+  /** The data root. */
   readonly data: string;
-  /** Its folder with the log. */
+  /** The log folder. */
   readonly logs: string;
-  /** The file that lists everything by others in this app. */
+  /** The file with the third-party licences. */
   readonly licences: string;
   /** Whether the developer tools are offered: not in a packaged app. */
   readonly developer: boolean;
-  /** Has the page carry out a command. */
+  /** Runs a command in the renderer. */
   readonly run: (command: Command) => void;
   readonly inspectors: Pick<Sights, 'openRecording'>;
 }
@@ -28,12 +27,10 @@ type Item = MenuItemConstructorOptions;
 
 const line: Item = { type: 'separator' };
 
-/** Sets the application menu. */
 export function setMenu(options: MenuOptions): void {
   Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options, process.platform)));
 }
 
-/** The menu as data. */
 function menuTemplate(
   { data, developer, licences, logs, run, inspectors }: MenuOptions,
   platform: NodeJS.Platform,
@@ -113,7 +110,7 @@ function windowItems(mac: boolean): Item[] {
   ];
 }
 
-/** What macOS expects under the app's own name. */
+/** The macOS application menu. */
 function macMenu(settings: readonly Item[]): Item {
   const roles = ['services', 'hide', 'hideOthers', 'unhide', 'quit'] as const;
   const about: Item = { role: 'about', label: t.menu.about };

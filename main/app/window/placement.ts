@@ -1,9 +1,7 @@
-/**
- * Where the window may stand: where it stood, unless the screen it stood on has gone. Pure.
- */
+/** Restores the window's last position, unless its display is gone. Pure. */
 import type { WindowPlace } from '../../peer/groups/settings-schema.ts';
 
-/** A part of the screens, in their common coordinates. */
+/** A rectangle in screen coordinates. */
 export interface Area {
   readonly x: number;
   readonly y: number;
@@ -11,18 +9,16 @@ export interface Area {
   readonly height: number;
 }
 
-/** Smallest size at which every part of the page has room. */
+/** The minimum window size at which the whole UI fits. */
 export const leastSize = { width: 400, height: 480 } as const;
 /** This much of the title bar must be on a screen, so that a person can move the window, pixels. */
 const gripSize = { width: 160, height: 40 } as const;
 
-/**
- * The remembered place, if enough of it is on a screen that still exists. Otherwise null.
- */
+/** The stored bounds, if enough of the title bar is on a current display; otherwise null. */
 export function usablePlace(place: WindowPlace | null, areas: readonly Area[]): Area | null {
   if (place === null) return null;
   const { x, y } = place;
-  // A window may stand on several screens, but the system never paints one that is larger than all of them.
+  // A window may span displays, but the system never paints one that is larger than all of them together.
   const room = (side: 'width' | 'height'): number =>
     areas.reduce((sum, area) => sum + area[side], 0);
   const width = Math.max(Math.min(place.width, room('width')), leastSize.width);

@@ -1,6 +1,6 @@
 /**
- * Spelling is checked with dictionaries that came with the app. Chromium would fetch others from Google, and does so as
- * soon as it should know a language whose dictionary is not in its folder. macOS brings its own.
+ * Spell checking with bundled dictionaries. Chromium downloads a dictionary from Google as soon as a language is
+ * enabled whose file is missing from its folder, so the files are put there first. macOS uses its own spell checker.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,8 +11,9 @@ import { language } from '../../../shared/i18n/texts.ts';
 import { DICTIONARIES, type Language, namesOf, writtenBy } from './dictionaries.ts';
 
 /**
- * Turns spell checking on or off. At the start it must be the first use of the session: a new session loads the system's
- * dictionary on another thread, and deletes one that is half written. This also ends its download before that begins.
+ * Turns spell checking on or off. At startup this must be the first use of Electron's session: a new session loads the
+ * system language's dictionary on another thread, and deletes a half-written one. It also cancels that dictionary's
+ * download before it starts.
  */
 export function checkSpelling(isWanted: boolean, log: Logger): void {
   if (process.platform === 'darwin') {
@@ -22,12 +23,13 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
   const languages = isWanted ? writtenBy([...app.getPreferredSystemLanguages(), language]) : [];
   const known = languages.filter((one) => namesOf(one).every((name) => isInPlace(one, name, log)));
   const { defaultSession } = session;
-  // Chromium looks for a dictionary once, when its language comes, and by itself it begins with the system's.
+  // Chromium looks for a dictionary only when its language is added, and starts with the system language. So the list
+  // is cleared first.
   defaultSession.setSpellCheckerLanguages([]);
   if (isWanted) defaultSession.setSpellCheckerLanguages(known);
 }
 
-/** Whether a dictionary is where Chromium looks for it; puts it there if it is not. */
+/** Copies a dictionary to where Chromium looks for it, unless it is there. False if that fails. */
 function isInPlace(written: Language, name: string, log: Logger): boolean {
   const folder = join(app.getPath('sessionData'), 'Dictionaries');
   const file = join(folder, name);

@@ -1,4 +1,4 @@
-/** Where a window stands when several share the screen, as those of `npm run cluster` do. Pure. */
+/** Tiles several windows on one screen, as `npm run cluster` does. Pure. */
 import { type Area, leastSize } from './placement.ts';
 
 /** One of `count` windows; the first has number 1. */

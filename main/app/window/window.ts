@@ -1,6 +1,6 @@
 /**
- * The window: where it stands, what its page may reach, what its title says. The page is untrusted: it
- * runs in a sandbox, in its own world, without Node. It decides nothing about the conversation.
+ * Creates the main window, and manages its position, zoom and unread badge. The renderer is untrusted: it is sandboxed,
+ * context-isolated and without Node, and decides nothing about the conversation.
  */
 import { app, BrowserWindow, clipboard, Menu, nativeImage, nativeTheme, screen } from 'electron';
 import type { Settings } from '../../../shared/ipc/contract.ts';
@@ -15,28 +15,27 @@ import { whenReadyToShow } from './ready-to-show.ts';
 import { confine, PAGE_URL, pagePreferences } from '../security/hardening.ts';
 import { placeOfTile, type Tile } from './tile.ts';
 
-/** Room for the first card with its errors, and for groups, conversation and details side by side. */
+/** Fits the start screen with its errors, and the group list, conversation and details side by side. */
 const firstSize = { width: 1280, height: 820 } as const;
-/** What stands behind the page until it has painted: the page's own background colours. */
+/** The window's background until the first paint; the same colours as the page's. */
 export const background = { light: '#f6f6f4', dark: '#141514' } as const;
 
-/** Blue, green, red and opacity of the dot on the task bar. */
+/** The colour of the taskbar's unread dot, BGRA. */
 const unreadColour = [0x3b, 0x3b, 0xd9, 0xff];
 
-/** What a window needs. */
 export interface WindowOptions {
   readonly groups: SettingsStore;
   /** Path of the bundled preload script. */
   readonly preload: string;
   readonly icon: string | null;
-  /** The window stays hidden until somebody asks for it. */
+  /** Starts hidden, until the user opens it. */
   readonly hidden: boolean;
-  /** Its part of the screen; null: it stands where it stood last. */
+  /** The window's tile; null restores its last position. */
   readonly tile: Tile | null;
   readonly log: Logger;
 }
 
-/** Opens the app's window; it shows itself once there is something to see. */
+/** Opens the main window, which is shown once it is ready. */
 export function openWindow(options: WindowOptions): BrowserWindow {
   const { groups, hidden, icon, log, preload, tile } = options;
   const areas = screen.getAllDisplays().map((display) => display.workArea);
@@ -59,7 +58,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   if (tile === null) rememberPlace(window, groups);
   reloadAfterCrash(window, log);
   window.webContents.on('dom-ready', () => applyTextSize(window, groups.settings()));
-  // With the wheel, where that is usual.
+  // Zooming with the mouse wheel, on platforms that have it.
   window.webContents.on('zoom-changed', (_event, direction) => {
     const payload = direction === 'in' ? 'larger-text' : 'smaller-text';
     sendEvent(window, { kind: 'command-chosen', payload });
@@ -76,12 +75,11 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   return window;
 }
 
-/** Makes everything in the window as large as the settings say. */
+/** Applies the text size setting as the zoom factor. */
 export function applyTextSize(window: BrowserWindow, { textSize }: Settings): void {
   if (!window.isDestroyed()) window.webContents.setZoomFactor(textSize / 100);
 }
 
-/** Brings the window to the person. */
 export function focusWindow(window: BrowserWindow): void {
   if (window.isDestroyed()) return;
   if (window.isMinimized()) window.restore();
@@ -101,7 +99,7 @@ function offerContextMenu(window: BrowserWindow): void {
   });
 }
 
-/** Shows the number in the dock or on the task bar. Where a system has neither, nothing happens. */
+/** Shows the unread count as a dock badge or taskbar overlay, where the system has one. */
 function showUnread(window: BrowserWindow, count: number): void {
   app.setBadgeCount(count);
   if (process.platform !== 'win32') return;
@@ -118,7 +116,7 @@ function showUnread(window: BrowserWindow, count: number): void {
   window.setOverlayIcon(count === 0 ? null : dot, t.notifications.some(count));
 }
 
-/** The number of unread messages. The page counts them and begins its title with it: `(3) …`. */
+/** Parses the unread count from the title, which the renderer prefixes with it: `(3) …`. */
 function unreadIn(title: string): number {
   return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
 }

@@ -1,7 +1,7 @@
 /**
- * One group's conversation as a window needs it at any moment: the newest rows, the messages that wait on top of them,
- * and what nobody has read here. The rows are the view's; until it has a message among them, that message waits, though
- * it may be final already: so it is on screen all the time.
+ * One group's conversation as the window needs it: the newest rows, the pending messages below them, and the unread
+ * counts. Rows come from the projection. A message stays in the pending list until its row exists, even if it is
+ * already final, so that it never disappears from the screen.
  */
 import type {
   ConversationView,
@@ -28,14 +28,14 @@ import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewOptions, Views } from '../view/views.ts';
 import type { Timer } from '../platform/runtime.ts';
 
-/** Rows kept: a few screens, so that opening a window needs no second question. */
+/** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const NEWEST_MAX = 200;
-/** While this peer catches up, a message counts as missed if it was said this long ago, milliseconds. */
+/** While the peer catches up, a message older than this counts as missed, milliseconds. */
 const MISSED_MS = 60_000;
-/** New messages are counted after this time, milliseconds, so that many are counted at once. */
+/** Delay before unread messages are recounted, so that a burst is counted once, milliseconds. */
 const COUNT_MS = 50;
 
-/** Before anything is known of a conversation. */
+/** The view before any row is loaded. */
 export const NOTHING_SAID: ConversationView = {
   numbering: 0,
   seq: 0,
@@ -44,54 +44,54 @@ export const NOTHING_SAID: ConversationView = {
   rows: [],
 };
 
-/** A text, as the list of groups and notifications show it. */
+/** A message as the group list and notifications show it. */
 export type Line = Pick<WaitingMessage, 'author' | 'sentAt'> & { readonly text: string };
 
-/** Something new. */
+/** A new message from another member. */
 export interface Heard extends Line {
   readonly message: MessageId;
-  /** It mentions the reader, or answers what they have said. */
+  /** It mentions the user or replies to one of their messages. */
   readonly isCall: boolean;
-  /** It was said while this peer was away or cut off. */
+  /** It was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
-  /** The window shows another topic of the group. */
+  /** It belongs to a topic other than the selected one. */
   readonly isAside: boolean;
 }
 
-/** The topics of a group, and what this user has done with them. */
+/** A group's topics, with the user's read state for them. */
 export interface TopicReading {
   readonly topics: readonly TopicId[];
-  /** How far topics were read by themselves. */
+  /** The read position of each topic that was read on its own. */
   readonly readIn: Readonly<Record<TopicId, Seq>>;
   readonly muted: readonly TopicId[];
 }
 
-/** What a conversation needs of its group, beside what its view needs. */
+/** The options of the projection, and the callbacks into the group. */
 export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly views: Pick<Views, 'open'>;
-  /** The commit mark when the group was opened. */
+  /** The commit index when the group was opened. */
   readonly commit: Seq;
-  /** The last number that a person has seen here; null if nobody ever looked. */
+  /** The user's read position; null if they have never viewed the group here. */
   readonly readTo: Seq | null;
-  /** The number with which this app's user came into the group; null until that is final. */
+  /** The sequence number of the user's admission; null until that is final. */
   readonly joined: () => Seq | null;
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
-  /** The clocks of authors. */
+  /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
   readonly changed: (change: RowsChange) => void;
   /** The newest text or the number of unread messages may have changed. */
   readonly counted: () => void;
-  /** Somebody else has said something that nobody has read. Told once, when it appears. */
+  /** Called once for each new unread message from another member. */
   readonly heard: (heard: Heard) => void;
   readonly turned: (turn: ListTurn) => void;
   readonly reading: () => TopicReading;
   readonly isAdmin: (who: PersonKey) => boolean;
-  /** Somebody else has changed or deleted a message, or an admin has hidden one. */
+  /** Another member has edited or deleted a message, or an admin has hidden one. */
   readonly corrected: (correction: Correction) => void;
 }
 
-/** Counts the numberings of rows in this app, so that no two are confused. */
+/** App-wide counter, so that every numbering of rows has a unique id. */
 let numberings = 0;
 
 function newNumbering(): number {
@@ -104,31 +104,31 @@ export class Conversation {
   readonly #options: ConversationOptions;
   readonly #view: View;
   readonly #waiting = new Map<MessageId, WaitingMessage>();
-  /** Numbers of messages that are final, but have no row yet. */
+  /** Sequence numbers of messages that are final but not yet projected. */
   readonly #settling = new Map<MessageId, Seq>();
   #now = NOTHING_SAID;
-  /** The topic that the window shows; null while it shows everything. */
+  /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationView | null = null;
-  /** The topics of messages that have not come yet. */
+  /** Topic assignments that arrived before their messages. */
   readonly #filings: Filings = {};
   /** See {@link RowsChange.missedTo}. */
   #missedTo: Seq = 0;
   #newest: Row | null = null;
   #readTo: Seq;
-  /** Null until it is known. */
+  /** Cached result of `options.joined`; null until it is known. */
   #joined: Seq | null = null;
-  /** Messages that waited when a person looked last. They are no news when they get their numbers. */
+  /** Messages that the user read while they were pending. They stay read when they become final. */
   #readWaiting: ReadonlySet<MessageId> = new Set();
   #hasLooked: boolean;
   #unread: Unread = { count: 0, first: null, calls: 0 };
-  /** The same in the topic that is shown, and the counts of all topics. */
+  /** The unread messages of the selected topic; below, the counts of all topics. */
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
-  /** The waiting messages that call the reader. */
+  /** Pending messages that mention or reply to the user. */
   readonly #calls = new Set<MessageId>();
-  /** Messages that were deleted while this is open, and who has done it. It counts only if they are the author. */
+  /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
   readonly #deleted = new Map<MessageId, PersonKey>();
-  /** Messages that an admin has hidden while this is open. */
+  /** Messages that an admin has hidden since the group was opened. */
   readonly #hidden = new Set<MessageId>();
   #timer: Timer | null = null;
   #onRead: () => void = () => undefined;
@@ -148,7 +148,7 @@ export class Conversation {
   }
 
   /**
-   * Takes the messages that wait already. Resolves when the newest rows are there, or when the conversation is
+   * Loads the messages that are already pending. Resolves when the newest rows are loaded, or the conversation is
    * closed.
    */
   async begin(waiting: readonly WaitingMessage[]): Promise<void> {
@@ -168,7 +168,7 @@ export class Conversation {
   addFinal(entries: readonly Entry[]): void {
     const joined = this.#findJoined();
     for (const entry of entries) {
-      // A leader whose program lies can give its other entries the ids of messages that wait.
+      // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
       if (this.#waiting.has(entry.id)) this.#settling.set(entry.id, entry.seq);
       else if (entry.seq > joined) this.#hear(this.#arrived(waitingOf(entry, null, () => true)));
@@ -179,7 +179,9 @@ export class Conversation {
     this.#view.final(last.seq);
   }
 
-  /** Notes a waiting message, or its new place. Returns it as people see it; null if nothing about it is new. */
+  /**
+   * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
+   */
   addWaiting(heard: WaitingMessage): WaitingMessage | null {
     const known = this.#waiting.get(heard.id);
     if (known !== undefined && known.n === heard.n) return null;
@@ -202,14 +204,14 @@ export class Conversation {
     if (deletions.length > 0) this.#view.erase(deletions);
   }
 
-  /** Takes a message when it is seen first, and gives it its topic. */
+  /** Corrects a newly seen message's time and assigns its topic. */
   #arrived(message: WaitingMessage): WaitingMessage {
     const { said } = message;
     const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
     return { ...this.#rightly(message), ...(topic !== undefined && { topic }) };
   }
 
-  /** The same for a message that was not waiting when the group was opened: only then it is known when it has come. */
+  /** Like `#arrived`, for a message received since the group was opened: only then is its arrival time known. */
   #arrivedNow(message: WaitingMessage): WaitingMessage {
     const { clocks, self } = this.#options;
     const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
@@ -223,38 +225,38 @@ export class Conversation {
     return { joined: this.#findJoined(), self: this.#options.self, waited: new Map(waited) };
   }
 
-  /** With the time at which it was written by a right clock. */
+  /** Corrects `sentAt` for the author's clock skew. */
   #rightly(message: WaitingMessage): WaitingMessage {
     return { ...message, sentAt: writtenAt(message, this.#options.clocks()) };
   }
 
-  /** The end of the final part, with its newest rows. */
+  /** The newest final rows of all topics. */
   get now(): ConversationView {
     return this.#now;
   }
 
-  /** The same as the window shows it: everything, or one topic. */
+  /** The newest final rows of the selected topic, or of all topics if none is selected. */
   get shown(): ConversationView {
     return this.#topic ?? this.#now;
   }
 
-  /** From now on the window gets only the rows of this topic, or with null all. Resolves when it has been told. */
+  /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
   async show(topic: TopicId | null): Promise<void> {
     if (topic !== null || this.#topic !== null) await this.#view.ask({ kind: 'show', topic });
   }
 
-  /** First the messages with a provisional place, in that order, then the rest by age. */
+  /** The pending messages: those with a provisional position first, in that order, then the rest by age. */
   get waiting(): readonly WaitingMessage[] {
     const place = ({ n }: WaitingMessage): number => n ?? Number.MAX_SAFE_INTEGER;
     return [...this.#waiting.values()].sort((a, b) => place(a) - place(b) || a.sentAt - b.sentAt);
   }
 
-  /** Final messages among the shown ones that nobody has seen; null before anybody has looked at this group here. */
+  /** The unread final messages in the current view; null if the user has never viewed the group here. */
   get unread(): Unread | null {
     return this.#hasLooked ? (this.#unreadInTopic ?? this.#unread) : null;
   }
 
-  /** How many messages of others nobody has seen, final or not, and how many of these call the reader. */
+  /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get unreadCount(): Pick<Unread, 'count' | 'calls'> {
     const { muted } = this.#options.reading();
     const waiting = this.#unreadWaiting.filter(
@@ -265,7 +267,7 @@ export class Conversation {
     return { count: count + waiting.length, calls: finalCalls + calls.length };
   }
 
-  /** How many messages of others nobody has seen in each topic that has any, final or not. */
+  /** The number of unread messages, final or pending, in each topic that has any. */
   get unreadIn(): Readonly<Record<TopicId, number>> {
     const counts = { ...this.#unreadIn };
     for (const { topic } of this.#unreadWaiting)
@@ -280,7 +282,7 @@ export class Conversation {
     );
   }
 
-  /** The newest text, as it reads now; null without any. */
+  /** The newest text message with its edits applied; null if there is none. */
   get newest(): Line | null {
     const { changes, rows } = foldWaiting(this.waiting);
     const last = rows.findLast(({ kind }) => kind === 'text');
@@ -289,12 +291,12 @@ export class Conversation {
     return row?.kind === 'text' ? { ...row, text: lineOf(row) } : null;
   }
 
-  /** Answers about the final rows. */
+  /** Queries the projection of the final rows. */
   get ask(): View['ask'] {
     return this.#view.ask;
   }
 
-  /** Somebody has seen everything up to this number, and all that waits. */
+  /** Marks everything up to `seq`, and all pending messages, as read. */
   markRead(seq: Seq): void {
     this.#hasLooked = true;
     this.#readTo = Math.max(this.#readTo, seq);
@@ -302,15 +304,15 @@ export class Conversation {
     this.#countSoon();
   }
 
-  /** Somebody has seen the messages that wait in a topic. The group keeps how far they have read its final ones. */
+  /** Marks a topic's pending messages as read. `ReadState` persists the read position for its final ones. */
   markReadIn(topic: TopicId): void {
     const read = this.waiting.filter((message) => message.topic === topic).map(({ id }) => id);
-    // Those that were read earlier may be final by now, in a topic that nobody has looked at since.
+    // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
     this.#readWaiting = new Set([...[...this.#readWaiting].slice(-UNREAD_MAX), ...read]);
     this.#countSoon();
   }
 
-  /** Resolves when {@link unread} is right. */
+  /** Recounts; resolves when {@link unread} is up to date. */
   async count(): Promise<void> {
     const { ask } = this.#view;
     const { topics, ...reading } = this.#options.reading();
@@ -330,7 +332,7 @@ export class Conversation {
     if (this.#closing === null) this.#options.counted();
   }
 
-  /** Idempotent; nothing is told after it. */
+  /** Idempotent. No callback is called afterwards. */
   close(): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#closing ??= this.#view.close();
@@ -338,20 +340,20 @@ export class Conversation {
     return this.#closing;
   }
 
-  /** Everything up to this number was said before this app's user came. It is history, not news. */
+  /** The sequence number of the user's admission. Earlier messages are history and never unread. */
   #findJoined(): Seq {
     this.#joined ??= this.#options.joined();
     return this.#joined ?? Number.MAX_SAFE_INTEGER;
   }
 
-  /** Tells what somebody else has said, changed, deleted or hidden. */
+  /** Reports another member's new message, edit, deletion or hiding. */
   #hear(message: WaitingMessage): void {
     if (message.author === this.#options.self) return;
     const { changes, rows } = foldWaiting([message]);
     for (const change of [...changes.values()].flat()) {
       if (!isCorrection(change)) continue;
       if (change.kind === 'hiding') {
-        // What is final comes here without a look at who may do that.
+        // Final entries arrive here without a permission check.
         if (!this.#options.isAdmin(change.author)) continue;
         if (change.isHidden) this.#hidden.add(change.message);
         else this.#hidden.delete(change.message);
@@ -365,10 +367,10 @@ export class Conversation {
   async #hearText(row: WaitingRow & { readonly kind: 'text' }): Promise<void> {
     const { author, id: message, isUnsigned, mentions = [], re, sentAt } = row;
     const { isBehind, self } = this.#options;
-    // The time alone says little, because the author's clock may be slow.
+    // Age alone is not enough, because the author's clock may be slow.
     const isMissed = isBehind() && Date.now() - sentAt > MISSED_MS;
     let isCall = isUnsigned !== true && mentions.some(({ who }) => who === null || who === self);
-    // The message that it answers may stand far up.
+    // The parent message may be outside the cached rows.
     if (!isCall && re !== undefined) isCall = (await this.#authorOf(re)) === self;
     const isTakenBack = this.#deleted.get(message) === author || this.#hidden.has(message);
     const isMuted = !isCall && this.#options.reading().muted.includes(row.topic ?? '');
@@ -394,7 +396,7 @@ export class Conversation {
       this.#waiting.delete(id);
       this.#calls.delete(id);
     }
-    // A window that comes back from a topic has none of these rows.
+    // A renderer that returns from a topic has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const numbering = isNew ? newNumbering() : this.#now.numbering;
     const known = isFresh ? rows : [...this.#now.rows, ...rows];
@@ -408,7 +410,7 @@ export class Conversation {
     this.#onRead();
   }
 
-  /** Gives what the window is told of it. */
+  /** Applies a change to the selected topic, and returns the update for the renderer. */
   #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'settled'> {
     const { isFresh, isShifted, places, rows, skipped, topic } = change;
     const before = isFresh ? null : this.#topic;
@@ -427,7 +429,7 @@ export class Conversation {
   }
 }
 
-/** The rows at the end, without a gap. If two have one place, the later one counts. */
+/** The last contiguous rows. Of two rows with the same position, the later one wins. */
 function lastRows(known: readonly Row[], places: Place): readonly Row[] {
   const byPlace = new Map(known.map((row) => [row.place, row]));
   const rows: Row[] = [];

@@ -1,6 +1,6 @@
 /**
- * All groups of this user, who is in each of them at the same time. No group waits for another one, and what is wrong
- * with one shows on its own card.
+ * Owns all of the user's groups, which are open at the same time. Groups are independent: none blocks another, and a
+ * failure shows only on that group's card.
  */
 import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -28,20 +28,19 @@ export interface GroupManagerOptions extends Omit<
   OpenGroupOptions,
   'changed' | 'refused' | 'tell'
 > {
-  /** Removes a group's key from this user's store; takes the group's id, hex. */
+  /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
   readonly forgetInvite: (group: string) => Promise<void>;
 }
 
-/** At start so many groups open at once. With more, the window and the groups that are open would have to wait. */
+/** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
 const opensAtOnce = 8;
-/** A group that takes longer than this to open makes room for the next one, milliseconds. */
+/** A group that takes longer than this to open gives up its concurrency slot, milliseconds. */
 const turnMs = 2_000;
 
 export class GroupManager {
   readonly #options: GroupManagerOptions;
-  /** The groups in the list. */
   readonly #listed = new Map<GroupRef, OpenGroup>();
-  /** Groups that are about to come into the list, or to leave it. */
+  /** Groups that are being added to the list or removed from it. */
   readonly #unlisted = new Set<OpenGroup>();
   readonly #listeners = new Set<GroupListener>();
   #ended = false;
@@ -58,12 +57,12 @@ export class GroupManager {
     this.#listeners.add(listener);
   }
 
-  /** Nothing is opened or told any more. */
+  /** True after `leave`: no group opens, and listeners get no more card updates. */
   get hasEnded(): boolean {
     return this.#ended;
   }
 
-  /** The groups in the list, the one where something was said last first. One that is being joined counts as the newest. */
+  /** The groups, most recently active first. A group that is being joined counts as the most recent. */
   list(): readonly OpenGroup[] {
     const { groups } = this.#options;
     const activeAt = ({ ref }: OpenGroup): number =>
@@ -71,17 +70,17 @@ export class GroupManager {
     return [...this.#listed.values()].sort((a, b) => activeAt(b) - activeAt(a));
   }
 
-  /** A group of the list; null if this user is no longer in it. */
+  /** Null if the user is no longer in the group. */
   get(ref: GroupRef): OpenGroup | null {
     return this.#listed.get(ref) ?? null;
   }
 
-  /** Whether any group is open. Then others may count on this peer. */
+  /** Whether any group is open, in which case other peers may depend on this one. */
   get isAnyOpen(): boolean {
     return this.list().some(({ phase }) => phase.kind === 'open');
   }
 
-  /** Groups in which this user has sent something that nobody else has yet, and how many messages and files. */
+  /** The groups with messages or files of the user that no other peer has yet, with their counts. */
   get onlyHere(): readonly OnlyHere[] {
     return this.list()
       .map((group) => ({
@@ -92,19 +91,16 @@ export class GroupManager {
       .filter(({ files, messages }) => files + messages > 0);
   }
 
-  /** Groups that nobody can join while this app is closed, although people are invited. */
+  /** The groups with valid invites that no other peer could admit if this app quit. */
   get onlyDoors(): readonly OpenGroup[] {
     return this.list().filter(({ isOnlyDoor }) => isOnlyDoor);
   }
 
-  /**
-   * Opens every group that is not open yet, several at once. Then goes on joining those that had not answered when the
-   * app ended.
-   */
+  /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
   async openAll(): Promise<void> {
     const { groups, log } = this.#options;
     const waiting = groups.groups().values();
-    // All of these loops take from the same iterator.
+    // The workers share one iterator.
     const openNext = async (): Promise<void> => {
       for (const record of waiting) await this.#openIdle(record.ref, toReopen(record));
     };
@@ -120,8 +116,8 @@ export class GroupManager {
   }
 
   /**
-   * Opens a group that is new here. It comes into the list when it is known that it can go on. If `isAnyPort`, it takes
-   * another port where somebody else has the one that it asks for.
+   * Opens a new group, and lists it once its peer has started. With `isAnyPort`, falls back to a free port if the
+   * requested one is in use.
    */
   async enter(
     ref: GroupRef,
@@ -141,11 +137,11 @@ export class GroupManager {
     return ok(null);
   }
 
-  /** The group that an invite leads to; null if this user is not in it, or has to join it anew. */
+  /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
   knownBy(invite: string): OpenGroup | null {
     const id = groupOf(invite);
     if (id === null) return null;
-    // A group that has gone on without somebody has another id in its invites.
+    // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupRecord): boolean =>
       group === id || this.get(ref)?.groupId === id;
     const known = this.#options.groups
@@ -165,7 +161,7 @@ export class GroupManager {
     this.#unlisted.delete(group);
   }
 
-  /** Says goodbye for good: nothing of the group stays on this machine. */
+  /** Leaves the group permanently and deletes all its local data. */
   async leaveForGood(group: OpenGroup): Promise<void> {
     const { forgetInvite, groups, log } = this.#options;
     const { ref } = group;
@@ -174,12 +170,12 @@ export class GroupManager {
     const aside = await setAside(groups.folderOf(ref));
     groups.forgetGroup(ref);
     await removeFolder(aside, log);
-    // If the same group was joined anew, it still needs the key.
+    // If the user has rejoined the same group, that membership still needs the invite.
     const isElsewhere = groups.groups().some((other) => other.group === id);
     if (id !== undefined && !isElsewhere) await forgetInvite(id);
   }
 
-  /** The settings are others: the language of the cards, and what people see of each other. */
+  /** Applies changed settings: the language of the cards, presence and trace sharing. */
   renew(): void {
     for (const { presences, sharing } of this.#listed.values()) {
       presences.renew();
@@ -188,12 +184,12 @@ export class GroupManager {
     this.changed();
   }
 
-  /** The cards of groups may have changed, or something that concerns no single group. */
+  /** Notifies the listeners that a card or app-wide state may have changed. */
   changed(): void {
     if (!this.#ended) for (const listener of this.#listeners) listener.renew();
   }
 
-  /** Leaves all groups for now, at the same time. Nothing is opened or told after that. */
+  /** Leaves all groups concurrently, for shutdown. The manager is unusable afterwards. */
   async leave(): Promise<void> {
     this.#ended = true;
     const all = [...this.#listed.values(), ...this.#unlisted];

@@ -1,7 +1,7 @@
 /**
- * Which messages the system announces, and in which words: those of others that nobody looks at. One message is
- * announced at once, and what follows it within a moment together. What was missed while the app was away or
- * cut off comes in one go, and is announced as one. It must never tell more than the settings allow.
+ * Decides which messages get a desktop notification, and its text. Only other members' messages that the user is not
+ * looking at qualify. Per group, the first notifies at once and later ones are throttled into batches. Messages missed
+ * while offline get one summary. A notification never reveals more than the settings allow.
  */
 import type { Announced, GroupRef, ListTurn, Settings } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
@@ -12,80 +12,79 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Correction } from '../../../shared/view/changes.ts';
 import { describeTurn } from '../../../shared/view/row-text.ts';
 
-/** A message of somebody else that has just come. */
+/** A new message from another member. */
 export interface News {
   readonly group: GroupRef;
-  /** What the group is called. */
+  /** The group's title. */
   readonly title: string;
-  /** Which messages of this group are announced; null: as the settings say. */
+  /** The group's notification level; null for the global setting. */
   readonly announced: Announced | null;
   readonly message: MessageId;
-  /** The name of its author; empty for news of a list. */
+  /** The author's name; empty for a list event. */
   readonly author: string;
   readonly by: PersonKey;
   readonly text: string;
-  /** It mentions the reader, or answers what they have said. */
+  /** It mentions the user or replies to one of their messages. */
   readonly isCall: boolean;
-  /** It was said while this app was away or cut off. */
+  /** It was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
-  /** It belongs to another topic than the one that the window shows of its group. */
+  /** It belongs to a topic other than the one selected in its group. */
   readonly isAside?: boolean;
 }
 
-/** What the system is to show. A new one takes the place of the last one about the same. */
+/** A desktop notification. It replaces the previous one for the same group, or the previous summary. */
 export interface Announcement {
   readonly title: string;
   readonly body: string;
-  /** What a click leads to. */
+  /** The group that a click selects. */
   readonly group: GroupRef;
-  /** The message that it speaks of; null if there are several. */
+  /** The message that a click jumps to; null unless there is exactly one. */
   readonly message: MessageId | null;
-  /** It sums up everything that was missed, in all groups. */
+  /** It summarises the missed messages of all groups. */
   readonly isSummary: boolean;
 }
 
-/** What the announcer needs of the app around it. */
 export interface NotifierOptions {
   readonly settings: () => Settings;
-  /** Somebody works in the window. */
+  /** Whether the window has the focus. */
   readonly isFocused: () => boolean;
-  /** The conversation of this group is on screen, if the window is. */
+  /** Whether this group is selected in the window. */
   readonly isSelected: (group: GroupRef) => boolean;
   readonly show: (announcement: Announcement) => void;
-  /** Takes back what was announced of a group; null for the summary. */
+  /** Withdraws a group's notification; null for the summary. */
   readonly hide: (group: GroupRef | null) => void;
 }
 
-/** Messages that wait for their announcement, the newest last. */
+/** Messages queued for one notification, the newest last. */
 type Batch = Map<MessageId, News>;
 
-/** Pause between two announcements of one group, milliseconds. */
+/** Minimum interval between two notifications of one group, milliseconds. */
 const pauseMs = 5_000;
-/** The summary waits until no missed message has come for this long, milliseconds. */
+/** Debounce of the summary: it shows once no missed message has arrived for this long, milliseconds. */
 const calmMs = 3_000;
 /** Longest part of a message that is shown, UTF-16 units. */
 const previewLength = 200;
 
-/** Decides for the whole app. */
+/** One instance serves all groups. */
 export class Notifier {
   readonly #options: NotifierOptions;
-  /** Groups that announced something a moment ago, with what has come since. */
+  /** The throttled groups, each with the messages that arrived since its last notification. */
   readonly #paused = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
-  /** The messages whose texts are on the desktop, by group; the summary has no group. */
+  /** The messages whose text a notification currently shows, by group; the key null is the summary. */
   readonly #shown = new Map<GroupRef | null, News>();
 
   constructor(options: NotifierOptions) {
     this.#options = options;
   }
 
-  /** A message has come that nobody has read. */
+  /** Handles a new unread message. */
   hear(news: News): void {
     const { isFocused, isSelected, settings } = this.#options;
     const announced = news.announced ?? settings().notifications;
     if (announced === 'off' || (announced === 'calls' && !news.isCall)) return;
     const isOnScreen = isSelected(news.group) && news.isAside !== true;
-    // A person who works in the window sees in the list of groups what was missed.
+    // With the window focused, the group list already shows what was missed.
     if (isFocused() && (isOnScreen || news.isMissed)) return;
     if (news.isMissed) {
       if (this.#missed === null) setTimeout(() => this.#summarise(0), calmMs);
@@ -99,8 +98,8 @@ export class Notifier {
   }
 
   /**
-   * Somebody has changed or deleted a message, or an admin has hidden it. A changed one is announced as it reads now. One
-   * that nobody can read any more is not announced; if it is on the desktop, it is taken back.
+   * Applies an edit, deletion or hiding. A queued message notifies with its edited text. A deleted or hidden one is
+   * dropped from the queue, and its notification is withdrawn.
    */
   correct(group: GroupRef, change: Correction): void {
     const { author, kind, message } = change;
@@ -117,7 +116,7 @@ export class Notifier {
     for (const [about, news] of this.#shown) if (isMeant(news)) this.#hide(about);
   }
 
-  /** A list has news for this user. It concerns them like a mention. */
+  /** Notifies of a list event that concerns the user, with the priority of a mention. */
   turned(
     list: Pick<News, 'group' | 'title' | 'announced'>,
     { message, question, turn }: ListTurn,
@@ -126,7 +125,7 @@ export class Notifier {
     this.hear({ ...list, message, author: '', by: '', text, isCall: true, isMissed: false });
   }
 
-  /** Somebody in the same network waits for a member to let them in. */
+  /** Notifies of a join request from the local network. */
   asked(group: GroupRef, title: string, name: string): void {
     const { isFocused, settings, show } = this.#options;
     const { notifications, previews } = settings();
@@ -136,7 +135,7 @@ export class Notifier {
     show({ title, body, group, message: null, isSummary: false });
   }
 
-  /** A group that this user has been waiting for has let them in. `title`: what it is called; empty if that is not known. */
+  /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
   letIn(group: GroupRef, title: string): void {
     const { isFocused, isSelected, settings, show } = this.#options;
     if ((isFocused() && isSelected(group)) || settings().notifications === 'off') return;
@@ -145,7 +144,7 @@ export class Notifier {
     show({ ...words, group, message: null, isSummary: false });
   }
 
-  /** Somebody has read a group. */
+  /** Clears a group's notifications because the user has read it. */
   seen(group: GroupRef): void {
     this.#paused.get(group)?.clear();
     this.#hide(group);
@@ -161,7 +160,7 @@ export class Notifier {
     }, pauseMs);
   }
 
-  /** Waits until no more missed messages come: a long history takes its time. */
+  /** Shows the summary once missed messages stop arriving; a long catch-up takes a while. */
   #summarise(before: number): void {
     const missed = this.#missed;
     if (missed === null) return;
@@ -174,7 +173,7 @@ export class Notifier {
     if (!this.#options.isFocused()) this.#show(null, missed);
   }
 
-  /** Shows what has come in a group, or with null what was missed in all. */
+  /** Shows a group's batch, or for null the summary of all groups. */
   #show(about: GroupRef | null, batch: Batch): void {
     const all = [...batch.values()];
     const newest = all.at(-1);

@@ -1,6 +1,6 @@
 /**
- * The ways into a group: starting one, joining one, and opening one that this machine knows. Each says who
- * this peer is there, where it listens, and what leads to the others. Pure but for the ids that it draws.
+ * Builds the parameters for opening a group: to start one, join one or reopen a stored one. They give the peer's
+ * identity, its listen address and how to reach the members. Pure except for random ids.
  */
 import type { Identity, Joining, NewIdentity, StartForm } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -16,34 +16,34 @@ import type { Prefill } from './window/onboarding-defaults.ts';
 /** How a group is to be opened. */
 export interface Opening extends Through {
   readonly identity: Omit<Identity, 'name'> & {
-    /** Null: the name that the group knows. */
+    /** Null keeps the name that the group has for this user. */
     readonly name: string | null;
   };
-  /** Whether people elsewhere can reach this peer. Null: as the group's folder has it, or as the invite asks for. */
+  /** Whether the peer is reachable over the internet. Null: as stored in the data folder, or as the invite requires. */
   readonly anywhere: boolean | null;
-  /** What a new group is called; null if it has no name yet, or has one already. */
+  /** The name of a new group; null if it is unnamed or already exists. */
   readonly groupName: string | null;
-  /** A person typed the id: if it is taken, the form says so. */
+  /** The user typed the id, so a collision is a form error and not a reason to retry. */
   readonly hasChosenId: boolean;
-  /** The person or address that the joining card names. */
+  /** The person or address shown on the joining screen. */
   readonly target: string;
-  /** How the group goes on before it is opened. */
+  /** A fork to apply before opening. */
   readonly goOn?: ForkRequest;
 }
 
-/** What may be other than it was when a known group is opened again. */
+/** Overrides for reopening a stored group. */
 export interface Reopening extends Partial<Pick<Identity, 'name' | 'host' | 'port'>> {
-  /** `[ID:]HOST:PORT` of members, beside those that the group's folder knows. */
+  /** `[ID:]HOST:PORT` of members, in addition to those stored in the data folder. */
   readonly seeds?: readonly string[];
-  /** People elsewhere reach this peer. */
+  /** Whether the peer is reachable over the internet. */
   readonly anywhere?: boolean;
-  /** The group goes on without some of its members. */
+  /** Forks the group without some of its members. */
   readonly goOn?: ForkRequest;
 }
 
 const alone = { seeds: [], invite: null, code: null, groupName: null } as const;
 
-/** A new group. */
+/** Founds a new group. */
 export function toStart({ groupName, ...wished }: StartForm): Opening {
   return {
     ...alone,
@@ -55,7 +55,7 @@ export function toStart({ groupName, ...wished }: StartForm): Opening {
   };
 }
 
-/** A group that others are in. */
+/** Joins an existing group. */
 export function toJoin(wished: NewIdentity, through: Through): Opening {
   const seeds = [...through.seeds, ...seedsOf(through.invite ?? '')];
   return {
@@ -64,24 +64,26 @@ export function toJoin(wished: NewIdentity, through: Through): Opening {
     anywhere: null,
     identity: { ...wished, id: wished.id ?? newcomerId() },
     hasChosenId: wished.id !== null,
-    // An address in the public network is a key, which says nothing to people.
+    // A DHT address is a public key, which means nothing to the user.
     target: (seeds.some(isElsewhere) ? undefined : seeds[0]) ?? t.joining.anInvitation,
   };
 }
 
-/** A group that had not answered when the app ended. Port 0 is the folder's, or a free one if that is taken by now. */
+/**
+ * Resumes a join that was unfinished when the app quit. Port 0 means the stored port, or a free one if that is in use.
+ */
 export function toJoinOn({ code, host, id, invite, name, seeds }: JoinRecord): Opening {
   return toJoin({ id, name, host, port: 0 }, { seeds, invite, code });
 }
 
-/** A group that this machine knows: as it was, but for what is asked for. */
+/** Reopens a stored group with its stored values, except for the overrides. */
 export function toReopen(
   record: GroupRecord,
   { seeds = [], anywhere, goOn, ...asked }: Reopening = {},
 ): Opening {
   const { host, id } = record;
-  // Port 0 stands for the folder's port, or a free one where another program has taken that. The others learn
-  // the new address when this peer dials them.
+  // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
+  // dials them.
   const identity = { id, name: null, host, port: 0, ...asked };
   return {
     ...alone,
@@ -94,7 +96,7 @@ export function toReopen(
   };
 }
 
-/** What a person asked for, as the form shows it again. */
+/** The values that the user entered, to prefill the form again. */
 export function wishedIn({ hasChosenId, identity, invite }: Opening): Prefill {
   const { host, id, name, port } = identity;
   const wished = {
@@ -106,19 +108,19 @@ export function wishedIn({ hasChosenId, identity, invite }: Opening): Prefill {
   return { ...wished, invite: invite ?? '' };
 }
 
-/** The members that an invite leads to. An invite that can't be read has none; the node then says what is wrong. */
+/** An invite's seed addresses. A malformed invite has none; the peer reports the error later. */
 export function seedsOf(invite: string): readonly string[] {
   const parsed = parseInvite(invite);
   return parsed.ok ? parsed.value.seeds : [];
 }
 
-/** What an invite calls its group; empty if it says nothing. */
+/** The group name in an invite; empty if it has none or is malformed. */
 export function titleIn(invite: string): string {
   const parsed = parseInvite(invite);
   return parsed.ok ? parsed.value.name : '';
 }
 
-/** An invite's maker, its name for the group, and its end. One that can't be read says none of them. */
+/** An invite's inviter, group name and expiry; empty values if it is malformed. */
 export function invitedBy(invite: string): NonNullable<Joining['invited']> {
   const parsed = parseInvite(invite);
   if (!parsed.ok) return { by: '', to: '', until: 0 };
@@ -126,7 +128,7 @@ export function invitedBy(invite: string): NonNullable<Joining['invited']> {
   return { by, to: name, until: ticket.invite.until };
 }
 
-/** The id of the group that an invite is for, hex; null for one that can't be read. */
+/** The group id in an invite, hex; null if the invite is malformed. */
 export function groupOf(invite: string): string | null {
   const parsed = parseInvite(invite);
   return parsed.ok ? hexOf(parsed.value.group) : null;

@@ -1,7 +1,6 @@
 /**
- * What people in one group see of each other: who is writing, how far the others have read, and when they were last
- * here. Writing and reading can be switched off. Then they are neither told nor shown, so that nobody watches others
- * unseen. What is known of people who are away is remembered until they are back.
+ * Presence in one group: typing indicators, read receipts and last-seen times. Typing indicators and read receipts are
+ * reciprocal: a user who turns one off neither sends nor sees it. The last known state of offline members is persisted.
  */
 import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
 import type { PeerKey, PeerView, Seq } from '../../../shared/model.ts';
@@ -10,62 +9,60 @@ import type { Acquaintance } from './settings-store.ts';
 import { runtime } from '#platform/runtime';
 import type { Timer } from '../platform/runtime.ts';
 
-/** While somebody writes, the others hear it again after this time, milliseconds. */
+/** Interval at which the typing indicator is resent while the user types, milliseconds. */
 const AGAIN_MS = 3_000;
-/** Without another word somebody has stopped writing after this time, milliseconds. */
+/** A typing indicator expires after this long without a refresh, milliseconds. */
 const SILENT_MS = 6_000;
-/** The others hear at most once in this time how far this app's user has read, milliseconds. */
+/** Minimum interval between the user's read receipts, milliseconds. */
 const READ_MS = 1_000;
-/** That somebody is here or alive is noted once in this time, milliseconds: a crash of this app costs no more than that. */
+/** Granularity of last-seen times, milliseconds: a crash of this app loses at most this much. */
 const HERE_MS = 10 * 60_000;
 
-/** The rest is for main/peer/groups/trace-sharing.ts. */
+/** `Look` frames are handled by trace-sharing.ts. */
 type Presence = Exclude<AnyPresence, Look>;
 
 type People = Readonly<Record<PeerKey, Acquaintance>>;
 
 const STRANGER: Acquaintance = { at: 0, storedTo: 0, readTo: 0 };
 
-/** What the presences of a group need. */
 export interface PresencesOptions {
   readonly settings: () => Settings;
-  /** The last number that this app's user has seen. */
+  /** The user's read position. */
   readonly readTo: () => Seq;
-  /** Tells the peers that are here now. */
+  /** Sends a presence frame to the connected peers. */
   readonly show: (presence: Presence) => void;
   /** {@link Presences.view} has changed. */
   readonly changed: () => void;
-  /** What an earlier run of the app has remembered. */
+  /** The state persisted by an earlier run. */
   readonly known: People;
   readonly remember: (people: People) => void;
 }
 
-/** What the people of one group see of each other. */
 export class Presences {
   readonly #options: PresencesOptions;
-  /** People who are writing, each with the timer that ends it. */
+  /** Members who are typing, each with its expiry timer. */
   readonly #writing = new Map<PeerKey, Timer>();
   readonly #people: Map<PeerKey, Acquaintance>;
   #here: ReadonlySet<PeerKey> = new Set();
-  /** Those who were here, or heard by a member, when this was told last. */
+  /** Members that were online, directly or through another peer, at the last `meet`. */
   #heard: readonly PeerKey[] = [];
   #toldReadTo: Seq = 0;
   #toldReadAt = -Infinity;
   #timer: Timer | null = null;
-  /** When the others last heard that this app's user writes; null while the user does not write. */
+  /** When the typing indicator was last sent; null while the user is not typing. */
   #toldWritingAt: number | null = null;
 
   constructor(options: PresencesOptions) {
     this.#options = options;
     this.#people = new Map(Object.entries(options.known));
-    // The clock may have been wrong then.
+    // Stored times may lie in the future if the clock was wrong.
     const now = Date.now();
     for (const [key, { at, aliveAt = 0 }] of this.#people) {
       this.#note(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
     }
   }
 
-  /** What the window shows of the others. */
+  /** The other members' presence, for the renderer. */
   get view(): Omit<PresenceView, 'seenBy'> {
     const { showReading, showWriting } = this.#options.settings();
     return {
@@ -79,12 +76,12 @@ export class Presences {
     return Object.fromEntries([...this.#people].map(([key, known]) => [key, part(known)]));
   }
 
-  /** How far this app's user has read, as others may know it; 0 if they may not. */
+  /** The read position that may be shared; 0 if read receipts are off. */
   get readTo(): Seq {
     return this.#options.settings().showReading ? this.#options.readTo() : 0;
   }
 
-  /** Somebody else does something. */
+  /** Handles a member's presence frame. */
   seen(who: PeerKey, presence: Presence): void {
     if (presence.kind === 'has-read') {
       this.#note(who, { readTo: presence.seq });
@@ -104,7 +101,7 @@ export class Presences {
     if ((timer === undefined) === presence.isWriting) this.#options.changed();
   }
 
-  /** These peers are connected now, and members who are here hear these others. */
+  /** Updates who is online. `others` are members that are connected only to other peers. */
   meet(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
     const here = peers.filter(({ connected, suspected }) => connected && !suspected);
     const before = this.#here;
@@ -118,20 +115,20 @@ export class Presences {
       this.#note(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
     }
     const heard = [...this.#here, ...others];
-    // Nobody tells when exactly somebody has fallen silent.
+    // No event says exactly when a member went offline, so the previous set counts as alive until now.
     this.noteAlive([...this.#heard, ...heard]);
     this.#heard = heard;
     this.#options.remember(Object.fromEntries(this.#people));
     if (gone.length > 0) this.#options.changed();
   }
 
-  /** This app leaves the group; these are here still. */
+  /** Records the last-seen times of the connected peers when this app leaves the group. */
   part(peers: readonly PeerView[]): void {
     this.meet(peers);
     this.meet([]);
   }
 
-  /** There is a sign of life of these people, however it has come. */
+  /** Records that these members are active, whatever the evidence. */
   noteAlive(people: Iterable<PeerKey>): void {
     const now = Date.now();
     for (const who of new Set(people)) {
@@ -144,7 +141,7 @@ export class Presences {
     this.#people.set(who, { ...STRANGER, ...this.#people.get(who), ...news });
   }
 
-  /** This app's user has just typed, or has left an empty field. */
+  /** Call when the user types or empties the composer. */
   typed(isEmpty: boolean): void {
     const now = performance.now();
     const told = this.#toldWritingAt;
@@ -155,13 +152,13 @@ export class Presences {
     }
   }
 
-  /** This app's user has read on. */
+  /** Schedules a read receipt. */
   read(): void {
     const wait = Math.max(0, this.#toldReadAt + READ_MS - performance.now());
     this.#timer ??= runtime.unref(setTimeout(() => this.#tellRead(), wait));
   }
 
-  /** The settings may be others. */
+  /** Applies changed settings. */
   renew(): void {
     this.#tellRead();
     this.#options.changed();

@@ -1,7 +1,7 @@
 /**
- * The node across a sleep of the computer: it leaves the group before, and is opened again after. For the
- * group it is one node all the time, so the window stays as it is. Whoever asks something of it waits until
- * it is back. It must never leave a message without an answer, or open a folder that is still in use.
+ * Suspends peers while the computer sleeps: each leaves its group before the sleep and is reopened after it. The group
+ * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
+ * answer, and a data folder is never opened while it is still in use.
  */
 import type { NodeError, NodeEvent, NodeStatus } from '../../../shared/model.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
@@ -13,22 +13,22 @@ import { unconnected } from '../node/runtime/status.ts';
 import { isEnding } from './window/form-errors.ts';
 import type { Node, OpenNode, RestingNode } from './peer-handle.ts';
 
-/** Pause between two tries to open the group again, milliseconds. */
+/** Delay between attempts to reopen a peer, milliseconds. */
 const retryMs = 1_000;
-/** After this many tries the window says what is in the way. A network is often up earlier. */
+/** Failed attempts before the user sees a warning. The network is usually up sooner. */
 const quietTries = 10;
 
-/** Opens the nodes of all groups, and lets all of them rest while the computer sleeps. */
+/** Opens the peers of all groups, and suspends and resumes them together. */
 export class SuspendablePeer {
   readonly #open: OpenNode<Node>;
-  /** The nodes that are not closed. */
+  /** The handles that are not closed. */
   readonly #nodes = new Set<Resting>();
 
   constructor(open: OpenNode<Node>) {
     this.#open = open;
   }
 
-  /** Opens a node that can rest. */
+  /** Opens a peer behind a suspendable handle. */
   readonly openNode: OpenNode<RestingNode> = async (options, onEvent) => {
     let node: Resting | null = null;
     const tell = (event: NodeEvent): void => {
@@ -36,8 +36,7 @@ export class SuspendablePeer {
     };
     const opened = await this.#open(options, tell);
     if (!opened.ok) return opened;
-    // Port 0 stands for the folder's port, or a free one where another program has taken that. The name may have
-    // changed since.
+    // Port 0 means the stored port, or a free one if that is in use. The name may have changed since the first open.
     const reopen = () => this.#open({ ...options, name: null, port: 0 }, tell);
     const resting = new Resting(opened.value, {
       reopen,
@@ -49,29 +48,28 @@ export class SuspendablePeer {
     return ok(resting);
   };
 
-  /** The computer is about to sleep. Resolves when all nodes have left their groups. */
+  /** Call before the computer sleeps. Resolves when all peers have left their groups. */
   async rest(): Promise<void> {
     await Promise.all([...this.#nodes].map((node) => node.rest()));
   }
 
-  /** The computer is awake. Resolves when all nodes are back; does nothing for one that was not away. */
+  /** Call after the computer wakes. Resolves when all suspended peers are running again. */
   async wake(): Promise<void> {
     await Promise.all([...this.#nodes].map((node) => node.wake()));
   }
 }
 
-/** An absence lasts from the goodbye until the node is back, or closed for good. */
+/** A suspension: lasts from leaving until the peer is reopened or closed permanently. */
 interface Absence {
   readonly over: Promise<void>;
   readonly end: () => void;
 }
 
-/** What a resting node needs. */
 interface Surroundings {
   readonly reopen: () => Promise<Result<Node, NodeError>>;
-  /** Tells the group. */
+  /** Emits an event to the group. */
   readonly tell: (event: NodeEvent) => void;
-  /** It is closed for good. */
+  /** Called when the handle is closed permanently. */
   readonly closed: () => void;
 }
 
@@ -83,7 +81,7 @@ class Resting implements RestingNode {
   #asleep = false;
   #closed = false;
   #witness: PeerTraceListener | null = null;
-  /** Leaving and opening take turns, however fast somebody closes and opens the lid. */
+  /** Serialises suspending and resuming, however fast the lid is closed and opened. */
   #turn: Promise<void> = Promise.resolve();
 
   constructor(node: Node, around: Surroundings) {
@@ -95,7 +93,7 @@ class Resting implements RestingNode {
     return this.#node;
   }
 
-  /** The group stays open: it hears neither the end of the node that leaves nor the start of the next. */
+  /** The group stays open, so the old instance's `closed` and the new one's `ready` are suppressed. */
   hides({ kind }: NodeEvent): boolean {
     return this.#absence !== null && (kind === 'closed' || kind === 'ready');
   }
@@ -112,12 +110,14 @@ class Resting implements RestingNode {
     return this.#turn;
   }
 
-  /** While the computer sleeps nobody is linked, and afterwards this would not be true any more. */
+  /** Not queued while suspended: there are no connections, and presence would be stale after the resume. */
   sendPresence(presence: Presence): void {
     this.#node.sendPresence(presence);
   }
 
-  /** A node that is closed for good refuses what it is asked, and a text goes back to the composer. */
+  /**
+   * After a permanent close this returns the closed peer, which rejects commands, so a text returns to the composer.
+   */
   async present(): Promise<Node> {
     while (this.#absence !== null) await this.#absence.over;
     return this.#node;
@@ -151,7 +151,7 @@ class Resting implements RestingNode {
   }
 
   async #goAway(): Promise<void> {
-    // A peer that knows no group yet, or that has stopped, is needed by nobody: it stays as it is.
+    // No member depends on a peer that has not joined yet or has diverged, so it is not suspended.
     const { commit, diverged } = this.#node.status();
     if (commit === 0 || diverged) return;
     if (!this.#asleep || this.#closed || this.#absence !== null) return;
@@ -163,7 +163,7 @@ class Resting implements RestingNode {
     await this.#node.leave();
   }
 
-  /** Right after a sleep the network may be missing, and with it the address to listen on: so it tries again. */
+  /** Retries, because right after waking the network, and with it the listen address, may be missing. */
   async #comeBack(): Promise<void> {
     for (let tries = 1; this.#absence !== null && !this.#asleep; tries += 1) {
       const opened = await this.#around.reopen();

@@ -1,7 +1,6 @@
 /**
- * Decides which people see the protocol at work in one group. The window of this app's user sees what this peer does,
- * and what members share that have allowed it. And if this user has allowed it, members who look see what happens
- * here.
+ * Routes one group's protocol trace events. The user's inspector gets this peer's events and those of members who have
+ * opted in to sharing. If the user has opted in, members with an open inspector get this peer's events.
  */
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { Look } from '../../../shared/protocol/presence.ts';
@@ -13,24 +12,26 @@ import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { runtime } from '#platform/runtime';
 import type { Timer } from '../platform/runtime.ts';
 
-/** A member that looks says so this often, milliseconds. */
+/** Interval at which a watching member renews its subscription, milliseconds. */
 const ASK_MS = 3_000;
-/** Without another word a member looks no more after this time, milliseconds. */
+/** A subscription expires after this long without renewal, milliseconds. */
 const SILENT_MS = 8_000;
-/** What happens here is told to others this often, milliseconds. */
+/** Interval at which trace events are sent to watching members, milliseconds. */
 const TELL_MS = 250;
-/** A frame takes 256 KiB. */
+/** Characters per batch; a frame holds at most 256 KiB. */
 const LETTERS_MAX = 60_000;
-/** More than this is nothing that people could follow. */
+/** Cap on unsent events; a person could not follow more. */
 const UNTOLD_MAX = 5_000;
-/** So much of a log is told to members who begin to look. */
+/** Log entries in the initial state that a new subscriber gets. */
 const LOG_MAX = 30;
-/** A member that tells nothing for so long shares no more, milliseconds. */
+/** A member that sends no events for this long counts as no longer sharing, milliseconds. */
 const HUSH_MS = 2_000;
-/** So much others can show to a window that looks. It is kept in memory; an honest member needs hours for it. */
+/**
+ * Cap on the characters that members can send to one inspector, which holds them in memory. An honest member needs
+ * hours to reach it.
+ */
 const SHOWN_LETTERS_MAX = 64_000_000;
 
-/** What this needs of a node. */
 type Node = Pick<Peer, 'sendPresence' | 'status' | 'watch'>;
 
 export interface SharingOptions {
@@ -42,41 +43,41 @@ export interface SharingOptions {
 export class Sharing {
   readonly #options: SharingOptions;
   #peer: Node | null = null;
-  /** The window of this app's user. */
+  /** The user's inspector window. */
   #window: PeerTraceListener | null = null;
   #asking: Timer | null = null;
-  /** Members who look, each with the timer that ends it. */
+  /** Watching members, each with its expiry timer. */
   readonly #members = new Map<PeerKey, Timer>();
   #untold: Telling[] = [];
   #telling: Timer | null = null;
-  /** By how much the clocks of others are behind this one, at most, milliseconds. */
+  /** An upper bound on how far each member's clock is behind this one, milliseconds. */
   readonly #behind = new Map<PeerKey, number>();
-  /** What members have shown to the window since it began to look. */
+  /** Characters received since the inspector was opened. */
   #shownLetters = 0;
-  /** Members whose part the window shows, each with the timer that ends it. */
+  /** Members that are currently sharing, each with its expiry timer. */
   readonly #sharing = new Map<PeerId, Timer>();
 
   constructor(options: SharingOptions) {
     this.#options = options;
   }
 
-  /** Whether other members tell what happens at their peers. */
+  /** Whether any other member is sharing its trace. */
   get isShared(): boolean {
     return this.#sharing.size > 0;
   }
 
-  /** Members who see what happens here now. */
+  /** The members that currently receive this peer's trace. */
   get seenBy(): readonly PeerKey[] {
     return this.#options.isAllowed() ? [...this.#members.keys()] : [];
   }
 
-  /** A node of the group runs, or none any more. */
+  /** Sets the group's running peer; null if there is none. */
   attach(peer: Node | null): void {
     this.#peer = peer;
     this.#watch('everybody');
   }
 
-  /** Tells what happens in the protocol, until it is called with null. */
+  /** Subscribes the inspector to trace events; null unsubscribes. */
   watch(witness: PeerTraceListener | null): void {
     this.#window = witness;
     this.#shownLetters = 0;
@@ -87,13 +88,13 @@ export class Sharing {
     this.#watch('window');
   }
 
-  /** The settings may be others. */
+  /** Applies changed settings. */
   renew(): void {
     this.#watch('members');
     this.#options.changed();
   }
 
-  /** A member looks, or shows something. */
+  /** Handles a member's subscription or batch of events. */
   seen(who: PeerKey, look: Look): void {
     if (look.kind === 'shows') this.#take(who, look);
     else this.#look(who, look.isLooking);
@@ -115,7 +116,10 @@ export class Sharing {
     this.#options.changed();
   }
 
-  /** Somebody begins or ceases to look. A node tells newcomers how it stands; those who know it need no repetition. */
+  /**
+   * Resubscribes to the peer when the watchers change. The peer then emits its initial state, which the inspector skips
+   * if only the members changed.
+   */
   #watch(newcomer: 'window' | 'members' | 'everybody'): void {
     const isShared = this.seenBy.length > 0;
     this.#untold = [];
@@ -133,7 +137,7 @@ export class Sharing {
     isBeginning = false;
   }
 
-  /** Tells members who look what has happened since the last time, as far as it fits into a frame. */
+  /** Sends watching members as many queued events as fit into a frame. */
   #tell(): void {
     const peer = this.#peer;
     if (peer === null || this.#untold.length === 0) return;
@@ -153,7 +157,10 @@ export class Sharing {
     }
   }
 
-  /** Another computer has another clock. The fastest frame so far says best by how much. */
+  /**
+   * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
+   * clock offset.
+   */
   #take(who: PeerKey, { at, facts }: Extract<Look, { kind: 'shows' }>): void {
     const id = this.#idOf(who);
     if (this.#window === null || id === null || this.#shownLetters > SHOWN_LETTERS_MAX) return;
@@ -162,9 +169,9 @@ export class Sharing {
     const behind = Math.min(now - at, this.#behind.get(who) ?? Infinity);
     this.#behind.set(who, behind);
     const told = tellingsIn(facts) ?? [];
-    // Nobody speaks for somebody else.
+    // A member may report only its own events.
     const own = told.filter(({ peer }) => peer === id);
-    // What is still to come would wait for its time.
+    // Clamped to now: the inspector would hold back an event from the future.
     this.#window(own.map((each) => ({ ...each, at: Math.min(each.at + behind, now) })));
     clearTimeout(this.#sharing.get(id));
     this.#sharing.set(id, runtime.unref(setTimeout(() => this.#hush(id), HUSH_MS)));

@@ -1,6 +1,6 @@
 /**
- * This user in a group that is open: has the node do what they ask for, and looks things up. Refusals of the node reach
- * the page in words for people.
+ * The user's commands and queries in an open group. Commands wait until the peer is running, and its errors are
+ * translated for the renderer. Queries go to the conversation's projection.
  */
 import { namesOf } from '../../../shared/names.ts';
 import type { Answer, Asked, ParticipantAnswers } from '../../../shared/ipc/requests.ts';
@@ -31,9 +31,9 @@ export interface UserCommandsOptions {
   readonly conversation: Conversation;
   /** Group id, hex. */
   readonly group: string;
-  /** Where people get Lockstep. */
+  /** URL of the download site; null if this build has none. */
   readonly site: string | null;
-  /** Remembers whose keys were compared. */
+  /** Persists the members whose keys the user has verified. */
   readonly noteCompared: (compared: readonly PeerKey[]) => void;
 }
 
@@ -57,14 +57,14 @@ export class UserCommands implements ParticipantAnswers {
     return invites.filter((invite) => letsIn(invite, now)).map((invite) => this.#toSend(invite));
   }
 
-  /** Its link leads people who have no Lockstep yet to the site, which helps them in. */
+  /** Points the link at the download site, so that it also works for people without Lockstep. */
   #toSend(invite: InviteView): InviteView {
     const { site } = this.#options;
     if (site === null || invite.link === null) return invite;
     return { ...invite, link: onSite(site, invite.link) };
   }
 
-  /** A plain link with which one person can join within a day; null if there is none now. */
+  /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async inviteForOne(): Promise<string | null> {
     const made = await this.ask(({ membership }) =>
       membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS }),
@@ -72,7 +72,7 @@ export class UserCommands implements ParticipantAnswers {
     return made.ok ? made.value.link : null;
   }
 
-  /** A link with which this user can join the group anew. */
+  /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
     return this.#options.node.last.membership.rejoinLink();
   }
@@ -102,7 +102,7 @@ export class UserCommands implements ParticipantAnswers {
     return this.#options.conversation.ask({ kind: 'find', ids: messages });
   }
 
-  /** What the record of a message says of its file; null if it has none. */
+  /** A message's attachment; null if it has none. */
   async fileOf(message: MessageId): Promise<Attachment | null> {
     const waiting = this.#options.conversation.waiting.find(({ id }) => id === message)?.said;
     const said = waiting ?? (await this.findMessages({ messages: [message] }))[0];
@@ -131,7 +131,7 @@ export class UserCommands implements ParticipantAnswers {
     return this.#options.conversation.ask({ kind: 'place', ...asked });
   }
 
-  /** The final messages, for an export under this title. */
+  /** An export source over the final messages. */
   async source(title: string, onRead: Source['onRead']): Promise<Result<Source, NodeError>> {
     const { conversation, group, node } = this.#options;
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
@@ -156,7 +156,7 @@ export class UserCommands implements ParticipantAnswers {
     return ok(withHidden(source, waitingHiders(conversation.waiting)));
   }
 
-  /** Has the node do something, as soon as it is here. What it refuses is said in words for people. */
+  /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
   async ask<Value>(
     ask: (node: Node) => Result<Value, NodeError> | Promise<Result<Value, NodeError>>,
   ): Promise<Result<Value, NodeError>> {

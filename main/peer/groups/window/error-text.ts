@@ -1,13 +1,13 @@
 /**
- * What a node says, in the words of the person at the window. The node itself speaks English, to logs and programs.
- * Pure.
+ * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
+ * programs. Pure.
  */
 import type { DeadEnd, NodeError } from '../../../../shared/model.ts';
 import { endingOf } from '../../../../shared/i18n/endings.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { isElsewhere } from '../../network/addresses.ts';
 
-/** The words for something that a node reports while it runs. */
+/** The text for a warning from a running peer. */
 export function warningWords(error: NodeError): string {
   switch (error.code) {
     case 'UNREACHABLE':
@@ -25,7 +25,7 @@ export function warningWords(error: NodeError): string {
     case 'CLOCK':
       return error.about === undefined ? t.errors.clock : t.errors.clockEndsInvite(error.about);
     default:
-      // Errors of the app itself, like the one after a sleep, have their words already.
+      // The app's own errors, such as the one after a sleep, are already localised.
       return error.message;
   }
 }
@@ -34,19 +34,19 @@ function unreachableWords({ about = '', deadEnd = 'silent' }: NodeError): string
   return isElsewhere(about) ? t.errors.nobodyElsewhere : t.errors.deadEnds[deadEnd](about);
 }
 
-/** Where somebody of the group may turn up after all, the likeliest first. */
+/** Kinds of failed dial, ordered by how likely a member is to answer there later. */
 const HOPES: readonly DeadEnd[] = ['joining', 'silent', 'others', 'no-peer', 'itself'];
 
 /**
- * An invitation names all addresses of a computer, and some of them lead nowhere in every other network. So people are told
- * of the one that may answer yet.
+ * Picks the address most likely to answer later. An invite lists all addresses of a computer, and some of them are
+ * unreachable from any other network.
  */
 export function likeliestOf(unreachable: Iterable<NodeError>): NodeError | undefined {
   const hopeFor = ({ deadEnd = 'silent' }: NodeError): number => HOPES.indexOf(deadEnd);
   return [...unreachable].toSorted((a, b) => hopeFor(a) - hopeFor(b))[0];
 }
 
-/** Why a node has not done what it was asked to do. */
+/** The text for a rejected command. */
 export function refusalWords({ code, message }: NodeError): string {
   if (code === 'TOO_LONG' || message.startsWith('the text is too long'))
     return t.errors.textTooLong;
@@ -57,20 +57,20 @@ export function refusalWords({ code, message }: NodeError): string {
   return nameWords(message) ?? t.errors.notPossible;
 }
 
-/** What is wrong with a name, if that is what the node says (`wrongName`); null if it is about something else. */
+/** The text for an invalid name (see `wrongName`); null if the message is about something else. */
 export function nameWords(message: string): string | null {
   if (message.startsWith('the name is longer')) return t.form.nameTooLong;
   return message.startsWith('the name') ? t.errors.badName : null;
 }
 
-/** Two programs do not understand each other, or this one does not understand the data of a newer one. */
+/** The text for an incompatible peer, or for data written by a newer version. */
 export function versionWords(error: NodeError): string {
   const { about = '', outdated } = error;
   if (outdated === undefined) return endingWords(error);
   return outdated === 'this' ? t.errors.tooOldHere(about) : t.errors.tooOldThere(about);
 }
 
-/** Why a group can't be opened. */
+/** The text for an error that keeps a group from opening. */
 export function endingWords(error: NodeError): string {
   const { title, words } = endingOf(error);
   return `${title}. ${words}`;

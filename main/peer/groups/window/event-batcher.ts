@@ -1,24 +1,22 @@
 /**
- * What waits to be told to the window. A catch-up finalises tens of thousands of entries a second;
- * telling them one by one would keep both processes busy with envelopes. So events are gathered for
- * one frame and sent in order, changes of the rows next to each other as one. The first one after a quiet frame
- * goes at once: what a person has just sent must not wait for others. It must never let an entry become
- * final before the same message was accepted: only neighbours are joined.
+ * Batches events for the renderer. A catch-up finalises tens of thousands of entries a second, and one IPC message each
+ * would saturate both processes. Events are collected for one frame and sent in order, with adjacent row changes
+ * merged. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
+ * events are merged, so a message is never reported final before it is reported accepted.
  */
 import type { PageEvent } from '../../../../shared/ipc/contract.ts';
 import type { Timer } from '../../platform/runtime.ts';
 
-/** One frame of a 60 Hz screen, milliseconds: nobody can see more often. */
+/** One frame at 60 Hz, milliseconds. */
 export const FRAME_MS = 16;
 
-/** Each of these events says everything, so only the newest one matters. */
+/** Events that carry complete state, so only the newest of each kind is sent. */
 const REPLACED: ReadonlySet<PageEvent['kind']> = new Set([
   'app-changed',
   'presence-changed',
   'status-changed',
 ]);
 
-/** Gathers events and passes them on once a frame. */
 export class EventBatcher {
   readonly #send: (event: PageEvent) => void;
   #queue: PageEvent[] = [];
@@ -53,14 +51,14 @@ export class EventBatcher {
   }
 }
 
-/** Changes of the rows next to each other as one; null for others. */
+/** Merges two adjacent row changes; null if they cannot be merged. */
 function join(first: PageEvent, second: PageEvent): PageEvent | null {
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
   const [before, now] = [first.payload, second.payload];
   if (first.group !== second.group || before.numbering !== now.numbering) return null;
-  // The second may have rows of messages that the first has counted.
+  // The second may contain rows of messages that the first counted as skipped.
   if (before.skipped !== null || now.skipped !== null) return null;
-  // The rows of the first have other places now.
+  // The first change's rows have moved to other positions.
   if (now.isShifted === true) return null;
   const rows = [...before.rows, ...now.rows];
   const settled = [...before.settled, ...now.settled];

@@ -1,27 +1,26 @@
 /**
- * Turns what a node says when it can't start into an error at the field of the form that mends it, in
- * words that say what to do there. It decides which failures a form can mend at all; the others end
- * the group on this machine until somebody acts outside the window. Pure.
+ * Maps a peer's startup error to the form field that can fix it, with a text that says how. Errors that no field can
+ * fix end the group locally until the user resolves them outside the app. Pure.
  */
 import type { FormError, FormField, Identity } from '../../../../shared/ipc/contract.ts';
 import type { FatalCode, NodeError, WarningCode } from '../../../../shared/model.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { endingWords, nameWords, versionWords } from './error-text.ts';
 
-/** What a person filled in, as far as the error depends on it. */
+/** The form input that the error text depends on. */
 export interface Asked {
   /** Joining through an invite link rather than through a seed address. */
   readonly byInvite: boolean;
   /** A code was typed. */
   readonly withCode: boolean;
-  /** Opening a group that this machine knows: there is no form to mend. */
+  /** A stored group is being reopened, so there is no form. */
   readonly known: boolean;
 }
 
 /** The values that an error may name. */
 type Where = Pick<Identity, 'id' | 'host' | 'port'>;
 
-/** Failures that no field can mend: the data, the disk, or another process is in the way. */
+/** Failures that no field can fix: they come from the data, the disk or another process. */
 const endings: ReadonlySet<FatalCode | WarningCode> = new Set([
   'DATA_IN_USE',
   'ID_IN_USE',
@@ -31,7 +30,7 @@ const endings: ReadonlySet<FatalCode | WarningCode> = new Set([
   'INCOMPLETE',
 ]);
 
-/** Whether this failure at start ends the group here instead of going back to the form. */
+/** Whether this startup failure ends the group locally instead of returning to the form. */
 export function isEnding(error: NodeError): boolean {
   return endings.has(error.code);
 }
@@ -77,13 +76,16 @@ function placeAndWords(
   }
 }
 
-/** The node says when the invite ended, if this computer's clock confirms it. */
+/** The peer includes the invite's expiry time only if the local clock confirms it. */
 function expiredWords({ about }: NodeError): string {
   const over = about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
   return `${over} ${t.form.inviteByWrongClock}`;
 }
 
-/** The node names what it could not use; only listening depends on the machine and passes the form. */
+/**
+ * Classifies BAD_OPTION by its message. Only listen errors depend on the machine, and so get past the form's
+ * validation.
+ */
 function badOption(
   message: string,
   host: string,
@@ -102,6 +104,6 @@ function badOption(
     return [through, t.form.addressWrong];
   const { makeWritable, title } = t.failures.data;
   if (message.startsWith('The data folder')) return [null, `${title}. ${makeWritable}`];
-  // Only the command line leads here, and it speaks English.
+  // Only command-line options get here, and the command line is English.
   return [null, message];
 }

@@ -1,23 +1,19 @@
-/**
- * What the first card proposes: a name and a free port. It decides nothing for the person; every value can
- * be changed in the form.
- */
+/** Default values for the start screen: a name and a free port. The user can change each of them in the form. */
 import type { NewIdentity } from '../../../../shared/ipc/contract.ts';
 import type { GroupRecord } from '../settings-store.ts';
 import { FIRST_PORT, nextFreePort } from '../../../platform/network/free-port.ts';
 
-/** Values that are known before anybody has typed. */
+/** Form values that are known before the user types. */
 export interface Prefill extends Partial<NewIdentity> {
-  /** The invite that the app was opened with, or that it has found. */
+  /** The invite link that the app was launched with or found on the clipboard. */
   readonly invite?: string;
-  /** It was on the clipboard. */
+  /** The invite link came from the clipboard. */
   readonly isCopied?: boolean;
 }
 
-/** The app listens on all interfaces, because the others are on other computers. */
+/** The app listens on all interfaces, because the other members are on other computers. */
 export const EVERYWHERE = '0.0.0.0';
 
-/** The name and the address that the form proposes. */
 export async function proposeIdentity(
   groups: readonly GroupRecord[],
   prefill: Prefill,
@@ -33,11 +29,11 @@ export async function proposeIdentity(
   };
 }
 
-/** Names that many accounts have, and that no friend would use. */
+/** Login names that are not a person's name. */
 const GENERIC_NAMES =
   /^(?:root|admin|administrator|user|guest|owner|manager|office|pc|computer|laptop|desktop|test|student|pi|ubuntu|debian|fedora|defaultuser)\d*$/i;
 
-/** The account's name, if that may be somebody's. */
+/** The login name, or an empty string if it is generic. */
 function personalName(name: string): string {
   return GENERIC_NAMES.test(name) ? '' : name;
 }

@@ -1,8 +1,8 @@
-/** What the app asks before it ends while nobody else has something that its user has sent. Pure. */
+/** The confirmation shown on quit while the user has messages or files that no other peer has. Pure. */
 import { oneLine } from '../../../../shared/sanitize-line.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 
-/** What only this computer has of one group. */
+/** Counts of one group's unreplicated messages and files. */
 export interface OnlyHere {
   readonly name: string;
   readonly messages: number;
@@ -15,7 +15,7 @@ interface ClosingQuestion {
   readonly buttons: [keep: string, close: string];
 }
 
-/** Null if closing keeps nothing from anybody. Unsent messages come first: their files wait with them. */
+/** Null if everything is replicated. Unsent messages take precedence, since their files are held up with them. */
 export function closingQuestion(groups: readonly OnlyHere[]): ClosingQuestion | null {
   const about = (what: 'files' | 'messages'): readonly [number, readonly string[]] => [
     groups.reduce((sum, group) => sum + group[what], 0),

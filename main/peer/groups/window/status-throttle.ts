@@ -1,16 +1,16 @@
-/** Decides whether the window is told a status that was asked for. Each one makes the page render. */
+/** Decides whether a polled status is sent to the renderer, where each one causes a render. */
 import type { NodeStatus } from '../../../../shared/model.ts';
 
-/** Latencies differ at every look, also while nothing happens. They alone are told at every tenth look. */
+/** Latencies differ at every poll, even when idle. If nothing else changed, only every tenth status is sent. */
 const LOOKS_FOR_LATENCIES = 10;
-/** A latency that has changed by less is the same to people: milliseconds, and a share of it. */
+/** Latency changes below the larger of these are noise: milliseconds, and a fraction of the previous value. */
 const NOISE_MS = 5;
 const NOISE_SHARE = 0.25;
 
 export class StatusNews {
   #withheld = 0;
 
-  /** `told`: the status that the window has. */
+  /** `told` is the status that the renderer has. */
   isNews(status: NodeStatus, told: NodeStatus | null): boolean {
     if (JSON.stringify(status) === JSON.stringify(told)) return false;
     const isOnlyLatency = told !== null && withoutLatencies(status) === withoutLatencies(told);
@@ -27,7 +27,7 @@ function isNoise(status: NodeStatus, told: NodeStatus): boolean {
   });
 }
 
-/** The first latency of a link is news. */
+/** Keeps whether a latency is known, so that a connection's first measurement counts as a change. */
 function withoutLatencies(status: NodeStatus): string {
   const peers = status.peers.map((peer) => ({ ...peer, phi: 0, rttMs: peer.rttMs === null }));
   return JSON.stringify({ ...status, peers });

@@ -41,7 +41,7 @@ import type { SharedTimer } from '../../network/shared-timer.ts';
 export interface WindowSessionOptions {
   readonly manager: GroupManager;
   readonly groups: SettingsStore;
-  /** Others in the same network. */
+  /** Local discovery. */
   readonly neighbours: Pick<
     Neighbours,
     'answer' | 'ask' | 'giveUp' | 'hide' | 'search' | 'show' | 'view'
@@ -49,24 +49,24 @@ export interface WindowSessionOptions {
   readonly version: string;
   /** The user's login name; empty if there is no usable one. */
   readonly accountName: () => string;
-  /** A newer version of the app. */
+  /** The available update, if any. */
   readonly update: () => Update | null;
   /** The locale of the system's regional settings. */
   readonly region: string;
   /** See `AppView.isTile`. */
   readonly isTile?: boolean;
-  /** The values that the command line gives to the form. */
+  /** Form values from the command line. */
   readonly prefill: Prefill;
-  /** Rings whenever the panel's latency, phi and lag shall be renewed. */
+  /** Ticks when the status panel's latency, phi and lag should be refreshed. */
   readonly statusPolls: Pick<SharedTimer, 'add'>;
-  /** Tells the window, if there is one. */
+  /** Sends an event to the renderer, if there is one. */
   readonly send: (event: PageEvent) => void;
 }
 
-/** Changes of the cards are sent after this time, milliseconds. By then the page has said what it has read. */
+/** Card updates are delayed by this long, milliseconds, so that the renderer can mark messages as read first. */
 const cardsMs = 100;
 
-/** After these the node's counts are others, which it does not say by itself. */
+/** Events after which the counts in the peer's status have changed without a status event. */
 const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
   'message-ordered',
@@ -84,7 +84,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   #prefill: Prefill;
   #start: StartView;
   #decided: Promise<void> = Promise.resolve();
-  /** What the page was last told about the app, as text. */
+  /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
   #isVisible = true;
   #cardsTimer: Timer | null = null;
@@ -107,17 +107,17 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     manager.subscribe(this);
   }
 
-  /** The page is told nothing until it is known what it shows first. */
+  /** Delays the answer to `getApp` until the startup action has decided the first screen. */
   wait(decided: Promise<void>): void {
     this.#decided = decided;
   }
 
-  /** Whose conversation is on screen, if the window is; null for the first card. */
+  /** The selected group; null for the start screen. */
   get selected(): GroupRef | null {
     return this.#selected;
   }
 
-  /** What the app shows, whichever group is selected. */
+  /** The app-wide state, independent of the selected group. */
   view(): AppView {
     const { groups, manager, neighbours } = this.#options;
     return {
@@ -132,7 +132,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     };
   }
 
-  /** Later changes apply on top of it. */
+  /** The renderer's initial state; later events apply on top of it. */
   async getApp(): Promise<AppView> {
     await this.#decided;
     const view = this.view();
@@ -171,8 +171,8 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   }
 
   /**
-   * Joins by what the form says; succeeds once the node is up and dialling. An invite to a group of this
-   * user shows that group: nobody means to be in it twice.
+   * Joins with the form's values, and succeeds once the peer is up and dialling. An invite to one of the user's groups
+   * selects that group instead of creating a second membership.
    */
   async joinGroup({ seed, invite, code, ...wished }: JoinForm): Promise<Result<null, FormError>> {
     if (await this.#showGroupOf(invite)) return ok(null);
@@ -191,14 +191,14 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   }
 
   /**
-   * Joins a group as the command line says. If the group does not answer before the app ends, that is forgotten: the next
-   * command line says where to go.
+   * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start: the
+   * next command line decides.
    */
   join(wished: NewIdentity, through: Through): Promise<Result<null, FormError>> {
     return this.#enter(toJoin(wished, through));
   }
 
-  /** The first card then shows what was typed. */
+  /** Returns to the start screen with the values that the user had entered. */
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
     const group = this.#options.manager.get(ref);
     if (group?.phase.kind !== 'joining') return null;
@@ -208,7 +208,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     return null;
   }
 
-  /** Offers to join a group anew, as somebody new. */
+  /** Prefills the start screen to rejoin a group as a new member. */
   joinAgain({ group }: Args<'joinAgain'>): null {
     const link = this.#options.manager.get(group)?.commands?.rejoinLink() ?? null;
     if (link !== null) this.showForm({ invite: link });
@@ -221,7 +221,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     return null;
   }
 
-  /** What an invite says, or why it says nothing. */
+  /** Parses an invite link for the form. */
   readInvite({ link }: Args<'readInvite'>): Result<Invitation, FormError> {
     const invite = parseInvite(link);
     if (!invite.ok) {
@@ -257,7 +257,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     return null;
   }
 
-  /** Shows a group, or with null the first card. The others stay open. */
+  /** Selects a group, or the start screen for null. The other groups stay open. */
   select(ref: GroupRef | null): void {
     const { groups, manager } = this.#options;
     const group = ref === null ? null : manager.get(ref);
@@ -277,21 +277,21 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     this.#emitAppView();
   }
 
-  /** Shows a group, and in it this message. */
+  /** Selects a group and jumps to a message in it. */
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.select(ref);
-    // It may belong to another topic than the one that was on screen.
+    // The message may be in a topic other than the selected one.
     await this.#options.manager.get(ref)?.readState.showTopic({ topic: null });
     this.hear(ref, { kind: 'message-wanted', payload: message });
   }
 
-  /** Tells whether anybody can see the window. */
+  /** The status is polled only while the window is visible. */
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     this.#watch();
   }
 
-  /** Shows the first card, with what is proposed there and why the last attempt came to nothing. */
+  /** Shows the start screen with prefilled values and the last attempt's error. */
   showForm(prefill: Prefill, error: FormError | null = null): void {
     this.#prefill = { ...this.#prefill, isCopied: false, ...prefill };
     const { invite = '', isCopied = false } = this.#prefill;
@@ -299,15 +299,18 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     this.select(null);
   }
 
-  /** An invite from outside the app: shows the group that it leads to, or fills the first card with it. */
+  /** Handles an invite link from outside the app: selects its group, or prefills the start screen with it. */
   async showInvite(invite: string): Promise<void> {
     if (await this.#showGroupOf(invite)) return;
-    // The user has typed a name already if an older invite to this group still waits.
+    // Reuses the name from an unfinished join to the same group.
     const [older] = this.#joinsTo(groupOf(invite));
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
-  /** Joins the group whose member has let this user in. The first card has said before what a way through the internet means. */
+  /**
+   * Joins after a nearby member has accepted the join request. The start screen has already explained what connecting
+   * over the internet implies.
+   */
   async enterNearby(invite: string, name: string): Promise<void> {
     if (name === '') {
       if (!(await this.#showGroupOf(invite))) this.showForm({ name, invite });
@@ -318,7 +321,10 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     if (!joined.ok) this.showForm({ name, invite }, joined.error);
   }
 
-  /** Tells the page what happens in the selected group. */
+  /**
+   * Forwards the selected group's events to the renderer. The last error of a hidden group is kept for its next
+   * snapshot.
+   */
   hear(ref: GroupRef, event: GroupEvent): void {
     const { groups, manager } = this.#options;
     if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
@@ -327,7 +333,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
       this.#notices.set(ref, event.payload);
       return;
     }
-    // A wrong clock concerns all groups, so the one on screen says it.
+    // Clock skew affects all groups, so it is shown in the selected one.
     const group = event.kind === 'error-reported' ? this.#selected : ref;
     if (group === null || group !== this.#selected) return;
     this.#events.push({ ...event, group });
@@ -340,45 +346,43 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
-  /** The cards may have changed. */
+  /** Schedules a card update. */
   renew(): void {
     this.#cardsTimer ??= setTimeout(() => this.#emitAppView(), cardsMs);
   }
 
-  /** A new group could not be opened; it says why. */
   refuse(group: OpenGroup): void {
     if (this.#selected === group.ref) this.#backToForm(group);
   }
 
-  /** A group is no longer in the list. */
   forget(ref: GroupRef): void {
     if (this.#selected === ref) this.select(this.#options.manager.list()[0]?.ref ?? null);
     this.#emitAppView();
   }
 
-  /** Opens a group that is new here. The form stays on screen until it is known that it can go on. */
+  /** Opens a new group. The form stays on screen until the peer has started. */
   async #enter(
     opening: Opening,
     ref = this.#options.groups.newRef(),
   ): Promise<Result<null, FormError>> {
     const before = this.#selected;
     const { port } = opening.identity;
-    // If another program has taken the port that the app has proposed, the app chooses another one and says nothing.
+    // If the app proposed the port and it is in use by now, another one is chosen silently.
     const isAnyPort = port === this.#start.proposed.port && port !== this.#options.prefill.port;
     const entered = await this.#options.manager.enter(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
-    // A group that answers at once is open before it is in the list.
+    // A group that answers at once opens before it is listed, so `hear` could not send its early messages.
     this.composer.flushEarly(ref);
     this.#prefill = {};
     this.#start = { ...this.#start, invite: '', error: null };
-    // If the person has turned to another group meanwhile, that one stays on screen.
+    // If the user has selected another group meanwhile, it stays selected.
     if (this.#selected === before) this.select(ref);
     return entered;
   }
 
   /**
-   * Shows the group of an invite; false if this user is not in it. If nobody is reached there, the addresses of the
-   * invite help.
+   * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
+   * with the invite's seeds.
    */
   async #showGroupOf(invite: string): Promise<boolean> {
     const group = this.#options.manager.knownBy(invite);
@@ -388,7 +392,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     return true;
   }
 
-  /** This user has a newer invite to the group. With both they would become two members. */
+  /** Cancels older joins to the same group: two joins would make the user two members. */
   #endJoins(id: string | null): void {
     const { manager } = this.#options;
     for (const { ref } of this.#joinsTo(id)) {
@@ -397,20 +401,20 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     }
   }
 
-  /** The joins that wait with an invite to the group with this id. */
+  /** The unfinished joins whose invite is for the group with this id. */
   #joinsTo(id: string | null): readonly JoinRecord[] {
     if (id === null) return [];
     return this.#options.groups.joins().filter(({ invite }) => groupOf(invite ?? '') === id);
   }
 
-  /** Nothing came of a join: the form shows the reason at its field. */
+  /** Returns to the form after a failed join, with the error at its field. */
   #backToForm(group: OpenGroup): void {
     const { refusal } = group.opener;
     if (refusal !== null) this.showForm(refusal.wished, refusal.error);
     void this.#options.manager.drop(group);
   }
 
-  /** Renews what the first card proposes. A port that was proposed here is replaced silently if it is taken later. */
+  /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
   async propose(): Promise<NewIdentity> {
     const { accountName, groups } = this.#options;
     const proposed = await proposeIdentity(groups.groups(), this.#prefill, accountName);
