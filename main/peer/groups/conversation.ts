@@ -3,6 +3,7 @@
  * counts. Rows come from the projection. A message stays in the pending list until its row exists, even if it is
  * already final, so that it never disappears from the screen.
  */
+import type { Timer } from '#platform/runtime';
 import type {
   ConversationView,
   ListTurn,
@@ -26,7 +27,6 @@ import { waitingOf } from '../../../shared/record/payload.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewOptions, Views } from '../view/views.ts';
-import type { Timer } from '../platform/runtime.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const NEWEST_MAX = 200;

@@ -3,7 +3,7 @@
  * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
  * are dropped.
  */
-import { nextFreePort } from '../../platform/network/free-port.ts';
+import { network } from '#platform/network';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FormError,
@@ -365,7 +365,7 @@ export class GroupOpener {
     await this.#untilEnded(this.#discard(attempt));
     const { host, port } = opening.identity;
     const isTaken = error.code === 'PORT_IN_USE';
-    const free = isTaken ? await nextFreePort(host, port + 1) : null;
+    const free = isTaken ? await network.nextFreePort(host, port + 1) : null;
     const asked = { byInvite: opening.invite !== null, withCode: opening.code !== null, known };
     const formError = formErrorFor(error, opening.identity, asked, free);
     if (isWanted && !known) {

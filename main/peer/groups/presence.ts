@@ -2,12 +2,11 @@
  * Presence in one group: typing indicators, read receipts and last-seen times. Typing indicators and read receipts are
  * reciprocal: a user who turns one off neither sends nor sees it. The last known state of offline members is persisted.
  */
+import { runtime, type Timer } from '#platform/runtime';
 import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
 import type { PeerKey, PeerView, Seq } from '../../../shared/model.ts';
 import type { Look, Presence as AnyPresence } from '../../../shared/protocol/presence.ts';
 import type { Acquaintance } from './settings-store.ts';
-import { runtime } from '#platform/runtime';
-import type { Timer } from '../platform/runtime.ts';
 
 /** Interval at which the typing indicator is resent while the user types, milliseconds. */
 const AGAIN_MS = 3_000;

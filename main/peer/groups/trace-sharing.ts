@@ -2,6 +2,7 @@
  * Routes one group's protocol trace events. The user's inspector gets this peer's events and those of members who have
  * opted in to sharing. If the user has opted in, members with an open inspector get this peer's events.
  */
+import { runtime, type Timer } from '#platform/runtime';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { Look } from '../../../shared/protocol/presence.ts';
 import type { Telling } from '../../../shared/trace/events.ts';
@@ -9,8 +10,6 @@ import { tellingsIn } from '../../../shared/trace/recording.ts';
 import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../node/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
-import { runtime } from '#platform/runtime';
-import type { Timer } from '../platform/runtime.ts';
 
 /** Interval at which a watching member renews its subscription, milliseconds. */
 const ASK_MS = 3_000;

@@ -4,8 +4,8 @@
  * merged. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
  * events are merged, so a message is never reported final before it is reported accepted.
  */
+import type { Timer } from '#platform/runtime';
 import type { PageEvent } from '../../../../shared/ipc/contract.ts';
-import type { Timer } from '../../platform/runtime.ts';
 
 /** One frame at 60 Hz, milliseconds. */
 export const FRAME_MS = 16;

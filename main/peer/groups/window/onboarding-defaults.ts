@@ -1,7 +1,8 @@
 /** Default values for the start screen: a name and a free port. The user can change each of them in the form. */
+import { network } from '#platform/network';
 import type { NewIdentity } from '../../../../shared/ipc/contract.ts';
 import type { GroupRecord } from '../settings-store.ts';
-import { FIRST_PORT, nextFreePort } from '../../../platform/network/free-port.ts';
+import { FIRST_PORT } from '../../network/addresses.ts';
 
 /** Form values that are known before the user types. */
 export interface Prefill extends Partial<NewIdentity> {
@@ -25,7 +26,7 @@ export async function proposeIdentity(
     id: prefill.id ?? null,
     name: prefill.name ?? groups[0]?.name ?? personalName(accountName()),
     host,
-    port: prefill.port ?? (await nextFreePort(host, FIRST_PORT, taken)),
+    port: prefill.port ?? (await network.nextFreePort(host, FIRST_PORT, taken)),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Refreshes the status on screen: periodically, and shortly after new entries, which change counts without an event. */
+import type { Timer } from '#platform/runtime';
 import type { SharedTimer } from '../../network/shared-timer.ts';
-import type { Timer } from '../../platform/runtime.ts';
 
 /** Delay between new entries and the refresh, milliseconds. */
 const soonMs = 50;

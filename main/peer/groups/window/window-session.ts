@@ -2,6 +2,7 @@
  * The main process's state for one window: the selected group or the start screen, and the events queued for the
  * renderer. It answers the requests about that state. A second window would get its own session on the same groups.
  */
+import type { Timer } from '#platform/runtime';
 import type {
   AppView,
   FormError,
@@ -30,12 +31,11 @@ import type { Neighbours } from '../discovery.ts';
 import type { OpenGroup } from '../open-group.ts';
 import { groupOf, type Opening, seedsOf, toJoin, toStart } from '../opening.ts';
 import { EventBatcher } from './event-batcher.ts';
-import { FIRST_PORT } from '../../../platform/network/free-port.ts';
+import { FIRST_PORT } from '../../network/addresses.ts';
 import { EVERYWHERE, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
 import { ComposerState } from './composer-state.ts';
 import { StatusPoller } from './status-poller.ts';
 import type { Through } from '../through.ts';
-import type { Timer } from '../../platform/runtime.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 
 export interface WindowSessionOptions {
