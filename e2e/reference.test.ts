@@ -1,7 +1,7 @@
 /** docs/reference.md has every option, command and error code of the program, and no others. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { HELP } from '../main/cli/terminal/terminal-interface.ts';
+import { HELP } from '../main/cli/terminal/slash-commands.ts';
 import { OPTIONS, USAGE } from '../main/cli/options.ts';
 
 function read(file: string): string {

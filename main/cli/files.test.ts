@@ -26,7 +26,7 @@ async function send(bytes: Uint8Array | string, options = {}) {
     end: async () => 'digest',
   };
   const files = { hasRoom: async () => true, take: async () => intake };
-  const peer = { files, speech: { sendFile: (file: unknown) => steps.push(file) } };
+  const peer = { files, messages: { sendFile: (file: unknown) => steps.push(file) } };
   const said = { text: '', onWarning: () => steps.push('warned'), ...options };
   const outcome = await sendFileAt(peer as unknown as Peer, path, said, 1);
   return { outcome, steps, bytes: Buffer.concat(pieces) };

@@ -7,7 +7,7 @@ import { MESSAGE_ID, PEER_ID_MAX } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { JsonBytes } from '../cli/json/json-writer.ts';
-import { writeFields } from '../cli/json/json-interface.ts';
+import { writeFields } from '../cli/json/entry-fields.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { entriesOf, type Source } from './source.ts';
 

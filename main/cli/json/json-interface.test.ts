@@ -21,7 +21,8 @@ import {
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/node/peer.ts';
 import { JsonBytes } from './json-writer.ts';
-import { JsonInterface, writeFields } from './json-interface.ts';
+import { writeFields } from './entry-fields.ts';
+import { JsonInterface } from './json-interface.ts';
 import type { Output } from '../output.ts';
 
 const message = idOf(1);
@@ -72,9 +73,9 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
       told.push([what, ...asked.map((one) => (typeof one === 'object' ? { ...one } : one))]);
       return Promise.resolve(ok(''));
     };
-  const speech = { send: say('send'), react: say('react'), deleteMessage: say('delete') };
+  const messages = { send: say('send'), react: say('react'), deleteMessage: say('delete') };
   const peer = {
-    speech,
+    messages,
     status: () => ({ key: keyOf(1) }),
     history: {
       find: (id: string) =>

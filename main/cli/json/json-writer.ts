@@ -30,6 +30,11 @@ export function withoutControls(json: string): string {
   return json.replaceAll(/[\u007f-\u009f]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 
+/** `JSON.stringify` whose output is safe to print on a terminal. */
+export function safeJson(value: unknown): string {
+  return withoutControls(JSON.stringify(value));
+}
+
 /** 1 for each byte that JSON can't take as it is, or that is a part of a longer character. */
 const SPECIAL = Uint8Array.from({ length: 256 }, (_, byte) =>
   Number(byte < SPACE || byte > 0x7e || byte === QUOTE || byte === BACKSLASH),

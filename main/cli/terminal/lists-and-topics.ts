@@ -69,7 +69,7 @@ export class TerminalTogether {
     return resultLines(list, this.#called).map((line) => `    ${printable(line)}`);
   }
 
-  #sendList({ messages: speech }: Peer, look: Look, argument: string): Promise<SendOutcome> {
+  #sendList({ messages }: Peer, look: Look, argument: string): Promise<SendOutcome> {
     const { hasLabels, isSingle, seats } = PRESETS[look];
     const [text = '', ...labels] = hasLabels
       ? argument.split('|').map((part) => part.trim())
@@ -77,7 +77,7 @@ export class TerminalTogether {
     if (labels.length === 0)
       return badCommand(`/${look} takes a question and options, with a | before each`);
     const options = labels.map((typed) => optionIn(typed, seats));
-    return speech.sendList({ text, look, isSingle, options, topic: this.#topic });
+    return messages.sendList({ text, look, isSingle, options, topic: this.#topic });
   }
 
   async #aboutMessage(

@@ -24,7 +24,7 @@ test.each([
   const gone: string[] = [];
   const peer = {
     status: () => ({ members }),
-    belonging: {
+    membership: {
       removeMember: async ({ who }: { readonly who: string }) => {
         gone.push(who);
         return ok('');

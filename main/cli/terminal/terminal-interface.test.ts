@@ -106,7 +106,7 @@ beforeEach(() => {
   const peer = {
     status: () => status,
     decidedFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
-    speech: {
+    messages: {
       send: (text: string) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),
       hideMessage: ({ isHidden, message }: Hiding) => act(`hide ${message} ${isHidden}`),

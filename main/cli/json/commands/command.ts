@@ -1,0 +1,68 @@
+/** Building blocks of the command table: the type of an entry, schema validation, and replies. */
+import * as v from 'valibot';
+import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
+import type { Result } from '../../../../shared/result.ts';
+import type { Peer } from '../../../peer/node/peer.ts';
+import type { SessionActions } from '../../user-interface.ts';
+import type { JsonEventWriter } from '../event-writer.ts';
+
+/** A parsed input line, not yet validated. */
+export type CommandFields = Readonly<Record<string, unknown>>;
+
+export interface JsonCommandContext {
+  readonly peer: Peer;
+  readonly session: SessionActions;
+  readonly events: JsonEventWriter;
+  readonly ref: unknown;
+}
+
+/** Validates and runs a command. Returns a promise if later commands must wait for it, otherwise null. */
+export type JsonCommand = (
+  fields: CommandFields,
+  context: JsonCommandContext,
+) => Promise<void> | null;
+
+/**
+ * A command that validates its fields and calls `run`; later commands do not wait for `run`. The first issue's message is
+ * the error, verbatim, so the order of the schema's fields is part of the contract.
+ */
+export function jsonCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  run: (fields: Fields, context: JsonCommandContext) => unknown,
+): JsonCommand {
+  return (fields, context) => {
+    const parsed = v.safeParse(schema, fields, { abortEarly: true });
+    if (parsed.success) run(parsed.output, context);
+    else context.events.reject(parsed.issues[0].message, context.ref);
+    return null;
+  };
+}
+
+/** A command that takes no fields. */
+export function fieldlessCommand(run: (context: JsonCommandContext) => unknown): JsonCommand {
+  return (_, context) => {
+    run(context);
+    return null;
+  };
+}
+
+/** Reports a failure. A success needs no reply, because the peer emits `accepted`. */
+export function reportRejection(
+  outcome: Promise<SendOutcome>,
+  { events, ref }: JsonCommandContext,
+): void {
+  void outcome.then((settled) => {
+    if (!settled.ok) events.error(settled.error, ref);
+  });
+}
+
+/** Replies with `event` on success, and with `error` on failure. */
+export async function replyWith(
+  event: string,
+  outcome: Promise<Result<object, NodeError>>,
+  { events, ref }: JsonCommandContext,
+): Promise<void> {
+  const settled = await outcome;
+  if (settled.ok) events.reply(event, settled.value, ref);
+  else events.error(settled.error, ref);
+}

@@ -1,0 +1,140 @@
+/** JSON commands for lists (polls, sign-up sheets) and topics. Each may read from disk, so later commands wait for it. */
+import * as v from 'valibot';
+import {
+  MESSAGE_ID,
+  type NodeError,
+  type SendOutcome,
+  type TopicId,
+} from '../../../../shared/model.ts';
+import { LOOKS, PRESETS } from '../../../../shared/record/list.ts';
+import { topicCalled } from '../../../../shared/record/topics.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { lineIn, seatedIn } from '../../../../shared/view/seats.ts';
+import { NO_LIST } from '../../../peer/node/commands/list-commands.ts';
+import { badCommand, refused } from '../../../peer/node/commands/outbox.ts';
+import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
+import type { Peer } from '../../../peer/node/peer.ts';
+import type { JsonCommand, JsonCommandContext } from './command.ts';
+import { topicRefOf } from './fields.ts';
+
+const MISSING = 'is missing';
+const text = v.pipe(
+  v.string('is a text'),
+  v.regex(/^\P{Surrogate}*$/u, 'is not well-formed Unicode'),
+);
+const message = v.pipe(
+  v.string('is the id of a message'),
+  v.regex(MESSAGE_ID, 'is the id of a message'),
+);
+const whole = v.pipe(v.number('is a whole number'), v.integer('is a whole number'));
+const flag = v.boolean('is true or false');
+const on = v.optional(flag, true);
+const option = v.union(
+  [text, v.object({ label: text, seats: v.optional(whole) })],
+  'has texts, or objects with a "label" and "seats"',
+);
+
+const newList = v.object(
+  {
+    text,
+    topic: v.optional(text),
+    single: v.optional(flag),
+    look: v.optional(v.picklist(LOOKS, `is one of ${LOOKS.join(', ')}`), 'poll'),
+    options: v.optional(v.array(option, 'is a list')),
+  },
+  MISSING,
+);
+
+export const LIST_AND_TOPIC_COMMANDS: Readonly<Record<string, JsonCommand>> = {
+  list: blocking(newList, sendList),
+  pick: blocking(
+    v.object({ message, option: v.optional(whole, 1), on }, MISSING),
+    ({ message, on, option }, { peer, ref }) =>
+      peer.lists.checkedPick({ message, option, isOn: on }, ref),
+  ),
+  'add-option': blocking(
+    v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
+    (fields, { peer, ref }) => peer.lists.addOption(fields, ref),
+  ),
+  'close-list': blocking(v.object({ message }, MISSING), (fields, { peer, ref }) =>
+    peer.lists.closeList(fields, ref),
+  ),
+  result: blocking(v.object({ message }, MISSING), replyWithResult),
+  move: blocking(
+    v.object({ message, topic: v.nullable(text) }, MISSING),
+    ({ message, topic }, { peer, ref }) =>
+      peer.topics.moveMessage(
+        { message, topic: topic === null ? null : topicRefOf(peer, topic) },
+        ref,
+      ),
+  ),
+  'rename-topic': blocking(
+    v.object({ topic: text, name: text }, MISSING),
+    (fields, { peer, ref }) => {
+      const topic = knownTopic(peer, fields.topic);
+      if (topic === undefined) return badCommand(NO_TOPIC);
+      return peer.topics.renameTopic({ topic, name: fields.name }, ref);
+    },
+  ),
+  'close-topic': blocking(v.object({ topic: text, on }, MISSING), (fields, { peer, ref }) => {
+    const topic = knownTopic(peer, fields.topic);
+    if (topic === undefined) return badCommand(NO_TOPIC);
+    return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
+  }),
+};
+
+/** Like `jsonCommand`, but later commands wait for `run`, and a validation error starts with the field's path. */
+function blocking<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  run: (fields: Fields, context: JsonCommandContext) => Promise<Result<unknown, NodeError>>,
+): JsonCommand {
+  return async (fields, context) => {
+    const parsed = v.safeParse(schema, fields, { abortEarly: true });
+    const outcome = await (parsed.success
+      ? run(parsed.output, context)
+      : badCommand(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
+    if (!outcome.ok) context.events.error(outcome.error, context.ref);
+  };
+}
+
+function sendList(
+  { look, options, single, text, topic }: v.InferOutput<typeof newList>,
+  { peer, ref }: JsonCommandContext,
+): Promise<SendOutcome> {
+  const { hasLabels, isSingle, seats } = PRESETS[look];
+  const given = (options ?? (hasLabels ? [] : [''])).map((one) =>
+    typeof one === 'string'
+      ? { label: one, seats }
+      : { label: one.label, seats: one.seats ?? seats },
+  );
+  const list = { look, isSingle: single ?? isSingle, options: given };
+  return peer.messages.sendList(
+    { ...list, text, topic: topic === undefined ? topic : topicRefOf(peer, topic) },
+    ref,
+  );
+}
+
+function knownTopic(peer: Peer, named: string): TopicId | undefined {
+  const wanted = topicRefOf(peer, named);
+  return typeof wanted === 'string' ? wanted : topicCalled(peer.status().topics ?? [], named)?.id;
+}
+
+async function replyWithResult(
+  { message }: { readonly message: string },
+  { events, peer, ref }: JsonCommandContext,
+): Promise<Result<null, NodeError>> {
+  const result = await peer.lists.resultOf(message);
+  if (result === null) return refused(NO_LIST);
+  const { list, seq, text } = result;
+  const options = list.options.map((one) => {
+    return {
+      number: one.number,
+      label: one.label,
+      seats: one.seats,
+      seated: seatedIn(one),
+      line: lineIn(one),
+    };
+  });
+  events.reply('result', { message, seq, text, closed: list.isClosed, options }, ref);
+  return ok(null);
+}

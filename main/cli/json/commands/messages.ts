@@ -1,0 +1,91 @@
+/** JSON commands that change or annotate an earlier message. */
+import * as v from 'valibot';
+import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
+import { OPTION } from '../../../../shared/record/record.ts';
+import { type JsonCommand, jsonCommand, reportRejection } from './command.ts';
+import { ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
+import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
+
+const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
+const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a text';
+
+const deletable: TargetCheck = (target, peer) =>
+  authorOnly(target, peer) ??
+  (target.body[0] === OPTION ? 'an option goes only with its list: people may be on it' : null);
+
+export const MESSAGE_COMMANDS: Readonly<Record<string, JsonCommand>> = {
+  edit: withTarget(
+    'message',
+    jsonCommand(
+      v.object({
+        message: messageField('edit'),
+        text: v.pipe(
+          stringField('"edit" needs a "text"'),
+          v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
+        ),
+      }),
+      (edit, context) =>
+        reportRejection(context.peer.messages.editMessage(edit, context.ref), context),
+    ),
+    authorOnly,
+  ),
+  react: withTarget(
+    'message',
+    jsonCommand(
+      v.object({
+        message: messageField('react'),
+        emoji: stringField(BAD_REACTION),
+        on: onField(BAD_REACTION),
+      }),
+      ({ emoji, message, on }, context) => {
+        const reaction = { message, emoji, isOn: on };
+        reportRejection(context.peer.messages.react(reaction, context.ref), context);
+      },
+    ),
+  ),
+  // The program supplies the link preview; the headless peer fetches no web page.
+  preview: withTarget(
+    'message',
+    jsonCommand(
+      v.pipe(
+        v.object({
+          message: messageField('preview'),
+          address: stringField(BAD_PREVIEW),
+          title: stringField(BAD_PREVIEW),
+          site: v.optional(v.string(BAD_PREVIEW), ''),
+        }),
+        v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
+      ),
+      ({ address, message, site, title }, context) => {
+        const preview = { address, site, title, picture: new Uint8Array(0) };
+        reportRejection(
+          context.peer.messages.addLinkPreview({ message, preview }, context.ref),
+          context,
+        );
+      },
+    ),
+    authorOnly,
+  ),
+  delete: withTarget(
+    'message',
+    jsonCommand(v.object({ message: messageField('delete') }), (deletion, context) =>
+      reportRejection(context.peer.messages.deleteMessage(deletion, context.ref), context),
+    ),
+    deletable,
+  ),
+  hide: withTarget(
+    'message',
+    jsonCommand(
+      v.object({ message: messageField('hide'), on: onField() }),
+      ({ message, on }, context) => {
+        const hiding = { message, isHidden: on };
+        reportRejection(context.peer.messages.hideMessage(hiding, context.ref), context);
+      },
+    ),
+  ),
+};
+
+function messageField(cmd: string): v.GenericSchema<unknown, MessageId> {
+  const error = `"${cmd}" needs the id of a "message"`;
+  return v.pipe(stringField(error), v.regex(MESSAGE_ID, error));
+}

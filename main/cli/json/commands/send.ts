@@ -1,0 +1,40 @@
+/** The `send` command. It is the hot path, so it validates by hand: a schema would add about half to the cost of a line. */
+import { sendFileAt } from '../../files.ts';
+import {
+  type CommandFields,
+  type JsonCommand,
+  type JsonCommandContext,
+  reportRejection,
+} from './command.ts';
+import { ILL_FORMED_TEXT, isMessageIdField, LONE_SURROGATE, topicRefOf } from './fields.ts';
+import { withTarget } from './target-message.ts';
+
+export const sendCommand: JsonCommand = withTarget('re', (fields, context) => {
+  const error = send(fields, context);
+  if (error !== null) context.events.reject(error, context.ref);
+  return null;
+});
+
+/** Returns the error for the first invalid field, or null once the message is submitted. */
+function send(fields: CommandFields, context: JsonCommandContext): string | null {
+  const { file, re, strict = false, topic: topicField, unchanged } = fields;
+  const { text = file === undefined ? undefined : '' } = fields;
+  const { events, peer, ref } = context;
+  if (typeof text !== 'string') return '"send" needs a "text"';
+  if (LONE_SURROGATE.test(text)) return ILL_FORMED_TEXT;
+  if (re !== undefined && !isMessageIdField(re)) return '"re" is not the id of a message';
+  if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
+  const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
+  if (file === undefined) {
+    peer.messages.send(text, ref, { re, topic });
+    return null;
+  }
+  if (typeof file !== 'string') return '"file" is not a path';
+  if (typeof strict !== 'boolean') return '"strict" is true or false';
+  // The warning has no `ref`: programs treat the first event with their `ref` as the reply.
+  const onWarning = (message: string): void =>
+    events.reply('warning', { code: 'LOCATION_KEPT', file, message }, undefined);
+  const options = { text, isUnchanged: unchanged === true, isStrict: strict, onWarning, re, topic };
+  reportRejection(sendFileAt(peer, file, options, ref), context);
+  return null;
+}

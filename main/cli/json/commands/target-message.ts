@@ -1,0 +1,41 @@
+/** Looks up the earlier message that a command refers to, before the command's other fields are validated. */
+import { type MessageId, personOf } from '../../../../shared/model.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
+import type { Peer } from '../../../peer/node/peer.ts';
+import type { CommandFields, JsonCommand, JsonCommandContext } from './command.ts';
+import { isMessageIdField } from './fields.ts';
+
+/** Returns why the command may not refer to `target`, or null if it may. */
+export type TargetCheck = (target: Message, peer: Peer) => string | null;
+
+export const authorOnly: TargetCheck = ({ author }, peer) =>
+  personOf(author) === personOf(peer.status().key)
+    ? null
+    : 'somebody else has written that message';
+
+/**
+ * Runs `command` if the message whose id is in `field` passes `check`, or has not arrived but still may. A malformed id is
+ * left to the command's own validation.
+ */
+export function withTarget(field: string, command: JsonCommand, check?: TargetCheck): JsonCommand {
+  async function lookUp(
+    id: MessageId,
+    fields: CommandFields,
+    context: JsonCommandContext,
+  ): Promise<void> {
+    const { events, peer, ref } = context;
+    const target = await peer.history.find(id);
+    const error = target === null ? errorIfUnknown(id, peer) : (check?.(target, peer) ?? null);
+    if (error !== null) return events.reject(error, ref);
+    const running = command(fields, context);
+    if (running !== null) await running;
+  }
+  return (fields, context) => {
+    const id = fields[field];
+    return isMessageIdField(id) ? lookUp(id, fields, context) : command(fields, context);
+  };
+}
+
+function errorIfUnknown(id: MessageId, peer: Peer): string | null {
+  return peer.history.mayCome(id) ? null : 'this peer has no message with that id';
+}

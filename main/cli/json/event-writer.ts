@@ -1,0 +1,162 @@
+/** Serialises the events of the JSON interface, one object per line. */
+import { assertNever } from '../../../shared/assert.ts';
+import type {
+  MessageId,
+  NodeError,
+  NodeStatus,
+  Seq,
+  WaitingMessage,
+} from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Filings } from '../../../shared/record/topic.ts';
+import type { Telling } from '../../../shared/trace/events.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import type { Output } from '../output.ts';
+import type { ShownEvent } from '../user-interface.ts';
+import { payloadFields, writeFields, writeTopic } from './entry-fields.ts';
+import { type JsonBytes, safeJson } from './json-writer.ts';
+import { refField } from './ref.ts';
+import { StatusThrottle } from './status-throttle.ts';
+
+/** Entries per read for a `history` event: 16 MiB at most. */
+const HISTORY_CHUNK = 256;
+
+export class JsonEventWriter {
+  readonly #output: Output;
+  /** Topics announced for messages that are not final yet. */
+  readonly #filings: Filings = {};
+  readonly #statuses: StatusThrottle;
+
+  constructor(output: Output, currentStatus: () => NodeStatus | undefined) {
+    this.#output = output;
+    this.#statuses = new StatusThrottle(
+      (status) => output.line(lineOf({ kind: 'status', status })),
+      currentStatus,
+    );
+  }
+
+  /** Writes an event that the peer emitted. `status` events are throttled. */
+  peerEvent(event: ShownEvent): void {
+    if (event.kind === 'accepted') this.#accepted(event.message.id, event.ref);
+    else if (event.kind === 'status') this.#statuses.offer(event.status);
+    else this.#output.line(lineOf(event));
+  }
+
+  /** Writes a `status` event at once, bypassing the throttle. */
+  status(status: NodeStatus): void {
+    this.#statuses.print(status);
+  }
+
+  /** Writes the `status` event that the throttle is delaying, if any. */
+  flush(): void {
+    this.#statuses.flush();
+  }
+
+  /** With a `verifier`, each message gets a `signed` field. */
+  final(entries: readonly Entry[], verifier: Peer | null): void {
+    this.#output.lines((bytes) => {
+      for (const entry of entries) {
+        bytes.ascii('{"event":"final",');
+        writeFields(bytes, entry);
+        writeTopic(bytes, this.#filings, entry);
+        if (verifier !== null && entry.kind === 'message') {
+          bytes.ascii(verifier.history.isSigned(entry) ? ',"signed":true' : ',"signed":false');
+        }
+        bytes.ascii('}\n');
+      }
+    });
+  }
+
+  error(error: NodeError, ref: unknown): void {
+    this.#output.line(lineOf({ kind: 'error', error, ref }));
+  }
+
+  /** Rejects a command with BAD_COMMAND. */
+  reject(message: string, ref: unknown): void {
+    this.error({ code: 'BAD_COMMAND', message, fatal: false }, ref);
+  }
+
+  /** Writes an event that answers a command. */
+  reply(event: string, fields: object, ref: unknown): void {
+    this.#output.line(`${safeJson({ event, ...fields }).slice(0, -1)}${refField(ref)}}`);
+  }
+
+  history(peer: Peer, from: Seq, limit: number, ref: unknown): void {
+    this.#output.longLine(() => historyLine(peer, { from, limit, ref }));
+  }
+
+  trace(facts: readonly Telling[]): void {
+    this.#output.line(JSON.stringify({ event: 'facts', facts }));
+  }
+
+  #accepted(message: MessageId, ref: unknown): void {
+    this.#output.lines((bytes) => {
+      bytes.ascii('{"event":"accepted","message":"');
+      bytes.ascii(message);
+      bytes.ascii('"');
+      bytes.raw(refField(ref));
+      bytes.ascii('}\n');
+    });
+  }
+}
+
+/** Streams a `history` event in chunks, because the whole line may not fit in memory. */
+async function* historyLine(
+  peer: Peer,
+  asked: { readonly from: Seq; readonly limit: number; readonly ref: unknown },
+): AsyncGenerator<(bytes: JsonBytes) => void> {
+  const { from, limit, ref } = asked;
+  const last = Math.min(from + limit - 1, peer.status().commit);
+  yield (bytes) => bytes.ascii('{"event":"history","entries":[');
+  const filings: Filings = {};
+  let next = from;
+  while (next <= last) {
+    const entries = await peer.history.entries(next, Math.min(HISTORY_CHUNK, last - next + 1));
+    if (entries.length === 0) break;
+    yield (bytes) => {
+      for (const entry of entries) {
+        bytes.ascii(entry.seq === from ? '{' : ',{');
+        writeFields(bytes, entry);
+        writeTopic(bytes, filings, entry);
+        bytes.ascii('}');
+      }
+    };
+    next += entries.length;
+  }
+  // The peer closed meanwhile. `cut` keeps a truncated answer from looking complete.
+  const cut = next <= last ? ',"cut":true' : '';
+  yield (bytes) => bytes.raw(`]${cut}${refField(ref)}}\n`);
+}
+
+function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
+  switch (event.kind) {
+    case 'ready': {
+      const { kind, ...fields } = event;
+      return JSON.stringify({ event: kind, ...fields });
+    }
+    case 'provisional':
+      return provisionalLine(event.message);
+    case 'status':
+      // Every field of NodeStatus is published: a new one needs no change here.
+      return JSON.stringify({ event: 'status', ...event.status });
+    case 'file': {
+      const { digest, here, isHeldBack, isWanted, size, sources } = event;
+      return JSON.stringify({ event: 'file', digest, size, here, isWanted, sources, isHeldBack });
+    }
+    case 'progress':
+      return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
+    case 'gone-on':
+      return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.isHere });
+    case 'error': {
+      const { code, message } = event.error;
+      return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(event.ref)}}`;
+    }
+    default:
+      return assertNever(event, 'event');
+  }
+}
+
+function provisionalLine({ author, id: message, n, said }: WaitingMessage): string {
+  const { text = null, ...others } = payloadFields(said);
+  return safeJson({ event: 'provisional', message, author, text, ...others, n });
+}

@@ -1,0 +1,154 @@
+/** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
+import { assertNever } from '../../../shared/assert.ts';
+import { english } from '../../../shared/i18n/en.ts';
+import type { MessageId, Seq, TopicId, WaitingMessage } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { filingIn, type Payload, saidBy } from '../../../shared/record/payload.ts';
+import { needsAdmin } from '../../../shared/record/record.ts';
+import { type Filings, topicOf } from '../../../shared/record/topic.ts';
+import type { Peer } from '../../peer/node/peer.ts';
+import { membersOf } from '../../peer/node/runtime/status.ts';
+import { wordsTogether } from './lists-and-topics.ts';
+import type { TerminalNames } from './member-names.ts';
+import { printable } from './status-lines.ts';
+
+/** Size of the cache of sequence numbers. */
+const NUMBERS_KEPT = 10_000;
+
+export class EntryFormatter {
+  readonly #names: TerminalNames;
+  readonly #peer: () => Peer | null;
+  /** Sequence numbers of recently printed messages, for the edits, replies and reactions that refer to them. */
+  readonly #numbers = new Map<MessageId, Seq>();
+
+  constructor(names: TerminalNames, peer: () => Peer | null) {
+    this.#names = names;
+    this.#peer = peer;
+  }
+
+  /** Null for a record that only announces the next message's topic: that message's line shows the topic. */
+  entryLine(entry: Entry, peer: Peer, filings: Filings): string | null {
+    const filing = entry.kind === 'message' ? filingIn(entry.body) : null;
+    const topic = entry.kind === 'message' ? topicOf(filings, entry, filing) : undefined;
+    if (filing !== null) return null;
+    const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
+    return `#${entry.seq} ${label}${this.#describe(entry, peer)}`;
+  }
+
+  #topicName(topic: TopicId): string {
+    const known = this.#peer()
+      ?.status()
+      .topics?.find(({ id }) => id === topic);
+    return printable(known?.name ?? 'a new topic');
+  }
+
+  /** An entry's line without its sequence number and topic. */
+  #describe(entry: Entry, peer: Peer): string {
+    const { epoch, id, seq } = entry;
+    switch (entry.kind) {
+      case 'message':
+        this.#noteNumber(id, seq);
+        return this.#lineOfFinal(entry, peer);
+      case 'leader':
+        return `-- ${this.#names.ofId(epoch.leader)} leads, epoch ${epoch.number}`;
+      default: {
+        const voters = membersOf(entry);
+        this.#names.addMissing(voters);
+        return `-- voters: ${voters.map((voter) => this.#names.ofId(voter.id)).join(', ')}`;
+      }
+    }
+  }
+
+  #lineOfFinal(entry: Entry, peer: Peer): string {
+    const { author, id, seq } = entry;
+    const said = saidBy(entry, peer.history.isSigned);
+    const hider = said.kind === 'text' ? peer.history.hiderOf(id) : null;
+    if (hider !== null)
+      return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
+    const isVoid = needsAdmin(entry.body) && !peer.decidedFrom(seq).byAdmins.has(seq);
+    return this.messageLine({ author, said: isVoid ? { kind: 'void' } : said });
+  }
+
+  #noteNumber(message: MessageId, seq: Seq): void {
+    this.#numbers.set(message, seq);
+    const [oldest] = this.#numbers.size > NUMBERS_KEPT ? this.#numbers.keys() : [];
+    if (oldest !== undefined) this.#numbers.delete(oldest);
+  }
+
+  #numberOf(message: MessageId): string {
+    const seq = this.#numbers.get(message);
+    return seq === undefined ? 'an earlier message' : `#${seq}`;
+  }
+
+  /** A member who changes name is identified by peer id, because the new name may already be on display. */
+  messageLine({ author, said }: Pick<WaitingMessage, 'author' | 'said'>): string {
+    const id = this.#names.idOf(author);
+    return said.kind === 'member-name' && id !== undefined
+      ? `-- peer ${id} is called ${printable(said.name)}`
+      : `${this.#names.ofKey(author)}${this.#payloadText(said)}`;
+  }
+
+  /** The text that follows the author's name. */
+  #payloadText(said: Payload): string {
+    switch (said.kind) {
+      case 'text': {
+        const answers = said.re === undefined ? '' : ` (to ${this.#numberOf(said.re)})`;
+        const head = `${answers}${said.isUnsigned ? ' (not signed)' : ''}:`;
+        if (said.file === undefined) return `${head} ${printable(said.text)}`;
+        const { name, size } = said.file;
+        const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
+        return said.text === '' ? file : `${file} ${printable(said.text)}`;
+      }
+      case 'edit':
+        return ` edited ${this.#numberOf(said.message)}: ${printable(said.text)}`;
+      case 'reaction': {
+        const about = this.#numberOf(said.message);
+        return said.isOn ? ` ${said.emoji} to ${about}` : ` took back ${said.emoji} from ${about}`;
+      }
+      case 'link-preview': {
+        const { message, preview } = said;
+        return ` added a preview to ${this.#numberOf(message)}: ${printable(preview.title)}`;
+      }
+      case 'deletion':
+        return ` deleted ${this.#numberOf(said.message)}`;
+      case 'hiding':
+        return ` ${said.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(said.message)}`;
+      case 'pick':
+      case 'option':
+      case 'closing':
+      case 'filing':
+      case 'move':
+      case 'topic':
+        return wordsTogether(said, {
+          numberOf: (id) => this.#numberOf(id),
+          topicName: (id) => this.#topicName(id),
+        });
+      case 'erased':
+        return ': (deleted)';
+      case 'group-name':
+        return ` named the group ${printable(said.name)}`;
+      case 'member-name':
+        return ` took the name ${printable(said.name)}`;
+      case 'departure':
+        return ' has left the group for good';
+      case 'invite':
+        return ' made an invite';
+      case 'admission':
+        return ' let somebody in';
+      case 'revocation':
+        return ' took back an invite';
+      case 'removal':
+        return ' removed somebody';
+      case 'appointment':
+        return ' changed who is an admin';
+      case 'features':
+        return ' told the group what their Lockstep can read';
+      case 'unknown':
+        return ' sent something that needs a newer Lockstep';
+      case 'void':
+        return ' sent something that has no effect here';
+      default:
+        return assertNever(said, 'record');
+    }
+  }
+}

@@ -1,0 +1,44 @@
+/** Display names of the members, by peer id and by public key, sanitised for the terminal. */
+import type { MemberEntry, MemberView, PeerId, PeerKey } from '../../../shared/model.ts';
+import { namesAtTerminal, printable } from './status-lines.ts';
+
+export class TerminalNames {
+  readonly #names = new Map<PeerId | PeerKey, string>();
+  readonly #ids = new Map<PeerKey, PeerId>();
+
+  /** Takes the current names from the peer's status. */
+  update(members: readonly MemberEntry[]): void {
+    const names = namesAtTerminal(members);
+    this.#set(members.map((one) => ({ ...one, name: names.get(one.key) ?? one.name })));
+  }
+
+  /** Adds unknown members only: the names in a voter set entry may be outdated. */
+  addMissing(voters: readonly MemberView[]): void {
+    this.#set(voters.filter(({ key }) => !this.#names.has(key)));
+  }
+
+  /** Undefined for an unknown member. */
+  find(member: PeerId | PeerKey): string | undefined {
+    const name = this.#names.get(member);
+    return name === undefined ? undefined : printable(name);
+  }
+
+  ofKey(key: PeerKey): string {
+    return this.find(key) ?? 'somebody';
+  }
+
+  ofId(id: PeerId): string {
+    return this.find(id) ?? `peer_${id}`;
+  }
+
+  idOf(key: PeerKey): PeerId | undefined {
+    return this.#ids.get(key);
+  }
+
+  #set(members: readonly MemberView[]): void {
+    for (const { id, key, name } of members) {
+      this.#names.set(id, name).set(key, name);
+      this.#ids.set(key, id);
+    }
+  }
+}
