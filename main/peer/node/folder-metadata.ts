@@ -1,6 +1,7 @@
 /**
- * The facts about the peer of a data folder. They come from the folder, from the options of this start, or are new. An id that a final list has bound
- * to a key stays for good; everything else may change with a start.
+ * The metadata of a data folder: peer id, private key, name and address. It is merged from the stored values and the
+ * options. The id is fixed once a committed voter set has bound it to the key; name and address may change at each
+ * start.
  */
 import type { NodeError, PeerId } from '../../../shared/model.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
@@ -12,10 +13,10 @@ import { wallNow } from '../clock.ts';
 import { entriesOf } from './membership/fork.ts';
 import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from './peer-options.ts';
 
-/** In a folder whose peer has never listened. */
+/** The stored port of a peer that has never listened. */
 export const NO_PORT = 0;
 
-/** The facts with which this peer starts. `seeds`: what it will dial. */
+/** The metadata for this start. A DHT address among the `seeds` switches the DHT on. */
 export function metadataFor(
   { id, host, port, name, anywhere = null }: PeerOptions,
   seeds: readonly string[],
@@ -43,8 +44,8 @@ export function metadataFor(
 }
 
 /**
- * The id to start with. Under an earlier id a peer has no vote any more (rejoin.ts), and must not get it back. But a
- * service goes on being started with it.
+ * The id to start with. A service keeps passing its configured id after a rollback has replaced it (rejoin.ts). That id
+ * must not get its vote back, so the stored one is used.
  */
 export async function presentId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
   const { durable, metadata: facts } = store.stored;
@@ -58,16 +59,16 @@ export async function presentId(asked: PeerId | null, store: LogStore): Promise<
   return wasAsked ? facts.selfId : asked;
 }
 
-/** No final list has bound this peer to its id: what it wrote is known by its key, and it may take another. */
+/** The id may change until a committed voter set has bound it. The peer's records name its key, not its id. */
 function mayChangeId({ metadata: facts, durable }: StoredState): boolean {
   if (facts === null || durable === null) return true;
   const key = identityWith(facts.privateKey).publicKey;
-  // The list of a founder is its own, final or not.
+  // The first voter set binds the founder's id even before it is committed.
   const isFounder = durable.lists.some(({ seq, voters }) => seq === 1 && voters[0]?.key === key);
   return !isFounder && !durable.known.some(({ member, bound }) => bound && member.key === key);
 }
 
-/** The facts of a running peer. The next start has them from the folder. */
+/** The metadata of a running peer, written through to the store. */
 export class MetadataStore {
   readonly #store: Pick<LogStore, 'saveMetadata' | 'stored'>;
   #stored: FolderMetadata | null;
@@ -83,7 +84,7 @@ export class MetadataStore {
     return this.#now;
   }
 
-  /** Changes some of them, and stores them all if the folder has others; resolves when the disk has them. */
+  /** Merges `change`, and resolves once the result is durable. Nothing is written if nothing has changed. */
   async keep(change: Partial<FolderMetadata>): Promise<void> {
     this.#now = { ...this.#now, ...change };
     if (isSame(this.#now, this.#stored)) return;

@@ -1,4 +1,4 @@
-/** What was said in a group, as its peer has it: final entries from the disk, and messages that wait for a final number. */
+/** Read access to a group's messages: committed entries from the store, and pending messages from the replica. */
 import {
   type MessageId,
   type PersonKey,
@@ -15,10 +15,10 @@ import type { EntryRange, LogStore } from '../storage/log-store.ts';
 import type { GroupState } from './membership/group-state.ts';
 import type { CoreRunner } from './runtime/core-runner.ts';
 
-/** Bytes of entries in one read, so that no read holds up the queue of writes for long. */
+/** Bytes per read, so that no read blocks the queue of writes for long. */
 const READ_BYTES = 1024 * 1024;
 
-/** Bytes of entries in one read for another thread: it unpacks them in a few milliseconds, and can answer others in between. */
+/** Bytes per read for a worker, which unpacks them in a few milliseconds and can answer queries in between. */
 const PACKED_READ_BYTES = 256 * 1024;
 
 export interface HistoryDeps {
@@ -37,7 +37,7 @@ export class History {
   /** Verifies the author's signature. */
   readonly isSigned = (message: Message): boolean => this.#deps.group.isSigned(message);
 
-  /** Whether a message that is not final has an effect already. Some acts are for admins, and only members pick. */
+  /** Whether a pending message already takes effect. Some records need an admin, and a pick needs a member. */
   readonly hasEffect = (message: Message): boolean => {
     if (!this.isSigned(message)) return false;
     const { author, body } = message;
@@ -46,7 +46,7 @@ export class History {
     return !needsAdmin(body) || roster?.admins.has(personOf(author)) === true;
   };
 
-  /** The admin who has hidden a final message; null if it can be read. */
+  /** The admin who has hidden a committed message; null if it is visible. */
   hiderOf(message: MessageId): PersonKey | null {
     return this.#deps.group.roster?.hiderOf(message) ?? null;
   }
@@ -60,8 +60,8 @@ export class History {
   }
 
   /**
-   * Whether a message that this peer does not have may be on its way: the peer still gets what was said before, or the
-   * message is newer than all that is here. Ids begin with their time.
+   * Whether an unknown message may still arrive: this peer is catching up, or the id (a UUIDv7, ordered by time) is
+   * newer than the end of the log.
    */
   mayCome(message: MessageId): boolean {
     const { replica } = this.#deps.core;
@@ -70,7 +70,7 @@ export class History {
     return message > (entryAt(last.seq)?.id ?? '');
   }
 
-  /** True if the log has the message, and its text was deleted. */
+  /** Whether the log has a tombstone for the message. */
   async isErased(message: MessageId): Promise<boolean> {
     for await (const entries of this.all({ message }, Infinity)) {
       for (const { body } of entries) if (isErased(body)) return true;
@@ -83,7 +83,7 @@ export class History {
     return (await this.#deps.store.readEntries({ from: 1, to: 1, bytesMax: 1 }))[0];
   }
 
-  /** Final entries from `from` on, at most `limit`, as they are stored. */
+  /** At most `limit` committed entries from `from` on. */
   async entries(from: Seq, limit: number): Promise<Entry[]> {
     const last = Math.min(this.#commitIndex, from + limit - 1);
     const found: Entry[] = [];
@@ -98,8 +98,8 @@ export class History {
   }
 
   /**
-   * Final entries from `from` on as bytes that the caller owns, for another thread to unpack; empty if there are
-   * none. It gives as many as one read should, and at least one.
+   * One batch of committed entries from `from` on, packed for a worker; empty if there are none. The caller owns the
+   * bytes.
    */
   async packedEntries(from: Seq): Promise<Uint8Array> {
     return this.#deps.store.readPacked({
@@ -109,13 +109,13 @@ export class History {
     });
   }
 
-  /** What the id of the group is made of; null while this peer knows no group. */
+  /** The encoded roots from which the group id is derived; null while the group is unknown. */
   roots(): Uint8Array | null {
     const group = this.#deps.group.current;
     return group === null ? null : encodeRoots(group.roots);
   }
 
-  /** Stored entries of one kind between two numbers, piece by piece. */
+  /** The stored entries of one kind between two sequence numbers, in batches. */
   async *all(
     only: NonNullable<EntryRange['only']>,
     to: Seq,
@@ -132,7 +132,7 @@ export class History {
     }
   }
 
-  /** Messages that are held and not final, in order: those in the log's open end first. */
+  /** The messages that are not final, in order: the log's uncommitted tail first. */
   waiting(): WaitingMessage[] {
     const look = this.#deps.core.replica?.inspect();
     if (look === undefined) return [];

@@ -1,6 +1,6 @@
 /**
- * What a peer is opened with, checked: everything that can be wrong before a file or a socket is
- * touched is refused here with BAD_OPTION and words that name it.
+ * The options of a peer and their validation. Whatever can be checked without a file or a socket is refused here with
+ * BAD_OPTION.
  */
 import { runtime } from '#platform/runtime';
 import type { Features } from '../../../shared/features.ts';
@@ -33,9 +33,8 @@ import { parseAddress } from '../network/addresses.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import type { ForkRequest } from './membership/fork.ts';
 
-/** How to open a peer. */
 export interface PeerOptions {
-  /** Data folder; made if it is new. */
+  /** The data folder; created if it is missing. */
   readonly data: string;
   /** Required for a fresh folder; otherwise it must be the folder's. */
   readonly id: PeerId | null;
@@ -44,66 +43,66 @@ export interface PeerOptions {
   /** 0 picks a free one, which the folder keeps; null: the folder's, or 6001. */
   readonly port: number | null;
   /**
-   * People elsewhere reach this peer, and it reaches them, through the public network of HyperDHT; null: as the folder has
-   * it, or if a seed is there.
+   * Whether to use HyperDHT for NAT traversal to peers in other networks; null: as stored, or on if a seed is a DHT
+   * address.
    */
   readonly anywhere?: boolean | null;
   /**
-   * Nobody else has been invited yet: this peer listens for its own computer only, until it makes the first invite. Where the
-   * system asks people whether a program may be called, it asks when they know why.
+   * Listen on loopback only until the first invite is made, so that the system's firewall prompt comes when the user
+   * knows why.
    */
   readonly opensLate?: boolean;
-  /** `host:port` of nodes by which that network is found, in place of the public ones. */
+  /** `host:port` of DHT bootstrap nodes, in place of the public ones. */
   readonly bootstrap?: readonly string[];
   /** `[ID:]HOST:PORT` each. */
   readonly seeds: readonly string[];
   /** An invite link: with it, or with a code and a seed, a peer joins a group. */
   readonly invite: string | null;
-  /** A code that a member has read out, for joining through that member's peer. */
+  /** A one-time join code, valid at the peer that made it. */
   readonly code: string | null;
   /** Display name; null: the folder's, or `peer_ID`. */
   readonly name: string | null;
-  /** The first name of a new group; of no use to a peer that founds none. */
+  /** The name of a new group; ignored unless this peer founds one. */
   readonly groupName?: string | null;
-  /** Changes the group before this peer starts: see fork.ts. */
+  /** Forks the group before this peer starts: see fork.ts. */
   readonly goOn?: ForkRequest;
   readonly heartbeatMs?: number;
   readonly evictAfterMs?: number;
   readonly leadAfterMs?: number;
-  /** Where to dial single peers instead of at their address; for tests that cut links. */
+  /** Dial addresses that override those of single peers; for tests that cut connections. */
   readonly dial?: ReadonlyMap<PeerId, string>;
-  /** The user's store of invites; the usual one unless a test has its own. */
+  /** The user's local invites; the default store unless a test passes one. */
   readonly inviteStore?: InviteStore;
-  /** The room for files that this group shares with others; null or nothing: it has its own. */
+  /** A disk quota shared with other groups; without it the group has its own. */
   readonly room?: DiskQuota;
-  /** Fetches every file, whatever its size and age, up to so many bytes together; null: only small ones that are new. */
+  /** Download every file, whatever its size and age, up to this many bytes in total; null: only small, recent ones. */
   readonly keepFiles?: number | null;
-  /** What this program can do; that of today unless a test plays a later one. */
+  /** The features to announce; those of this build unless a test overrides them. */
   readonly features?: Features;
-  /** Opens the data folder; SQLite unless a test has a store of its own. */
+  /** Opens the data folder; SQLite unless a test passes another store. */
   readonly openStore?: StoreOpener;
   /**
-   * Once an admin has removed it, the peer stays open, so that people can read what it has; otherwise it ends. One that has
-   * left for good comes back; otherwise it does not even start.
+   * Stay open read-only after a removal, and rejoin after a departure. Without it a removed peer closes, and a departed
+   * one does not start.
    */
   readonly readsOn?: boolean;
   readonly log: Logger;
-  /** Hears of entries that have become final, in order and without gaps, as the protocol has them. */
+  /** Receives committed entries in order and without gaps. */
   readonly onFinal?: (entries: readonly Entry[]) => void;
-  /** Hears that other members have a file now, or no longer. Changes of the bytes that are here are events. */
+  /** Called when the members that hold a file change. Changes of the local copy are events. */
   readonly onHolders?: (file: FileState) => void;
-  /** Finds members in the same network whose addresses have changed; left out, nobody looks for them. */
+  /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<Nearby, 'seek'> | null;
-  /** People see each other write and read. Without a window nobody looks, and there is nothing to tell. */
+  /** Typing indicators and read receipts. A headless peer has none. */
   readonly presence?: {
-    /** How far this peer's user has read, for peers that have just been linked; 0 if they are not to know. */
+    /** The user's read position, sent to each peer that connects; 0 to keep it private. */
     readonly readTo: () => Seq;
-    /** Somebody else does something. */
+    /** Receives another member's presence. */
     readonly seen: (who: PeerKey, presence: Presence) => void;
   };
 }
 
-/** What the options say once they are understood. */
+/** The parsed options. */
 export interface CheckedOptions {
   readonly config: ProtocolConfig;
   readonly seeds: readonly string[];
@@ -112,11 +111,10 @@ export interface CheckedOptions {
   readonly dial: ReadonlyMap<PeerId, string>;
 }
 
-/** Where a peer listens unless it is told otherwise. */
 export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_PORT = 6001;
 
-/** Understands the options. Code: BAD_OPTION. */
+/** Fails with BAD_OPTION. */
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, NodeError> {
   const wrong = wrongIdentity(options);
   if (wrong !== null) return badOption(wrong);
@@ -160,7 +158,7 @@ function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): strin
   );
 }
 
-/** What is wrong with the name of a person or a group; null if nothing is. */
+/** Validates a member's or a group's name. Returns the error text, or null. */
 export function wrongName(name: string): string | null {
   if (name.trim() === '') return 'the name is empty';
   if (/\p{Cc}/u.test(name)) return 'the name has control characters';
@@ -169,7 +167,6 @@ export function wrongName(name: string): string | null {
   return `the name is longer than ${NAME_BYTES_MAX} bytes`;
 }
 
-/** A refused option. */
 export function badOption(message: string): { readonly ok: false; readonly error: NodeError } {
   return err({ code: 'BAD_OPTION', message, fatal: true });
 }

@@ -1,6 +1,6 @@
 /**
- * The shell around the core: what a founder keeps first, the end of a disk, at the start and later, and
- * what is told of old entries after a restart.
+ * The peer around the replica: a founder's first writes, store failures at and after startup, and state after a
+ * restart.
  */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -20,14 +20,14 @@ import { openPeer, type Peer } from './peer.ts';
 
 const full: NodeError = { code: 'DISK', message: 'full', fatal: true };
 
-/** A store in memory, and what a test changes of it and of what it tells. */
+/** An in-memory store, with the test's overrides of its methods and handlers. */
 interface Disk {
   readonly folder?: ReturnType<typeof memoryFolder>;
   readonly change?: (store: LogStore, handlers: StoreHandlers) => Partial<LogStore>;
   readonly persisted?: (upTo: number, handlers: StoreHandlers) => void;
 }
 
-/** A founder on a disk in memory. */
+/** Options for a founder on an in-memory store. */
 function optionsOn({ folder = memoryFolder(), change, persisted }: Disk, port = 0): PeerOptions {
   return {
     data: '',
@@ -50,7 +50,7 @@ function optionsOn({ folder = memoryFolder(), change, persisted }: Disk, port = 
   };
 }
 
-/** The link of a new invite, for anybody. */
+/** The link of a new, unlimited invite. */
 async function inviteBy(peer: Peer): Promise<string> {
   const made = await peer.membership.makeInvite({ until: 0, uses: 0 });
   return (made.ok ? made.value.link : null) ?? '';
@@ -68,7 +68,7 @@ function answers(host: string, port: number): Promise<boolean> {
   });
 }
 
-/** The port on which this process can listen for a moment, `0` being any; null if it cannot. */
+/** Binds the port briefly, 0 meaning any, and returns it; null if that fails. */
 function canListen(port: number): Promise<number | null> {
   return new Promise((resolve) => {
     const server = createServer();
@@ -178,7 +178,7 @@ test.each(['its identity', 'its place', 'its group'])(
   },
 );
 
-test('who belongs to the group is read before anybody can come', async () => {
+test('the roster is loaded before the peer accepts connections', async () => {
   const port = (await canListen(0)) ?? 0;
   const folder = memoryFolder();
   const founder = await openPeer(optionsOn({ folder }, port), () => undefined);
@@ -195,7 +195,7 @@ test('who belongs to the group is read before anybody can come', async () => {
   if (again.ok) await again.value.close();
 });
 
-test('the key of a new group is kept before anybody can reach its founder and look for it', async () => {
+test('a founder stores the local invite before it accepts connections', async () => {
   const port = (await canListen(0)) ?? 0;
   let free: number | null = null;
   const inviteStore: InviteStore = {
@@ -211,7 +211,7 @@ test('the key of a new group is kept before anybody can reach its founder and lo
   await opened.value.close();
 });
 
-test('a group and its people have the names that they were given last, also after a restart', async () => {
+test('the group and its members keep their newest names across a restart', async () => {
   const folders = [memoryFolder(), memoryFolder()] as const;
   let told = (): void => {};
   const open = async (at: 0 | 1, invite: string | null): Promise<Peer> => {
@@ -252,7 +252,7 @@ test('a group and its people have the names that they were given last, also afte
   await until(again, ['Lake weekend', 'Ada', 'peer_2']);
   await again.close();
   expect(folders[0].facts?.name).toBe('Ada');
-  // Another name at a start is said at once, though no list with it can become final.
+  // A name given at startup is announced at once, although no voter set with it can be committed.
   const bea = await openPeer({ ...optionsOn({ folder: folders[1] }), id: 2, name: 'Bea' }, () =>
     told(),
   );
@@ -261,7 +261,7 @@ test('a group and its people have the names that they were given last, also afte
   await bea.value.close();
 });
 
-test('a message that is about to be deleted gets no other text', async () => {
+test('a message with a pending deletion can’t be edited', async () => {
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
   const { messages: speech } = opened.value;
@@ -276,7 +276,7 @@ test('a message that is about to be deleted gets no other text', async () => {
   await opened.value.close();
 });
 
-test('whoever has left for good is back only in the app, and nobody sends a message without a text', async () => {
+test('a peer that has left for good reopens only in the app, and an empty text is refused', async () => {
   const folder = memoryFolder();
   const opened = await openPeer(optionsOn({ folder }), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
@@ -290,7 +290,7 @@ test('whoever has left for good is back only in the app, and nobody sends a mess
   if (inApp.ok) await inApp.value.close();
 });
 
-test('somebody who was removed can go on reading, and says nothing any more', async () => {
+test('a removed peer stays readable, and can send nothing', async () => {
   const ada = await openPeer({ ...optionsOn({}), id: 9 }, () => {});
   if (!ada.ok) throw new Error(ada.error.message);
   const invite = await inviteBy(ada.value);
@@ -314,7 +314,7 @@ test('somebody who was removed can go on reading, and says nothing any more', as
   expect(await eve.value.history.entries(1, 1)).toHaveLength(1);
   await eve.value.leave();
   await ada.value.close();
-  // It knows that also when nobody is there to say it.
+  // It remembers the removal while no member is online.
   const again = await openPeer(options, () => {});
   const members = again.ok ? again.value.status().members : [];
   expect(members[0]).toMatchObject({ id: 2, removed: true });
@@ -355,8 +355,8 @@ test.each([false, true])(
   },
 );
 
-test('what an app can read is known to the others, also while its user is away', async () => {
-  /** The first release says nothing of itself. */
+test('a member’s features are known to the others, also while it is offline', async () => {
+  /** The first release announces no features. */
   const [old, polls] = [{ features: 0 }, 1 << 5];
   const open = async (options: Partial<PeerOptions>, disk: Disk): Promise<Peer> => {
     const opened = await openPeer({ ...optionsOn(disk), ...options }, () => {});
@@ -389,13 +389,13 @@ test('what an app can read is known to the others, also while its user is away',
   const { commit } = ada.status();
   await ben.messages.sendMessage('I am back');
   await expect.poll(() => ada.status().commit).toBeGreaterThan(commit);
-  // Nothing has changed since, so nothing is said.
+  // The features are unchanged, so no record is written.
   expect(await told()).toEqual([polls, 0]);
   await ben.leave();
   await ada.close();
 });
 
-test('an invite leads to others as well, also while they are away', async () => {
+test('an invite link names other members’ addresses, also of offline ones', async () => {
   let told = (): void => {};
   const founder = await openPeer(optionsOn({}), () => told());
   if (!founder.ok) throw new Error(founder.error.message);
@@ -417,7 +417,7 @@ test('an invite leads to others as well, also while they are away', async () => 
   await founder.value.close();
 });
 
-test('an address in an invite where another group answers is passed over', async () => {
+test('an address in an invite at which another group answers is skipped', async () => {
   const groups = [];
   for (const name of ['another', 'the one']) {
     const founder = await openPeer({ ...optionsOn({}), groupName: name }, () => {});
@@ -439,7 +439,7 @@ test('an address in an invite where another group answers is passed over', async
   for (const peer of groups) await peer.close();
 });
 
-test('nothing stays of a file whose text is too long', async () => {
+test('a file is dropped if its caption is too long', async () => {
   const data = mkdtempSync(join(tmpdir(), 'lockstep-peer-'));
   const opened = await openPeer({ ...optionsOn({}), data }, () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);

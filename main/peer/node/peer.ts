@@ -29,9 +29,9 @@ export type { Leaving } from './runtime/shutdown.ts';
 export type { PeerOptions } from './peer-options.ts';
 
 /**
- * Opens a data folder and starts its peer: founds a group in a fresh folder without seeds, joins one
- * through the seeds of a fresh folder, or resumes the folder's. Everything later comes as events,
- * `ready` among them, which may come before this resolves. Fails with a fatal code of model.ts.
+ * Opens a data folder and starts its peer. A fresh folder founds a group, or joins one if seeds or an invite are given;
+ * any other resumes its group. Everything later arrives as events, including `ready`, which may come before this
+ * resolves. Fails with a `FatalCode`.
  */
 export async function openPeer(
   options: PeerOptions,
@@ -67,7 +67,7 @@ export async function openPeer(
   }
   const { stale } = metadata.value;
   if (stale) onEvent({ kind: 'error', error: staleWarning(options.data, stale) });
-  // Before the start: the store may fail during it.
+  // Assigned before the startup, during which the store may fail.
   peer = assemble({
     options,
     checked: checked.value,
@@ -83,22 +83,16 @@ function forkRefused(why: string): NodeError {
   return { code: 'BAD_COMMAND', message: `The group stays as it was: ${why}.`, fatal: false };
 }
 
-/** A running peer. */
 export class Peer {
-  /** What this peer's user says. */
   readonly messages: MessageCommands;
-  /** What this peer's user does with lists, and with topics. */
   readonly lists: ListCommands;
   readonly topics: TopicCommands;
-  /** What this peer's user does about members and invites. */
   readonly membership: MembershipCommands;
-  /** What everybody has said. */
   readonly history: History;
-  /** The files that came with it. */
   readonly files: FileSharing;
   readonly #components: AssembledPeer;
 
-  /** For {@link openPeer}. */
+  /** Use {@link openPeer}. */
   constructor(components: AssembledPeer) {
     this.#components = components;
     this.messages = components.messages;
@@ -109,62 +103,61 @@ export class Peer {
     this.files = components.files;
   }
 
-  /** Tells those who are linked now, or one of them, what this peer's user does. Nobody keeps it. */
+  /** Sends a typing indicator or read receipt to one connected peer, or to all. Presence is never stored. */
   sendPresence(presence: Presence, to?: PeerId): void {
     this.#components.network.sendPresence(presence, to);
   }
 
-  /** Finds out why this peer and others do not reach each other. It takes a few seconds. */
+  /** Tests connectivity to and from the other members. It takes a few seconds. */
   diagnose(): Promise<readonly Finding[]> {
     return this.#components.diagnostics.test();
   }
 
-  /** From now on tells what the core is given and what it decides; null when nobody looks any more. */
+  /** Traces the replica's inputs and outputs to `witness`; null stops that. */
   watch(witness: PeerTraceListener | null): void {
     const { core, network, status } = this.#components;
     const namesOf = status.extend.bind(status);
     core.watch(witness && new Tracer({ self: () => network.member, namesOf, witness }));
   }
 
-  /** Messages of this process that are not accepted yet; a program should wait when they are many. */
+  /** Own messages that are not durable yet. Callers should apply backpressure when there are many. */
   get unaccepted(): number {
     return this.#components.outbox.unaccepted;
   }
 
-  /** What the rules of the group have decided about the final messages from this number on. */
+  /** The roster's verdicts on the committed records from `seq` on. */
   decidedFrom(seq: Seq): Decisions {
     return this.#components.group.roster?.decisionsFrom(seq) ?? NOTHING_DECIDED;
   }
 
-  /** What is known of the clocks of those who write. */
+  /** The measured clock offsets of the members. */
   get clocks(): Clocks {
     return this.#components.clocks.clocks;
   }
 
-  /** How this peer stands now. */
   status(): NodeStatus {
     return this.#components.status.current();
   }
 
   /**
-   * Leaves the group gracefully, within three seconds, then closes. Idempotent. With `for-good` the others are told that
-   * this peer never comes back, as far as anybody is here to hear it.
+   * Leaves the group gracefully within three seconds, then closes. Idempotent. `for-good` also records a departure,
+   * which reaches the members that are online.
    */
   leave(how: Leaving = 'for-now'): Promise<void> {
     return this.#components.shutdown.leave(how);
   }
 
   /**
-   * Stops at once: stores what is queued, closes links and files, tells `closed`. Every message is
-   * answered before: accepted if it turned out to be stored. Idempotent.
+   * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every own
+   * message is accepted or refused. Idempotent.
    */
   close(): Promise<void> {
     return this.#components.shutdown.close();
   }
 
   /**
-   * Ends the storage thread where it stands, as a crash would, for a process that must end now. What was
-   * accepted is safe. Resolves once that thread is gone, which a disk that hangs can put off.
+   * Terminates the storage thread as a crash would, for a process that must exit now. Accepted messages are safe.
+   * Resolves once the thread is gone, which a hanging disk can delay.
    */
   abandon(): Promise<void> {
     return this.#components.shutdown.abandon();

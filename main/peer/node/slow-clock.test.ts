@@ -1,4 +1,4 @@
-/** An invite from a computer whose clock is slow: its maker is warned, and the newcomer is told the cause. */
+/** An invite from a computer with a slow clock: the inviter is warned, and the joining peer learns the cause. */
 import { expect, onTestFinished, test } from 'vitest';
 import type { NodeError, NodeEvent } from '../../../shared/model.ts';
 import { openPeer } from './peer.ts';

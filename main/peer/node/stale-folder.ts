@@ -1,4 +1,4 @@
-/** What a peer tells at its start if its data folder is known to be stale. */
+/** The startup warning for a data folder that is known to be stale. */
 import type { NodeError } from '../../../shared/model.ts';
 import { JOURNAL_FILE } from '../../platform/sqlite/legacy-journal.ts';
 import type { Staleness } from '../storage/log-store.ts';

@@ -1,4 +1,4 @@
-/** What a peer without a view checks before a pick, and what that costs. */
+/** The validation of a pick on a headless peer, and its cost. */
 import { expect, test, vi } from 'vitest';
 import type { MessageId, SendOutcome } from '../../../../shared/model.ts';
 import { Signatures } from '../../record/verification.ts';
@@ -28,7 +28,7 @@ async function pickOften(peer: Peer, message: MessageId): Promise<MessageId> {
   return (await Promise.all(picks)).map(valueOf).at(-1) ?? '';
 }
 
-/** Entries read from the log and signatures looked at for one pick. */
+/** Counts the log entries read and the signatures verified for one pick. */
 async function workFor(peer: Peer, message: MessageId): Promise<number> {
   let read = 0;
   const all = peer.history.all.bind(peer.history);
@@ -45,7 +45,7 @@ async function workFor(peer: Peer, message: MessageId): Promise<number> {
   return work;
 }
 
-test('a pick does not go through earlier picks, and a restart forgets no option and no closing', async () => {
+test('validating a pick reads no earlier picks, and options and closings survive a restart', async () => {
   const { data, peer } = await startPeer(1);
   const [open, closed] = [await newList(peer), await newList(peer)];
   valueOf(await peer.lists.addOption({ message: open, label: 'Rope', seats: 0 }));
@@ -60,7 +60,7 @@ test('a pick does not go through earlier picks, and a restart forgets no option 
   expect(await answerTo(pick(again, closed, 1))).toBe('that list is closed');
 }, 60_000);
 
-test('without a quorum it does not either, and what waits counts, also after a restart', async () => {
+test('the same holds without a quorum, where pending records count', async () => {
   const { data, peer } = await startPeer(1);
   const other = (await joinPeer(2, peer)).peer;
   const [open, hidden] = [await newList(peer), await newList(peer)];

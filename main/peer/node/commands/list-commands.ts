@@ -1,4 +1,4 @@
-/** What the user of a peer does with lists that are there, and their results for a peer that has no view. */
+/** Commands on existing lists (polls, tasks, queues), and their results for a headless peer, which has no view. */
 import {
   type MessageId,
   type PersonKey,
@@ -48,38 +48,42 @@ export interface ListCommandsDeps {
   readonly status: StatusReporter;
 }
 
-/** A list with its result. */
 export interface ListResult {
   readonly author: PersonKey;
   /** The question. */
   readonly text: string;
   readonly list: List;
-  /** Final entries up to this number are in it. */
+  /** The result covers the committed entries up to here. */
   readonly seq: Seq;
 }
 
 export const NO_LIST = 'that message is no list';
 export const IS_CLOSED = 'that list is closed';
 
-/** The types of records that decide which options a list has and whether it is closed, … */
+/** Record types that add an option to a list or close it. */
 const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
-/** and those that can take it away. Once these are final, the log and the roster tell. */
+/**
+ * Record types that remove a list. They are tracked only while pending; afterwards the log and the roster have the
+ * answer.
+ */
 const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING]);
 
 export class ListCommands {
   readonly #deps: ListCommandsDeps;
-  /** The number of the option that this process has added last to a list. Its record may not be stored yet. */
+  /** The last option number that this process has assigned in each list. Its record may not be stored yet. */
   readonly #added = new Map<MessageId, number>();
-  /** Such records by the message that they are about, so that no pick has to read earlier picks. Final ones are entries. */
+  /** Records of those types by list, so that validating a pick reads no earlier picks. Committed ones are entries. */
   readonly #steps = new Map<MessageId, Map<MessageId, Entry | Message>>();
-  /** Lists whose added options were read from the log. A start reads only acts, which closings are. */
+  /**
+   * Lists whose added options have been loaded from the log. The replay at startup covers closings, but not options.
+   */
   readonly #withOptions = new Set<MessageId>();
 
   constructor(deps: ListCommandsDeps) {
     this.#deps = deps;
   }
 
-  /** Takes every final message from this start on, and the acts before it. */
+  /** Takes every newly committed message, and the control records of the replay. */
   noteFinal(entry: Entry): void {
     const target = targetOf(entry);
     if (target === null) return;
@@ -89,7 +93,7 @@ export class ListCommands {
     }
   }
 
-  /** Takes every message that waits for its number. */
+  /** Takes every pending message. */
   noteWaiting(message: Message): void {
     const target = targetOf(message);
     if (target === null || this.#stepsOf(target).has(message.id)) return;
@@ -102,12 +106,12 @@ export class ListCommands {
     return steps;
   }
 
-  /** Puts this user on an option, or takes them off. Resolves once the disk has it, or with the reason why it was refused. */
+  /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the refusal. */
   pick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
     return this.#deps.outbox.act(PICK, encodePick(pick), ref);
   }
 
-  /** Like {@link pick}, for people who type numbers: refuses a pick that would have no effect, as far as this peer knows. */
+  /** Like {@link pick}, but refuses a pick that would have no effect by this peer's state. For typed commands. */
   async checkedPick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
     const list = (await this.outlineOf(pick.message))?.list;
     if (list === undefined) return badCommand(NO_LIST);
@@ -116,7 +120,7 @@ export class ListCommands {
     return hasOption ? this.pick(pick, ref) : badCommand(`that list has no option ${pick.option}`);
   }
 
-  /** Gives one of this user's lists one more option. Resolves like {@link pick}. */
+  /** Adds an option to one of the user's lists. Resolves like {@link pick}. */
   async addOption(
     added: NewOption & { readonly message: MessageId },
     ref?: unknown,
@@ -136,7 +140,7 @@ export class ListCommands {
     return this.#deps.outbox.act(OPTION, encodeOption({ ...added, option }), ref);
   }
 
-  /** Closes a list for everybody; its author and admins can. Resolves like {@link pick}. */
+  /** Only the list's author and admins may close it. Resolves like {@link pick}. */
   async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
@@ -146,7 +150,7 @@ export class ListCommands {
     return outbox.act(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
   }
 
-  /** A list after all final entries. Null if this peer has no such list, and for one that is deleted or hidden. */
+  /** The committed result of a list. Null for an unknown, deleted or hidden list. */
   async resultOf(message: MessageId): Promise<ListResult | null> {
     const list = await this.#find(message);
     if (list === null) return null;
@@ -155,7 +159,9 @@ export class ListCommands {
     return this.#after(list, changes, commit);
   }
 
-  /** A list without its picks and edits, also after what waits for its number. Null as in {@link resultOf}. */
+  /**
+   * A list's options and closed state, pending records included, without picks and edits. Null as in {@link resultOf}.
+   */
   async outlineOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
     const { history, status } = this.#deps;
     const list = await this.#find(message);
@@ -178,7 +184,7 @@ export class ListCommands {
     return this.#after(list, [...final, ...waiting], status.current().commit);
   }
 
-  /** The record of a list; its entry if it is final. */
+  /** The list's record; its entry if it is committed. */
   async #find(message: MessageId): Promise<Entry | Message | null> {
     const { history, status } = this.#deps;
     const found = await history.find(message);
@@ -194,7 +200,7 @@ export class ListCommands {
     return { author, text: now.text, list: now.list, seq };
   }
 
-  /** The final entries about a list, and those by which somebody leaves all lists. */
+  /** The committed entries about a list, and the departures and removals, which free seats in all lists. */
   async #stepsUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
     const kinds = ['acts', { editsBy: list.author }] as const;
     const read = await Promise.all(kinds.map((only) => this.#read(only, list.seq, to)));
@@ -206,7 +212,7 @@ export class ListCommands {
     });
   }
 
-  /** What these entries do to a list, as a view would fold them. */
+  /** Folds these entries into changes of the list, as the view does. */
   #changesIn(steps: readonly Entry[], list: Entry): readonly (MessageChange | Gone)[] {
     const entries = steps.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const decided = this.#deps.group.roster?.decisionsFrom(list.seq) ?? NOTHING_DECIDED;
@@ -230,7 +236,7 @@ export class ListCommands {
   }
 }
 
-/** The bytes of an entry are part of a large buffer, which must not stay in memory with it. */
+/** An entry's bytes are a slice of a large buffer, which a retained entry would keep alive. */
 function copyOf(entry: Entry): Entry {
   return { ...entry, body: Uint8Array.from(entry.body), hash: Uint8Array.from(entry.hash) };
 }

@@ -1,4 +1,4 @@
-/** What a user can do about who belongs to the group: invites and codes, removals and admins, and comparing keys. */
+/** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import {
   belongs,
   type GroupCode,
@@ -34,7 +34,7 @@ const STILL_JOINING: NodeError = {
   fatal: false,
 };
 
-/** Somebody who stands in for the admins can't decide about them: `shared/record/admins.ts`. */
+/** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
 const IS_ADMIN =
   'they were an admin before the group went on, and you only stand in: ask another admin';
 
@@ -60,7 +60,7 @@ export class MembershipCommands {
     this.#deps = deps;
   }
 
-  /** Makes an invite, for everybody who has its link. Resolves once the disk has it, or with the reason why there is none. */
+  /** Resolves once the invite's record is durable, or with the refusal. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, NodeError>> {
     await this.#deps.network.openUp();
     const made = createInvite(this.#deps.identity, terms);
@@ -70,13 +70,16 @@ export class MembershipCommands {
     return view === undefined ? err(STILL_JOINING) : ok(view);
   }
 
-  /** A link with which this peer's user can join anew, as somebody new. The group hears of this invite when it is used. */
+  /**
+   * A single-use invite link with which the user can rejoin under a new key. It is not recorded in the log until it is
+   * used.
+   */
   rejoinLink(): string | null {
     const { identity } = this.#deps;
     return this.#linkWith(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
   }
 
-  /** Everybody's invites, the oldest first. */
+  /** All members' invites, oldest first. */
   invites(): InviteView[] {
     const { group, identity } = this.#deps;
     const invites = [...(group.roster?.invites.values() ?? [])];
@@ -88,7 +91,7 @@ export class MembershipCommands {
     });
   }
 
-  /** Takes back an invite; only its maker and admins can. Resolves like {@link removeMember}. */
+  /** Only the invite's maker and admins may revoke it. Resolves like {@link removeMember}. */
   revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
     const invite = this.#deps.group.roster?.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
@@ -98,7 +101,7 @@ export class MembershipCommands {
     return this.#deps.outbox.act(REVOCATION, encodeKey(key), ref);
   }
 
-  /** Makes a code with which one person can join through this peer, as long as it runs. */
+  /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
   async makeCode(): Promise<Result<JoinCode, NodeError>> {
     await this.#deps.network.openUp();
     const [admission, listening] = [this.#deps.group.admission, this.#deps.network.listening];
@@ -107,8 +110,8 @@ export class MembershipCommands {
   }
 
   /**
-   * Removes somebody from the group; only admins can. With `endsInvites` nobody can join with any earlier invite either.
-   * Resolves once the disk has that, or with the reason why it was refused; the `accepted` event has the `ref`.
+   * For admins. `endsInvites` also revokes all open invites. Resolves once the record is durable, or with the refusal;
+   * the `accepted` event carries the `ref`.
    */
   removeMember({ endsInvites = false, who }: Removing, ref?: unknown): Promise<SendOutcome> {
     if (!this.#deps.group.isAdmin) return badCommand('only admins can remove somebody');
@@ -127,8 +130,8 @@ export class MembershipCommands {
   }
 
   /**
-   * Somebody who is removed still has the link that they came with, and could come again under another key. A member may
-   * have been sent any other link, too. Those that they have made themselves end with the removal.
+   * A removed member could rejoin under a new key with the invite that it used, or with any other link that it has
+   * seen. Its own invites end with the removal.
    */
   #revokeInvitesOf(who: PeerKey, all: boolean): void {
     const roster = this.#deps.group.roster;
@@ -140,7 +143,7 @@ export class MembershipCommands {
     }
   }
 
-  /** Makes somebody an admin, or takes that back; only admins can. Resolves like {@link removeMember}. */
+  /** Grants or revokes admin rights; for admins. Resolves like {@link removeMember}. */
   appoint(
     { isAdmin, who }: { readonly who: PeerKey; readonly isAdmin: boolean },
     ref?: unknown,
@@ -154,7 +157,7 @@ export class MembershipCommands {
     return this.#deps.outbox.act(APPOINTMENT, encodeAppointment({ who, isAdmin }), ref);
   }
 
-  /** What members compare to be sure of each other's keys. */
+  /** The safety number that members compare to verify each other's keys. */
   groupCode(): GroupCode {
     return groupCodeOf(this.#deps.status.current().members.filter(belongs));
   }

@@ -1,4 +1,7 @@
-/** Makes messages of what the user of a peer says: texts, lists, edits, previews of links, reactions, deletions, hidings and names. */
+/**
+ * The user's message commands. Each validates its input and encodes a record: text, file, list, edit, link preview,
+ * reaction, deletion, hiding or name.
+ */
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
@@ -68,14 +71,12 @@ export interface MessageCommandsDeps {
   readonly topics: TopicCommands;
 }
 
-/** Where a new message stands. */
 export interface MessageContext {
-  /** The message that it answers. */
+  /** The message that this one replies to. */
   readonly re?: MessageId | undefined;
   readonly topic?: TopicRef | undefined;
 }
 
-/** What is record with a file. */
 interface FileCaption extends MessageContext {
   readonly text: string;
   readonly callsNobody?: boolean;
@@ -95,7 +96,7 @@ export class MessageCommands {
   }
 
   /**
-   * Sends a message: answered by `accepted` with `ref`, or by an `error` with `ref`. Names behind an `@` mention those who bear them now.
+   * Answered by an `accepted` or an `error` event with `ref`. `@name` mentions are resolved against the current names.
    */
   send(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
     const record = this.#inTopic(this.#encodeText(text, re), topic);
@@ -103,7 +104,7 @@ export class MessageCommands {
     else this.#deps.lifecycle.emit({ kind: 'error', error: record.error, ref });
   }
 
-  /** The same; resolves once the disk has the message, or with the reason why it was refused. */
+  /** Like {@link send}, but resolves once the message is durable, or with the refusal. */
   sendMessage(text: string, { re, topic }: MessageContext = {}): Promise<SendOutcome> {
     return this.#send(this.#inTopic(this.#encodeText(text, re), topic));
   }
@@ -123,7 +124,7 @@ export class MessageCommands {
     return fitting(LIST, encodeList(record.value, list), 'these options');
   }
 
-  /** Says the record that puts a message into its topic, unless the message is refused. */
+  /** Enqueues the record that files the next message under its topic, unless that message is refused. */
   #inTopic(record: Content, topic: MessageContext['topic']): Content {
     const filed = record.ok ? this.#deps.topics.file(topic) : record;
     return filed.ok ? record : filed;
@@ -136,8 +137,8 @@ export class MessageCommands {
   }
 
   /**
-   * Sends a file that this peer has taken in, perhaps with a text. The names in one that comes from another group call nobody
-   * here. Resolves like {@link sendMessage}.
+   * Sends an imported file with an optional caption. `callsNobody` suppresses mentions, for a forwarded file. Resolves
+   * like {@link sendMessage}.
    */
   async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
     const record = this.#inTopic(this.#withFile(file, caption), caption.topic);
@@ -154,15 +155,15 @@ export class MessageCommands {
     return fitting(FILE, content, 'a file');
   }
 
-  /** Sends a text from another group: names behind an `@` call nobody here. Resolves like {@link sendMessage}. */
+  /** Sends a text from another group, without mentions. Resolves like {@link sendMessage}. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
     const record = this.#textAlone(text);
     return record.ok ? this.#deps.outbox.act(TEXT, encodeUtf8(text)) : Promise.resolve(record);
   }
 
   /**
-   * Gives one of this user's messages another text, for everybody. Resolves like {@link deleteMessage}. A deleted one gets
-   * none: nothing would ever take that text off the disks.
+   * Edits one of the user's messages. Resolves like {@link deleteMessage}. A deleted message is refused, since no
+   * deletion would ever erase the new text.
    */
   async editMessage(
     { message, text }: { readonly message: MessageId; readonly text: string },
@@ -177,7 +178,7 @@ export class MessageCommands {
     if (isErased || this.#deps.additions.hasDeleted(message))
       return badCommand('that message is deleted');
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
-    // A preview that was asked for a moment ago has an id only when it is written.
+    // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.act(EDIT, encodeEdit({ message, ...record.value }), ref);
     this.#deps.additions.deleteOutdatedPreviews(message, text);
@@ -185,8 +186,8 @@ export class MessageCommands {
   }
 
   /**
-   * Shows what a link in one of this user's messages leads to. Resolves like {@link deleteMessage}. While nothing becomes
-   * final, members with older apps would get a strange line: then the message goes without its preview.
+   * Attaches a link preview to one of the user's messages. Resolves like {@link deleteMessage}. Refused without a
+   * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
@@ -201,18 +202,17 @@ export class MessageCommands {
     return this.#deps.outbox.act(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 
-  /** Puts an emoji below a message, or takes it back. Resolves like {@link deleteMessage}. */
+  /** Adds or removes a reaction. Resolves like {@link deleteMessage}. */
   react(reaction: Reaction, ref?: unknown): Promise<SendOutcome> {
-    // What an app of the first release has put there can be taken back.
+    // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
     return this.#deps.outbox.act(REACTION, encodeReaction(reaction), ref);
   }
 
   /**
-   * Deletes one of this user's messages with all of its edits, previews and added options: once that is final, they are gone from every
-   * member's disk.
-   * Resolves like {@link sendMessage}; the `accepted` event has the `ref`.
+   * Deletes one of the user's messages with its edits, previews and added options. Once that is final, they are erased
+   * from every member's disk. Resolves like {@link sendMessage}; the `accepted` event carries the `ref`.
    */
   deleteMessage(
     { message: id }: { readonly message: MessageId },
@@ -222,8 +222,8 @@ export class MessageCommands {
   }
 
   /**
-   * Hides a message for everybody, or shows it again; only admins can. Its bytes stay on all disks until its author deletes
-   * it. Resolves like {@link deleteMessage}.
+   * Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it.
+   * Resolves like {@link deleteMessage}.
    */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
@@ -231,23 +231,23 @@ export class MessageCommands {
     return outbox.act(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 
-  /** Gives the group a name, for everybody. Resolves like {@link deleteMessage}. */
+  /** Resolves like {@link deleteMessage}. */
   nameGroup({ name }: Named, ref?: unknown): Promise<SendOutcome> {
     const wrong = wrongName(name);
     if (wrong !== null) return badCommand(wrong);
     return this.#deps.outbox.act(GROUP_NAME, encodeUtf8(name), ref);
   }
 
-  /** Gives this peer's user another name, for everybody and for later starts. Resolves like {@link deleteMessage}. */
+  /** Renames the user, in the group and for later starts. Resolves like {@link deleteMessage}. */
   nameSelf({ name }: Named, ref?: unknown): Promise<SendOutcome> {
     const wrong = wrongName(name);
     if (wrong !== null) return badCommand(wrong);
-    // First: if this process ends in between, the next one says the name.
+    // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.keep({ name });
     return this.#deps.outbox.act(MEMBER_NAME, encodeUtf8(name), ref);
   }
 
-  /** Type and content of a message. One that refers to nothing is a plain text, which takes less. */
+  /** A text without a reply or mentions uses the shorter record type. */
   #encodeText(text: string, re?: MessageId): Content {
     const record = this.#textAlone(text);
     if (!record.ok) return record;
@@ -258,13 +258,13 @@ export class MessageCommands {
     return ok({ type: REFERRING_TEXT, content });
   }
 
-  /** The text of a message that has nothing else: it can't be empty. */
+  /** Validates a text that stands alone, and so must not be empty. */
   #textAlone(text: string): Result<Omit<Text, 're'>, NodeError> {
     if (text !== '') return this.#textIn(text);
     return refused('there is no text in it');
   }
 
-  /** A text with those whom it mentions, or why it can't be sent. */
+  /** Checks the length, and resolves the mentions. */
   #textIn(text: string, callsNobody = false): Result<Omit<Text, 're'>, NodeError> {
     const length = runtime.utf8Length(text);
     if (length > TEXT_BYTES_MAX) {
@@ -279,7 +279,7 @@ export class MessageCommands {
   }
 }
 
-/** A record of a text and what goes with it, if both have room in one. */
+/** Refuses a record that exceeds the size limit. */
 function fitting(type: number, content: Uint8Array, beside: string): Content {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong ? refused(`the text is too long to go with ${beside}`) : ok({ type, content });

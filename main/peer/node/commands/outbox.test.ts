@@ -1,4 +1,4 @@
-/** What is held back, what goes out at once, and that everybody who asked gets one answer. */
+/** The outbox: queueing, submission order, and exactly one answer per request. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { NodeError, SendOutcome } from '../../../../shared/model.ts';
@@ -8,11 +8,11 @@ import type { SignedSubmission, RecordRequest } from '../../record/record-writer
 
 const closing: NodeError = { code: 'NOT_READY', message: 'words', fatal: false };
 
-/** The peer goes on, and the test says when a turn ends. */
+/** Whether the peer is shutting down. The test triggers each flush itself. */
 const running = { isEnding: () => false, added: () => undefined };
 
 let own: Outbox;
-/** What the core was given and what was told, in order. */
+/** Submissions and events, in order. */
 let told: string[];
 
 beforeEach(() => {
@@ -26,7 +26,7 @@ beforeEach(() => {
   });
 });
 
-/** Asks for messages, each with its own id as what the asker wants back. */
+/** Enqueues messages, each with its id as the `ref`. */
 function add(...ids: readonly string[]): void {
   for (const id of ids) own.say(wish(id), { ref: id, settle: null });
   own.flush();
@@ -36,7 +36,7 @@ function wish(id: string): Pick<RecordRequest, 'type' | 'content'> {
   return { type: 1, content: Buffer.from(id) };
 }
 
-/** Records whose ids are what they say. */
+/** A record writer that uses each content as its id. */
 function write(wishes: readonly RecordRequest[]): readonly SignedSubmission[] {
   return wishes.map(({ content }) => {
     const id = Buffer.from(content).toString();
@@ -44,13 +44,13 @@ function write(wishes: readonly RecordRequest[]): readonly SignedSubmission[] {
   });
 }
 
-/** The core is there, and has what was asked for. */
+/** Opens the outbox and flushes it. */
 function open(): void {
   own.open(write);
   own.flush();
 }
 
-/** The core has stored a message. */
+/** Reports a message as durable. */
 function store(id: string): void {
   own.accepted({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
 }
@@ -61,7 +61,7 @@ async function isOver(promise: Promise<unknown>): Promise<boolean> {
   return Promise.race([promise.then(() => true), pending]);
 }
 
-test('what is asked for before the id is ours goes out once it is, in order, and later at once', () => {
+test('requests are queued until the outbox opens, then submitted in order, and later ones at once', () => {
   add('a', 'b');
   expect(told).toEqual([]);
   open();
@@ -71,7 +71,7 @@ test('what is asked for before the id is ours goes out once it is, in order, and
   expect(told).toEqual(['submit a', 'submit b', 'submit c']);
 });
 
-test('who asked gets back what belongs to it, once, and nobody is told of other messages', () => {
+test('each caller gets its own ref back once, and no event for other messages', () => {
   open();
   add('a');
   expect(own.unaccepted).toBe(1);
@@ -84,7 +84,7 @@ test('who asked gets back what belongs to it, once, and nobody is told of other 
   expect(own.unaccepted).toBe(0);
 });
 
-describe('who waits for the outcome', () => {
+describe('a caller that awaits the outcome', () => {
   test.each<[string, () => void, SendOutcome, readonly string[]]>([
     [
       'is told that it is stored, as everybody is',
@@ -110,7 +110,7 @@ describe('who waits for the outcome', () => {
   });
 });
 
-test('giving up what is held leaves what the core has, and nothing to submit later', () => {
+test('refusing the queued requests leaves submitted ones alone, and nothing is submitted later', () => {
   open();
   add('a');
   const joiner = new Outbox({
@@ -145,7 +145,7 @@ test.each([
   expect(told).toHaveLength(2);
 });
 
-test('everything is settled with the last message that is stored, or when there is none', async () => {
+test('settled() resolves when the last message is durable, or at once if there is none', async () => {
   expect(await isOver(own.settled())).toBe(true);
   open();
   add('a', 'b');

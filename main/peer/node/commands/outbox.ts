@@ -1,8 +1,6 @@
 /**
- * Messages that this process was asked to send, until they are durably accepted: held back while the
- * group is not known yet, then made records and given to the core in order. It keeps
- * what the asker wants back with the answer. A message that is never accepted is reported, not lost
- * silently.
+ * The outbox: the user's messages from the request until they are durable. It queues them until the group is known,
+ * then signs them and submits them to the replica in order. Every request gets exactly one answer.
  */
 import type {
   MessageId,
@@ -16,45 +14,42 @@ import type { SignedSubmission, RecordRequest } from '../../record/record-writer
 import { wallNow } from '../../clock.ts';
 import { waitingOf } from '../../../../shared/record/payload.ts';
 
-/** The answer to a message that comes too late: this peer is about to close. */
+/** The refusal for a request that arrives while the peer is closing. */
 export const NOT_READY: NodeError = {
   code: 'NOT_READY',
   message: 'This peer closed before the message was stored. It was not sent.',
   fatal: false,
 };
 
-/** The answer to something that this user cannot say, with the reason. */
+/** A BAD_COMMAND result. */
 export function refused(message: string): Result<never, NodeError> {
   return err({ code: 'BAD_COMMAND', message, fatal: false });
 }
 
-/** The same for a caller that waits. */
+/** The same as a promise. */
 export function badCommand(message: string): Promise<SendOutcome> {
   return Promise.resolve(refused(message));
 }
 
-/** The caller that asked for a message. */
 export interface SendRequest {
-  /** Comes back with the answer. */
+  /** Returned with the answer. */
   readonly ref: unknown;
-  /** Told the outcome instead of events about refusals; null: events only. */
+  /** Receives the outcome, in place of an error event; null: events only. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
-  /** The peer says it by itself: nobody outside waits for an answer. */
+  /** The peer sends the record on its own, so no `accepted` event is emitted. */
   readonly isUnasked?: true;
 }
 
-/** What the caller is asked and told. */
 export interface OutboxHandlers {
-  /** The peer is leaving, or has ended: nothing more can be said. */
+  /** True once the peer is leaving or closed. */
   readonly isEnding: () => boolean;
-  /** There is something to {@link Outbox.flush}. */
+  /** A request was queued, so {@link Outbox.flush} is due. */
   readonly added: () => void;
   readonly submit: (submission: SignedSubmission) => void;
   readonly accepted: (message: WaitingMessage, ref: unknown) => void;
   readonly refused: (error: NodeError, ref: unknown) => void;
 }
 
-/** The sends of one process. */
 export class Outbox {
   readonly #handlers: OutboxHandlers;
   readonly #asked = new Map<MessageId, SendRequest>();
@@ -66,12 +61,12 @@ export class Outbox {
     this.#handlers = handlers;
   }
 
-  /** Messages that were asked for and are not accepted yet. */
+  /** Requests that are not durable yet. */
   get unaccepted(): number {
     return this.#asked.size + this.#held.length;
   }
 
-  /** Takes a message, which goes to the core with the next {@link flush}. */
+  /** Queues a record for the next {@link flush}. */
   say(what: Pick<RecordRequest, 'type' | 'content'>, asked: SendRequest): void {
     if (this.#handlers.isEnding()) {
       this.#refuse(asked, NOT_READY);
@@ -81,14 +76,14 @@ export class Outbox {
     this.#handlers.added();
   }
 
-  /** The same; resolves once the disk has it, or with the reason why it was refused. */
+  /** The same; resolves once the record is durable, or with the refusal. */
   act(type: number, content: Uint8Array, ref?: unknown): Promise<SendOutcome> {
     return new Promise((settle) => {
       this.say({ type, content }, { ref, settle });
     });
   }
 
-  /** The same without an event; false if it was refused. */
+  /** The same without an event; resolves with false if it was refused. */
   sayUnasked(type: number, content: Uint8Array): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
@@ -96,12 +91,12 @@ export class Outbox {
     });
   }
 
-  /** The core is there, and records can be made. */
+  /** Called once the replica runs. */
   open(write: (wishes: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
     this.#write = write;
   }
 
-  /** Gives the core everything that was added since the last time, as records that are signed together. */
+  /** Submits the queued records, signed as one batch. */
   flush(): void {
     if (this.#write === null || this.#held.length === 0) return;
     const held = this.#held;
@@ -113,7 +108,7 @@ export class Outbox {
     }
   }
 
-  /** The core has it on disk. */
+  /** Called when a submitted message is durable. */
   accepted(message: Message): void {
     const { id } = message;
     const asked = this.#asked.get(id);
@@ -125,7 +120,7 @@ export class Outbox {
     if (this.unaccepted === 0) this.#drained?.();
   }
 
-  /** Resolves once everything that was added is accepted. */
+  /** Resolves once every request is accepted. */
   async settled(): Promise<void> {
     if (this.unaccepted === 0) return;
     await new Promise<void>((resolve) => {
@@ -133,21 +128,21 @@ export class Outbox {
     });
   }
 
-  /** Gives up what is still held back. */
+  /** Refuses the requests that are not submitted yet. */
   refuseHeld(error: NodeError): void {
     const held = this.#held;
     this.#held = [];
     for (const { asked } of held) this.#refuse(asked, error);
   }
 
-  /** Gives up everything that is not accepted: this peer has ended. */
+  /** Refuses every open request. */
   refuseAll(error: NodeError): void {
     this.refuseHeld(error);
     for (const id of this.#asked.keys()) this.refuse(id, error);
     this.#drained?.();
   }
 
-  /** Gives up one message, if it is not accepted. */
+  /** Refuses one submitted message, unless it is accepted already. */
   refuse(id: MessageId, error: NodeError): void {
     const asked = this.#asked.get(id);
     this.#asked.delete(id);

@@ -1,4 +1,4 @@
-/** What the user of a peer does with topics: writes in them, opens, renames and closes them, and moves messages. */
+/** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
 import type {
   MessageId,
   NodeError,
@@ -31,14 +31,14 @@ export interface TopicCommandsDeps {
   readonly outbox: Outbox;
 }
 
-/** A topic by its id, or by its name. A name that no topic has opens one. */
+/** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };
 
 export const NO_TOPIC = 'the group has no such topic';
 
 export class TopicCommands {
   readonly #deps: TopicCommandsDeps;
-  /** Topics that this user opens, until the disk has their acts. */
+  /** Topics whose opening records are not durable yet. */
   readonly #opening = new Map<TopicId, Promise<SendOutcome>>();
 
   constructor(deps: TopicCommandsDeps) {
@@ -63,7 +63,7 @@ export class TopicCommands {
     return ok(topic);
   }
 
-  /** The same; resolves once the disk has the topic. */
+  /** The same; resolves once the topic is durable. */
   async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, NodeError>> {
     const topic = this.#idFor(name);
     const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;
@@ -71,8 +71,8 @@ export class TopicCommands {
   }
 
   /**
-   * The id follows from the name, so two people who open the same name at the same time get one topic. A topic that was renamed
-   * keeps its id, and then the name gets the next one.
+   * The id is derived from the name, so that two members who open the same name concurrently get one topic. A renamed
+   * topic keeps its id, and its old name then maps to the next free one.
    */
   #freeId(name: string): TopicId {
     for (let attempt = 0; ; attempt++) {
@@ -81,7 +81,7 @@ export class TopicCommands {
     }
   }
 
-  /** Puts this user's next record into a topic. The caller has to say that record at once. */
+  /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
   file(wanted: TopicRef | undefined): Result<unknown, NodeError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#target(wanted);
@@ -89,7 +89,7 @@ export class TopicCommands {
     return topic;
   }
 
-  /** Gives a topic another name; whoever has opened it and admins can. Resolves once the disk has it. */
+  /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
   renameTopic(
     { name, topic }: { readonly topic: TopicId; readonly name: string },
     ref?: unknown,
@@ -111,7 +111,7 @@ export class TopicCommands {
       : badCommand(wrong);
   }
 
-  /** Moves a message to another topic, or out of all; its author and admins can. Resolves once the disk has it. */
+  /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
   async moveMessage(
     move: { readonly message: MessageId; readonly topic: TopicRef | null },
     ref?: unknown,
@@ -127,7 +127,7 @@ export class TopicCommands {
     return outbox.act(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
   }
 
-  /** The id of a topic that a message can go into. */
+  /** Resolves a reference to the id of an open topic. */
   #target(wanted: TopicRef): Result<TopicId, NodeError> {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;

@@ -16,7 +16,7 @@ import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { Refusal } from '../../network/connections.ts';
 import { AdmissionControl } from './admission.ts';
 
-/** What a door asks its peer, in a test that changes it. */
+/** The owner's callbacks, which a test may override. */
 interface Situation {
   hasQuorum: boolean;
   isCatchingUp: boolean;
@@ -33,7 +33,7 @@ function doorIn(now: Situation): AdmissionControl {
   });
 }
 
-/** Somebody comes who says that a member has let them in with this invite. */
+/** A peer that claims to have been admitted with this invite. */
 async function comes(
   door: AdmissionControl,
   { ticket, voucher, theirs = testGroup.id }: Coming,
@@ -53,12 +53,12 @@ async function comes(
 
 interface Coming {
   readonly ticket: Ticket;
-  /** The message of the member who has let them in. */
+  /** The admission record by the admitting member. */
   readonly voucher?: (admission: Admission) => Message;
   readonly theirs?: Uint8Array;
 }
 
-/** The founder has let somebody in at this time. */
+/** The founder's admission record with this timestamp. */
 function letsIn(admission: Admission, sentAt: number): Message {
   const body = unsigned(ADMISSION, encodeAdmission(admission));
   return { ...messageOf(2, 1), author: founder.publicKey, sentAt, body };
@@ -66,7 +66,7 @@ function letsIn(admission: Admission, sentAt: number): Message {
 
 const over = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
 
-test('without a quorum an invite counts by what is known of it, until the log could have told of its owner', async () => {
+test('without a quorum an unconfirmed admission is judged by its invite, until the log could have confirmed it', async () => {
   const now = { hasQuorum: false, isCatchingUp: false };
   const door = doorIn(now);
   const [honest, late] = [
@@ -80,11 +80,11 @@ test('without a quorum an invite counts by what is known of it, until the log co
   expect(door.pretenders(60_000)).toEqual([]);
   now.isCatchingUp = false;
   expect(door.pretenders(60_000)).toEqual([]);
-  // A member brings what it has said.
+  // A member delivers the admission record.
   door.noteFinal({ ...letsIn(honest.admission, 1), seq: 2 });
   expect(door.pretenders(70_000)).toEqual([late.admission.who]);
   expect(door.pretenders(80_000)).toEqual([]);
-  // He comes again and again, as somebody else each time.
+  // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(
     Array.from({ length: 300 }, () => comes(door, { ticket: ticketBy(founder) })),
@@ -92,7 +92,7 @@ test('without a quorum an invite counts by what is known of it, until the log co
   expect(crowd.some(({ refusal }) => refusal?.code === 'WAIT')).toBe(true);
 });
 
-test('an invite that is over lets in only those of whom a member says that they came in time', async () => {
+test('an expired invite admits only peers with a member’s admission record from before the expiry', async () => {
   const door = doorIn({ hasQuorum: false, isCatchingUp: false });
   const codeOf = async (coming: Coming) => (await comes(door, coming)).refusal?.code ?? null;
   expect(await codeOf({ ticket: over })).toBe('INVITE_EXPIRED');
@@ -108,19 +108,19 @@ test('an invite that is over lets in only those of whom a member says that they 
   expect(await codeOf({ ticket: over, voucher: ofAnother })).toBe('INVITE_EXPIRED');
 });
 
-test('somebody of the group before it went on is told so only if they were let in', async () => {
+test('a peer from before a fork learns of the fork only if it was admitted', async () => {
   const door = doorIn({ hasQuorum: true, isCatchingUp: false });
   const theirs = new Uint8Array(16).fill(3);
   const inTime = await comes(door, { ticket: ticketBy(founder), theirs });
   expect(inTime.refusal).toBeNull();
-  // Nobody has let them into this group by that.
+  // Its credentials do not lead into this group.
   expect(door.roster.isMember(inTime.admission.who)).toBe(false);
   const stranger = createIdentity();
   const { refusal } = await comes(door, { ticket: ticketBy(stranger), theirs });
   expect(refusal?.code).toBe('NOT_INVITED');
 });
 
-test('whoever has gone on is believed by those who have never met them only if members have let them in', () => {
+test('a fork by an unknown peer is trusted only if its invite chain leads to a member', () => {
   const door = doorIn({ hasQuorum: false, isCatchingUp: false });
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
@@ -133,7 +133,7 @@ test('whoever has gone on is believed by those who have never met them only if m
   expect(isBelieved(ticket)).toBe(true);
   expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
   expect(door.isBranchOfMember(newcomer, encodeRoots(roots))).toBe(false);
-  // The group has taken the invite back after somebody had joined with it.
+  // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
   door.noteFinal({ ...letsIn(useTicket(ticket, other), 1), seq: 2 });
   const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
@@ -141,7 +141,7 @@ test('whoever has gone on is believed by those who have never met them only if m
   expect(isBelieved(ticket)).toBe(false);
 });
 
-test('a long chain of invites is not looked at', async () => {
+test('a long invite chain is not verified', async () => {
   const door = doorIn({ hasQuorum: false, isCatchingUp: false });
   const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
   const way = members

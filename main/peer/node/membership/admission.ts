@@ -1,6 +1,7 @@
 /**
- * The door of a member: who belongs to the group, and who may come in. With a quorum the order of the log decides, so an
- * invite for one person lets in one. Without a quorum any member lets a newcomer in for now, and the log decides later.
+ * Admission control: decides which authenticated peers may connect, and writes the admission records of joining peers.
+ * With a quorum the log's order decides, so a single-use invite admits exactly one peer. Without a quorum any member
+ * admits provisionally, and the log decides later.
  */
 import type { Timer } from '#platform/runtime';
 import type { JoinCode, PeerKey, Seq } from '../../../../shared/model.ts';
@@ -32,59 +33,56 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { Arrival, Refusal, RefusalCode } from '../../network/connections.ts';
 
-/** How long a code counts, milliseconds. */
+/** The lifetime of a join code, milliseconds. */
 export const CODE_MS = 10 * 60_000;
 
 /**
- * How long a newcomer waits for the log to decide, milliseconds; then it is asked to knock again. It is shorter than the
- * time for a handshake.
+ * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
+ * handshake timeout.
  */
 const DECISION_MS = 2_000;
 
 /**
- * After this long with a quorum, members have delivered the admissions that they held, milliseconds. Whoever is unknown
- * then was never let in.
+ * After this long with a quorum, members have submitted their pending admissions, milliseconds. A peer that is still
+ * unknown was never admitted.
  */
 const SETTLED_MS = 5_000;
 
 /**
- * So many people come in through one member within a minute. An invite for everybody would otherwise let somebody fill
- * the history with names. The rest is asked to knock again.
+ * Rate limit on admissions by one member; further peers are told to retry. Without it an unlimited invite could flood
+ * the log with names.
  */
 const ADMISSIONS_A_MINUTE = 100;
 
 /**
- * People who have invited one another while this peer was away, at most. Each costs two signatures to check, 0.2 ms. With a
- * longer chain a peer waits until a member comes who knows more.
+ * The longest chain of unknown admissions that is verified. Each costs two signature checks, 0.2 ms. A peer with a
+ * longer chain waits for a better informed member.
  */
 const UNHEARD_OF_MAX = 16;
 
-/** Largest reason that is sent to somebody else, bytes. It shows up to 600 people who have used an invite. */
+/** The largest evidence in a refusal, bytes: enough for 600 uses of an invite. */
 const EVIDENCE_BYTES_MAX = 60 * 1024;
 
-/** What a door asks and tells its peer. */
 export interface AdmissionOwner {
-  /** Whether a message is signed by its author. */
+  /** Verifies the author's signature. */
   readonly isProven: (message: Message) => boolean;
-  /** Up to here this peer has read the log. */
+  /** The commit index. */
   readonly mark: () => Seq;
-  /** A leader with a quorum is there, so that the log decides within moments. */
   readonly hasQuorum: () => boolean;
-  /** This peer is reading a part of the log that the others have read before. */
   readonly isCatchingUp: () => boolean;
-  /** Somebody else has the id with which they come, or another reason keeps this very peer out. */
+  /** Whether the peer would be refused anyway, for an id conflict or a rollback. */
   readonly isRefused: (peer: ConnectedPeer) => boolean;
-  /** This peer says something; resolves once that is on its disk, false if it can't be. */
+  /** Writes a record; resolves once it is durable, with false if it was refused. */
   readonly say: (type: number, content: Uint8Array) => Promise<boolean>;
 }
 
-/** A code that was made here, and the invite behind it. */
+/** A join code made by this peer, and the invite derived from it. */
 interface Code {
   readonly knock: Uint8Array;
   readonly ticket: Ticket;
 }
 
-/** An honest peer knocks again, and gets in once a member has brought its admission. */
+/** An honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided yet' };
 
 const WORDS: Readonly<Record<EntryProblem, { code: RefusalCode; message: string }>> = {
@@ -108,23 +106,22 @@ const NOT_INVITED: Refusal = {
   message: 'nothing shows that this peer was let into the group',
 };
 
-/** Knows the members of the group of one peer, and decides who comes in. */
 export class AdmissionControl {
   readonly #owner: AdmissionOwner;
   readonly #group: Group;
   readonly #roster: Roster;
-  /** By the time at which they end. */
+  /** Ordered by expiry. */
   #codes: readonly Code[] = [];
-  /** Those who came in this minute. */
+  /** Admissions in the current minute. */
   #admitted = 0;
   #minute = 0;
-  /** Newcomers at the door. */
+  /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
-  /** Called when the log has decided about somebody. */
+  /** Called when a peer's admission record is committed. */
   readonly #decided = new Map<PeerKey, () => void>();
-  /** They got a link without a quorum, because they said that a member had let them in. */
+  /** Peers accepted without a quorum on an admission that this peer has not seen. */
   readonly #unheardOf = new Set<PeerKey>();
-  /** Since then the log could have told of them; null while it can't. */
+  /** Since when this peer has had a quorum and been caught up; otherwise null. */
   #settlingSince: number | null = null;
 
   constructor(group: Group, owner: AdmissionOwner) {
@@ -136,7 +133,7 @@ export class AdmissionControl {
     this.#roster = new Roster(roots.founder, checks, branchesOf(roots));
   }
 
-  /** The members of the group, its admins, and its invites. */
+  /** A read-only view of the members, admins and invites. */
   get roster(): Pick<
     Roster,
     | 'admins'
@@ -154,7 +151,7 @@ export class AdmissionControl {
     return this.#roster;
   }
 
-  /** What opens the door. */
+  /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
   keys(): readonly Uint8Array[] {
     this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
     const former = this.#group.roots.branch?.former ?? [];
@@ -162,24 +159,18 @@ export class AdmissionControl {
     return [this.#group.id, ...codes, ...former.map(({ id }) => id)];
   }
 
-  /**
-   * What is told to a peer of another group with the same history: that this one has gone on without it. Null if it is for
-   * the other side to say that.
-   */
+  /** The GONE_ON refusal for a peer of another fork of this history. Null if the other side has to send it. */
   goneOnFrom(theirs: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
     const isFormer = roots.branch?.former.some((one) => bytesEqual(one.id, theirs)) === true;
-    // Of two groups that have both gone on, one makes the offer.
+    // If both sides have forked, the one with the lower id makes the offer.
     const isFirst = roots.branch !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
     const message = 'the group has gone on without this peer, which may come along';
     return { code: 'GONE_ON', message, evidence: this.#evidenceOfBranch() };
   }
 
-  /**
-   * What the group is made of now, and how the member who went on with it had come: those who were away may never have met
-   * them.
-   */
+  /** The fork's roots, and the credentials of its maker, whom a member that was offline may never have met. */
   #evidenceOfBranch(): Uint8Array {
     const { roots } = this.#group;
     const shown = roots.branch === null ? null : this.credentialsOf(roots.branch.by);
@@ -188,25 +179,27 @@ export class AdmissionControl {
     return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
   }
 
-  /** True if this evidence of a branch comes from a member, or shows that members have let its maker in. */
+  /** Whether a fork's maker is a member, or has an invite chain from one. */
   isBranchOfMember(by: PeerKey, evidence: Uint8Array): boolean {
     if (this.#roster.removed.has(by)) return false;
     if (this.#roster.isMember(by)) return true;
     const r = new ByteReader(evidence);
     readRoots(r);
-    // Older programs show no more than the roots.
+    // Older apps send the roots alone.
     const shown = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
     if (shown?.ok !== true || shown.value.kind !== 'member') return false;
     const { voucher, way } = shown.value;
     return this.#objectionToWay(by, this.#unheardOfIn(way), voucher) === null;
   }
 
-  /** Takes a final list of voters. At a start lists come before acts: see {@link Roster.noteVoters}. */
+  /**
+   * Takes a committed voter set. The replay passes voter sets before control records: see {@link Roster.noteVoters}.
+   */
   noteVoters(seq: Seq, voters: readonly PeerKey[]): void {
     this.#roster.noteVoters(seq, voters);
   }
 
-  /** What shows that a peer belongs to the group; null as long as this door has not heard how it came. */
+  /** A member's proof of membership; null while its admission is unknown here. */
   credentialsOf(who: PeerKey): Credentials | null {
     const way = this.#roster.wayOf(who);
     if (way === null) return null;
@@ -216,7 +209,7 @@ export class AdmissionControl {
     return { kind: 'member', roots, seq: (isFinal && seq) || 0, way, ...(voucher && { voucher }) };
   }
 
-  /** Makes a code with which one person can join through this peer, for {@link CODE_MS}. */
+  /** Makes a single-use join code that is valid at this peer for {@link CODE_MS}. */
   async makeCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
     const code = createCode();
     const { knock, privateKey } = await keysOfCode(parseCode(code) as string);
@@ -227,7 +220,7 @@ export class AdmissionControl {
     return { key: terms.key, code, until: terms.until };
   }
 
-  /** Takes a final message, in the order of the log; true if somebody's standing may have changed. */
+  /** Takes a committed record, in log order. Returns whether the roster may have changed. */
   noteFinal(message: Message & { readonly seq: Seq }): boolean {
     const isNews = this.#roster.noteFinal(message);
     if (isNews && message.body[0] === ADMISSION) {
@@ -237,17 +230,17 @@ export class AdmissionControl {
     return isNews;
   }
 
-  /** Takes a removal that is final for others: see {@link Roster.noteDecided}. */
+  /** Takes a removal that is committed at another peer: see {@link Roster.noteDecided}. */
   noteDecided(message: Message): boolean {
     return this.#roster.noteDecided(message);
   }
 
-  /** Takes a message that will become final; true if somebody's standing may have changed. */
+  /** Takes a pending record. Returns whether the roster may have changed. */
   noteWaiting(message: Message): boolean {
     return this.#roster.noteWaiting(message);
   }
 
-  /** Whether somebody who has proven its identity may have a link. What is certain is asked first: it costs nothing. */
+  /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
   async judge(arrival: Arrival): Promise<Refusal | null> {
     const { credentials, peer, theirs } = arrival;
     const { key } = peer;
@@ -255,23 +248,23 @@ export class AdmissionControl {
     if (objection !== null || this.#roster.isFinalMember(key)) return objection;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(arrival);
-      // They have to come back with another id. So the invite is not used yet.
+      // The peer has to come back with another id, so its invite is not used up now.
       const isInVain = admission !== null && this.#owner.isRefused(peer);
       if (isInVain && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(key, admission);
     }
     if (this.#roster.isMember(key)) return null;
     const isOther = theirs !== null && !bytesEqual(theirs, this.#group.id);
-    // This peer was away when the other one came. What it has read of the log would tell of it otherwise.
+    // A claimed admission at or below the commit index would be in the roster if it were true.
     const isRead = credentials.seq !== 0 && credentials.seq <= this.#owner.mark();
     if (isRead && !isOther) return NOT_INVITED;
     const way = this.#unheardOfIn(credentials.way);
     const refusal = this.#objectionToWay(key, way, credentials.voucher);
-    // Somebody of the group as it was before comes to hear that it has gone on, and gets no link.
+    // A peer from before a fork is only told of the fork, and gets no connection.
     return refusal !== null || isOther ? refusal : this.#judgeUnheardOf(key, credentials.seq, way);
   }
 
-  /** Why a chain of invites from a member on leads nobody in. */
+  /** Validates an invite chain that starts at a member. */
   #objectionToWay(
     who: PeerKey,
     way: readonly Admission[],
@@ -283,13 +276,13 @@ export class AdmissionControl {
     const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
     const at = isVouchedFor ? voucher.sentAt : wallNow();
     const problem = this.#roster.termsProblemWith(first, at);
-    // Perhaps they came before the time was over. The log tells that soon.
+    // The peer may have joined before the expiry, which the log will show soon.
     if (problem === 'expired' && this.#owner.hasQuorum()) return WAIT;
     if (problem !== null) return this.#wordsFor(problem);
     return this.#leadsTo(who, way) ? null : NOT_INVITED;
   }
 
-  /** True for a member, and for somebody who shows that members have let them in. */
+  /** True for a member, and for a peer with a valid invite chain from one. */
   belongs({ credentials, peer: { key } }: Arrival): boolean {
     if (this.#roster.removed.has(key)) return false;
     if (this.#roster.isMember(key)) return true;
@@ -298,7 +291,7 @@ export class AdmissionControl {
     return unheardOf.length <= UNHEARD_OF_MAX && this.#leadsTo(key, unheardOf);
   }
 
-  /** The end of a chain of invites, from the last maker on whom this peer knows. */
+  /** The suffix of an invite chain that starts at the last known member. */
   #unheardOfIn(way: readonly Admission[]): readonly Admission[] {
     const from = way.findLastIndex(({ invite }) => this.#roster.isMember(invite.maker));
     return from < 0 ? [] : way.slice(from);
@@ -309,9 +302,9 @@ export class AdmissionControl {
   }
 
   /**
-   * Somebody whom a member has let in, as it says. That alone proves nothing: with any invite there ever was, anybody can
-   * make up such an admission. If there is a quorum, the log decides. Otherwise this peer goes by what it knows of the
-   * invite. {@link pretenders} names those who did not come as they say.
+   * Judges a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to
+   * fabricate one. With a quorum the log decides. Without one the invite's known state does, and {@link pretenders}
+   * later names the false claims.
    */
   #judgeUnheardOf(
     who: PeerKey,
@@ -319,18 +312,18 @@ export class AdmissionControl {
     [first]: readonly Admission[],
   ): Refusal | null | Promise<Refusal | null> {
     if (!this.#owner.hasQuorum()) {
-      // One invite makes up any number of people, and each peer that had a link is remembered on disk.
+      // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
       if (!this.#unheardOf.has(who) && !this.#hasRoom()) return WAIT;
       this.#unheardOf.add(who);
       return null;
     }
-    // This peer is about to read of it, or a member that holds the admission brings it.
+    // This peer is about to catch up with the admission, or the member that holds it will submit it.
     return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(who, first);
   }
 
   /**
-   * Those who got a link without a quorum, though no member had let them in. The log shows that once there has been a
-   * quorum for a while, so this is asked again and again. Each of them is named once. `now`: a monotonic clock.
+   * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
+   * while. Poll it; each peer is returned once. `now` is monotonic.
    */
   pretenders(now: number): readonly PeerKey[] {
     if (this.#unheardOf.size === 0) return [];
@@ -360,7 +353,7 @@ export class AdmissionControl {
     }
   }
 
-  /** Why somebody must not have a link, as far as the log says; null for members and for those of whom it says nothing. */
+  /** The refusal for a removed member; null for every other key. */
   objectionTo(key: PeerKey): Refusal | null {
     const removal = this.#roster.removed.get(key);
     if (removal === undefined) return null;
@@ -369,8 +362,8 @@ export class AdmissionControl {
   }
 
   /**
-   * Why a message has let nobody in, if it is an admission that came to nothing, of somebody who is here. What waits is
-   * looked through for that, so it is asked last.
+   * If the record is a void admission of a present peer, returns that peer and its refusal. The search through pending
+   * records comes last, since it is the most expensive.
    */
   failureOf(
     { body, sentAt }: Message,
@@ -383,7 +376,7 @@ export class AdmissionControl {
     return { who: said.who, refusal: this.#refusalFor(problem, said) };
   }
 
-  /** A second connection of the same newcomer waits for the same decision. */
+  /** Concurrent connections of one joining peer share one decision. */
   #admitOnce(who: PeerKey, admission: Admission | null): Promise<Refusal | null> {
     const deciding = this.#deciding.get(who) ?? this.#admit(who, admission);
     this.#deciding.set(who, deciding);
@@ -391,7 +384,7 @@ export class AdmissionControl {
   }
 
   async #admit(who: PeerKey, admission: Admission | null): Promise<Refusal | null> {
-    // Somebody else may have let it in a moment ago.
+    // Another member may just have admitted it.
     if (!this.#roster.isMember(who)) {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.problemWith(admission, wallNow());
@@ -406,7 +399,7 @@ export class AdmissionControl {
     return problem === null || admission === null ? WAIT : this.#refusalFor(problem, admission);
   }
 
-  /** With a reason that the newcomer can check: it is not told who refuses it. */
+  /** Includes evidence that the joining peer can verify, since this member does not identify itself to it. */
   #refusalFor(problem: EntryProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#wordsFor(problem);
@@ -417,7 +410,7 @@ export class AdmissionControl {
     return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
   }
 
-  /** Whoever was away may not have heard yet of the member who has made an invite. */
+  /** A member that is behind may not know the invite's maker yet. */
   #wordsFor(problem: EntryProblem): Refusal {
     const isUpToDate = this.#owner.hasQuorum() && !this.#owner.isCatchingUp();
     return problem === 'unknown' && !isUpToDate ? WAIT : WORDS[problem];
@@ -430,7 +423,7 @@ export class AdmissionControl {
     return ++this.#admitted <= ADMISSIONS_A_MINUTE;
   }
 
-  /** Resolves once the log has let somebody in, or not, or after {@link DECISION_MS}. */
+  /** Resolves once the peer's admission record is committed, or after {@link DECISION_MS}. */
   async #decision(who: PeerKey): Promise<void> {
     if (this.#roster.isFinalMember(who)) return;
     let timer: Timer | undefined;
@@ -443,23 +436,23 @@ export class AdmissionControl {
   }
 }
 
-/** Why somebody is refused who was a member. */
+/** The evidence in a REMOVED refusal. */
 interface Evidence {
-  /** The removal. Whoever reads it can check it. */
+  /** The signed removal record. */
   readonly message: Message;
-  /** It is final for the peer that shows it. */
+  /** Whether the sender has committed it. */
   readonly isFinal: boolean;
 }
 
 export function encodeEvidence({ isFinal, message }: Evidence): Uint8Array {
   const w = new ByteWriter();
   writeMessages(w, [message]);
-  // Older programs read the message alone.
+  // Older apps ignore this byte.
   if (isFinal) w.u8(1);
   return w.take();
 }
 
-/** Null for what is none. */
+/** Null if the bytes are malformed. */
 export function decodeEvidence(bytes: Uint8Array): Evidence | null {
   const r = new ByteReader(bytes);
   const [message] = readMessages(r);

@@ -1,9 +1,9 @@
 /**
- * How a group goes on without members who never come back. One member decides it. From then on the group has another id,
- * and a list of voters with that member alone; whoever comes along is listed like a newcomer. The history stays as it is,
- * and so do its numbers. Messages that had no final number wait for one in the new group.
+ * Forks a group that has lost its quorum for good (the command `go-on`). One member decides it. The fork has a new
+ * group id and a voter set with that member alone; members that follow are added like joining peers. Committed entries
+ * keep their numbers, and uncommitted messages become pending in the fork.
  *
- * Nothing here is done while a peer runs: its data are changed between two openings.
+ * The data are changed while the peer is closed.
  */
 import type { Seq } from '../../../../shared/model.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
@@ -27,14 +27,13 @@ import { chainHash } from '../../record/verification.ts';
 import type { EntryRange, LogStore } from '../../storage/log-store.ts';
 import { wallNow } from '../../clock.ts';
 
-/** How to go on. */
 export type ForkRequest =
-  /** Without the others, as the first. */
+  /** Start a fork. */
   | { readonly kind: 'alone' }
-  /** With a group that has gone on; `roots` are what it is made of, as one of its members has shown them. */
+  /** Follow a fork, whose `roots` one of its members has sent. */
   | { readonly kind: 'along'; readonly roots: Uint8Array };
 
-/** What somebody has decided; null if they want to come along, and no member has shown with what. */
+/** Null if the user wants to follow a fork, and no member has offered one. */
 export function forkDecisionOf(
   how: ForkRequest['kind'],
   shown: Uint8Array | null,
@@ -43,10 +42,9 @@ export function forkDecisionOf(
   return shown === null ? null : { kind: how, roots: shown };
 }
 
-/** Entries that are read at once. */
 const READ_BYTES = 1024 * 1024;
 
-/** Changes the data of a peer that does not run yet; the error says in words why they stay as they are. */
+/** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
 export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Result<null, string>> {
   const { durable, metadata: facts, group } = store.stored;
   const roots = group === null ? null : decodeRoots(group.roots);
@@ -92,7 +90,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     ...knownInBranch(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
   ];
   await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
-  // The new group's history is this folder's by definition.
+  // By definition this folder has the fork's whole history.
   if (how.kind === 'alone' && facts.stale) await store.saveMetadata({ ...facts, stale: null });
   return ok(null);
 }
@@ -116,10 +114,7 @@ function alongWith(present: Group, shown: Uint8Array): Result<Group, string> {
   return next === null ? err('that is no group with the same history') : ok(next);
 }
 
-/**
- * The group that a peer has shown when this one asked for it under an earlier id; null if it is none with this
- * history.
- */
+/** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */
 export function forkIn(present: Group, shown: Uint8Array): Group | null {
   const r = new ByteReader(shown);
   const roots = readRoots(r);
@@ -157,7 +152,7 @@ async function hashAt(
   return entry?.hash ?? null;
 }
 
-/** All of these, however many they are. */
+/** Reads the whole range, in as many batches as it takes. */
 export async function entriesOf(
   store: LogStore,
   range: Omit<EntryRange, 'bytesMax'>,

@@ -1,6 +1,6 @@
 /**
- * How a peer comes into a group that it does not belong to yet: with an invite link, with a code, or with an invite that
- * another peer of the same user keeps on this machine.
+ * The joining side of admission: the credentials of a peer that has no group yet. They come from an invite link, a join
+ * code, or a local invite that another peer of the same user has stored on this machine.
  */
 import { must } from '../../../../shared/assert.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
@@ -17,7 +17,6 @@ import { KNOCK_KEYS_MAX } from '../../network/connection/handshake.ts';
 import type { Arrival, ConnectionRefused, Refusal } from '../../network/connections.ts';
 import { Signatures } from '../../record/verification.ts';
 
-/** The invite or the code that this user was given. */
 export interface GivenInvite {
   readonly invite: Invitation | null;
   /** In the form of `parseCode`. */
@@ -29,7 +28,6 @@ const NO_MEMBER: Refusal = {
   message: 'the peer there does not show that it belongs to the group',
 };
 
-/** The invites and codes with which this peer can join. */
 export class InviteCredentials {
   readonly #given: GivenInvite;
   readonly #store: InviteStore;
@@ -44,7 +42,7 @@ export class InviteCredentials {
     this.#store = store;
   }
 
-  /** The keys with which to knock at a seed. Without an invite or a code these are the groups of other peers of this user. */
+  /** The keys to offer in a KNOCK. Without an invite or a code, these are the group ids of the user's local invites. */
   async keys(): Promise<readonly Uint8Array[]> {
     const { code, invite } = this.#given;
     if (invite !== null) return [invite.group];
@@ -57,7 +55,7 @@ export class InviteCredentials {
     return this.#kept.map(({ group }) => group);
   }
 
-  /** The credentials of this peer where one of {@link keys} has opened the door. */
+  /** The credentials for the one of {@link keys} that the other side has accepted. */
   credentials(knock: Uint8Array): Credentials {
     if (this.#codeKeys !== null) {
       const signature = identityWith(this.#codeKeys.privateKey).sign(entryBytes(this.#who));
@@ -68,26 +66,26 @@ export class InviteCredentials {
     return { kind: 'invited', admission: useTicket(ticket, this.#who) };
   }
 
-  /** Whether the other end belongs to the group. Otherwise anybody with an old invite could play the group to a newcomer. */
+  /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
   judge(arrival: Arrival): Refusal | null {
     return this.belongs(arrival) ? null : NO_MEMBER;
   }
 
-  /** True for somebody who shows that a chain of invites leads to them from the founder of the group that is looked for. */
+  /** Whether the peer has a valid invite chain from the founder of the sought group. */
   belongs({ credentials, group, knock, peer }: Arrival): boolean {
     if (credentials.kind !== 'member' || !this.#isSought(credentials.roots, knock)) return false;
     return leadsTo(credentials, group, peer.key, verifySignature);
   }
 
-  /** A code names no group. An invite names the group as it was then: since that it may have gone on. */
+  /** A join code names no group. An invite names the group id of its time, and the group may have forked since. */
   #isSought(roots: Roots, knock: Uint8Array): boolean {
     const { id, origin } = groupOf(roots);
     return this.#codeKeys !== null || bytesEqual(id, knock) || bytesEqual(origin, knock);
   }
 
   /**
-   * Whether a refusal is true, whoever says it: this peer sees by itself that what it joins with counts no more. `now`:
-   * milliseconds since 1970.
+   * Whether this peer can verify by itself that its invite is invalid, whoever has refused it. `now` is wall-clock
+   * time.
    */
   isOver({ code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>, now: number): boolean {
     const { invite } = this.#given;
@@ -112,7 +110,7 @@ export class InviteCredentials {
   }
 }
 
-/** Whether its maker has signed an invite: one that was mistyped or made up lets nobody in. */
+/** Verifies the maker's signature, which a mistyped or fabricated invite lacks. */
 function isMade({ maker, signature, ...terms }: Invite): boolean {
   return verifySignature(maker, inviteBytes(terms), signature);
 }

@@ -1,7 +1,7 @@
 /**
- * How a peer goes on whose data are an old copy, from a backup for example. Others have heard promises of it that the copy
- * lacks, so its vote can't count any more. It keeps its key, and with that its name, its rights and its messages. Under
- * another id it gets a new vote (S11).
+ * Recovery from a rollback, such as a restored backup. Other peers have seen promises that this data folder lacks, so
+ * its vote is void. The peer keeps its key, and so its name, rights and messages, and gets a new vote under a new id
+ * (S11).
  */
 import { compareEpochs, type Epoch } from '../../../../shared/protocol/types.ts';
 import type { LogStore } from '../../storage/log-store.ts';
@@ -9,15 +9,15 @@ import type { MetadataStore } from '../folder-metadata.ts';
 import { newcomerId } from './ids.ts';
 
 /**
- * Changes the data of a peer that has stopped. `known` is its own promise, `heard` that of the member who refused it: older
- * apps compare promises whatever the id is.
+ * Rewrites the data of a stopped peer. `known` is its own promise and `heard` that of the member that refused it. The
+ * promise is raised too, because older apps compare promises regardless of the id.
  */
 export async function rejoinWithNewId(
   { metadata, store }: { readonly metadata: MetadataStore; readonly store: LogStore },
   known: Epoch,
   heard: Epoch,
 ): Promise<void> {
-  // First the id: the old vote must never speak with the new promise.
+  // The id first: the old id must never be persisted with the new promise.
   await metadata.keep({ selfId: newcomerId() });
   const epoch = compareEpochs(heard, known) > 0 ? heard : { ...known, number: known.number + 1 };
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });

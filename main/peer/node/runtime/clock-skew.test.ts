@@ -3,7 +3,7 @@ import { ClockSkew } from './clock-skew.ts';
 
 const DAY = 86_400_000;
 
-test('a clock is wrong if two others agree that it is, and that is told once', () => {
+test('the local clock is reported as wrong, once, if two other clocks agree', () => {
   const check = new ClockSkew();
   expect(check.note('ada', 5 * DAY, 0)).toBeNull();
   expect(check.note('ben', 5 * DAY + 2_000, 0)).toBe(5 * DAY + 2_000);
@@ -16,7 +16,7 @@ test('a clock is wrong if two others agree that it is, and that is told once', (
   expect(check.note('ben', 9 * DAY, 5 * DAY)).toBe(4 * DAY);
 });
 
-test('whoever has a wrong clock tells nobody else that theirs is', () => {
+test('one peer with a wrong clock causes no warning on the others', () => {
   const check = new ClockSkew();
   for (const who of ['ada', 'ben', 'cleo']) expect(check.note(who, 1_000, 0)).toBeNull();
   expect(check.note('dan', 9 * DAY, 0)).toBeNull();
@@ -26,7 +26,7 @@ test('whoever has a wrong clock tells nobody else that theirs is', () => {
   expect(check.note('eve', 9 * DAY, 0)).toBe(9 * DAY);
 });
 
-test('the clock of a newcomer counts as soon as they are a member', () => {
+test('a joining peer’s clock counts once it is a member', () => {
   const check = new ClockSkew();
   check.note('ada', 5 * DAY, 0);
   expect(check.note('ben', 5 * DAY, 0, false)).toBeNull();
@@ -39,16 +39,16 @@ test('the clock of a newcomer counts as soon as they are a member', () => {
 
 const HOUR = 3_600_000;
 
-test('of two people each takes their own clock for the right one', () => {
+test('each of two peers takes its own clock as the reference', () => {
   const check = new ClockSkew();
   check.note('ada', -3 * HOUR, 0);
   expect(check.all('me', 100)).toEqual({ now: 100, ahead: { me: 0, ada: -3 * HOUR } });
-  // What they wrote before they went may still come.
+  // Messages of a disconnected member may still arrive.
   check.forget('ada');
   expect(check.all('me', 100).ahead).toMatchObject({ ada: -3 * HOUR });
 });
 
-test('with others who agree, it is known whose clock is wrong', () => {
+test('a majority of agreeing clocks identifies the wrong one', () => {
   const check = new ClockSkew();
   check.note('ada', 3 * HOUR, 0);
   check.note('ben', 3 * HOUR + 2_000, 0);
@@ -58,7 +58,7 @@ test('with others who agree, it is known whose clock is wrong', () => {
   expect(ahead).toEqual({ ada: 0, ben: 0, cleo: 5_000 - 3 * HOUR, me: -3 * HOUR });
 });
 
-test('a clock that somebody sets is noticed once, and nothing is made of other clocks until they are heard again', () => {
+test('a jump of the system clock is detected once, and discards the measured offsets', () => {
   const check = new ClockSkew();
   check.note('ada', -3 * HOUR, 0);
   const looks = [0, 1_000, 3 * HOUR, 3 * HOUR + 500].map((own, steady) =>

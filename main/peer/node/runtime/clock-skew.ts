@@ -1,11 +1,11 @@
 /**
- * Compares this computer's clock with those of others, which they tell when a link comes up. One of them alone may be the
- * wrong one, so two have to agree. A wrong clock ends invites for the wrong people, and shows wrong times.
+ * Detects clock skew from the times that peers send when they connect. The local clock counts as wrong only if at least
+ * two others agree. Skew makes invites expire at the wrong moment, and timestamps wrong.
  */
 import type { NodeError, PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
 
-/** Nobody notices less, milliseconds. */
+/** Smaller skew is not reported, milliseconds. */
 const ODD_MS = 5 * 60_000;
 /** Two clocks that differ by less than this agree, milliseconds. */
 const AGREE_MS = 60_000;
@@ -17,19 +17,19 @@ interface FastClock {
 }
 
 export class ClockSkew {
-  /** How far the clocks of others are ahead of this one, milliseconds. */
+  /** Each peer's offset from the local clock, milliseconds. */
   readonly #ahead = new Map<PeerKey, number>();
-  /** Those of them that say whether this one is wrong. */
+  /** The peers whose offsets count as evidence. */
   readonly #counted = new Set<PeerKey>();
-  /** Those who are here, and whose clocks count once they are no newcomers any more. */
+  /** Connected peers whose offsets will count once they are voters. */
   readonly #newcomers = new Set<PeerKey>();
   #isTold = false;
-  /** The clock that is compared, less one that nobody can set. */
+  /** Wall clock minus monotonic clock. */
   #offset: number | null = null;
 
   /**
-   * Takes the time of another computer, which counts unless anybody could have sent it. Returns how far this one's clock is
-   * behind, milliseconds, if that has just turned out to be much; else null. It is told once until the clocks agree again.
+   * Takes a peer's time; `counts` is false for an untrusted peer. Returns how far the local clock is behind,
+   * milliseconds, if it has just been found wrong; otherwise null. That is reported once, until the clocks agree again.
    */
   note(who: PeerKey, theirs: number, own: number, counts = true): number | null {
     const ahead = theirs - own;
@@ -47,22 +47,22 @@ export class ClockSkew {
     return ahead;
   }
 
-  /** Counts the clocks of those who were newcomers when they told them; returns the same as `note`. */
+  /** Starts counting the offsets of peers that have become voters. Returns the same as `note`. */
   count(isNewcomer: (who: PeerKey) => boolean): number | null {
     const members = [...this.#newcomers].filter((who) => !isNewcomer(who));
     const behind = members.map((who) => this.note(who, this.#ahead.get(who) ?? 0, 0));
     return behind.find((ms) => ms !== null) ?? null;
   }
 
-  /** Somebody is gone. What a member has written may still come. */
+  /** A peer has disconnected. A member's offset is kept, since its messages may still arrive. */
   forget(who: PeerKey): void {
     this.#newcomers.delete(who);
     if (!this.#counted.delete(who)) this.#ahead.delete(who);
   }
 
   /**
-   * True if somebody has set this computer's clock, or it has slept, since this was asked last. `steady`: a clock that
-   * nobody can set. What is known of other clocks does not hold then.
+   * Whether the wall clock has jumped against the monotonic clock `steady` since the last call, by an adjustment or a
+   * suspend. A jump discards all offsets.
    */
   hasJumped(own: number, steady: number): boolean {
     const offset = own - steady;
@@ -75,7 +75,9 @@ export class ClockSkew {
     return true;
   }
 
-  /** The clocks of all who were heard. This computer's is the right one, unless others agree that it is not. */
+  /**
+   * The offsets of all known peers from the reference, which is the local clock unless a majority agrees on another.
+   */
   all(self: PeerKey, own: number): Clocks {
     const counted = [...this.#counted].map((who) => this.#ahead.get(who) ?? 0);
     const right = counted.find((ahead) => this.#isCommon(ahead)) ?? 0;
@@ -86,7 +88,7 @@ export class ClockSkew {
     return { now: own + right, ahead: Object.fromEntries(ahead) };
   }
 
-  /** The member whose clock is furthest ahead, also if they have left since; null if none is noticeably ahead. */
+  /** The member whose clock is furthest ahead, connected or not; null if none is noticeably ahead. */
   fastest(): FastClock | null {
     let fastest: FastClock | null = null;
     for (const [who, aheadMs] of this.#ahead) {
@@ -96,7 +98,7 @@ export class ClockSkew {
     return fastest;
   }
 
-  /** Whether most clocks that count are ahead by so much, and two at least. */
+  /** Whether a majority of the counted clocks, and at least two, have this offset. */
   #isCommon(ahead: number): boolean {
     const agreeing = [...this.#counted].filter(
       (who) => Math.abs((this.#ahead.get(who) ?? 0) - ahead) < AGREE_MS,
@@ -105,13 +107,13 @@ export class ClockSkew {
   }
 }
 
-/** This computer's clock is behind by so much; ahead if that is negative. */
+/** A negative `behindMs` means that the local clock is ahead. */
 export function wrongClock(behindMs: number): NodeError {
   const message = `The clock of this computer is ${durationOf(behindMs)} ${behindMs > 0 ? 'behind' : 'ahead of'} those of the others. Set its date and time.`;
   return { code: 'CLOCK', message, fatal: false };
 }
 
-/** One member is enough for this warning: which of the two clocks is wrong, nobody can tell here. */
+/** One member is enough for this warning, which does not say whose clock is wrong. */
 export function inviteIsOverFor(name: string, aheadMs: number): NodeError {
   const message =
     `The clock of this computer is ${durationOf(aheadMs)} behind that of ${name}, by which your invite has expired already. ` +

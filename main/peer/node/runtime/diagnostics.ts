@@ -1,6 +1,6 @@
 /**
- * Finds out why peers do not reach each other, in both directions: it tries the places of those who are not linked, and lets
- * somebody who is linked call this computer.
+ * Connectivity diagnostics, in both directions: probes the addresses of disconnected members, and asks a connected
+ * member to call back.
  */
 import type { Answer, Finding } from '../../../../shared/diagnostics/findings.ts';
 import { belongs, type PeerId, type PeerKey } from '../../../../shared/model.ts';
@@ -19,19 +19,19 @@ import {
 import type { PeerNetwork } from './network.ts';
 import type { StatusReporter } from './status-reporter.ts';
 
-/** People whose addresses one test tries at most: each address takes a few seconds. */
+/** The most members that one run probes; each address takes a few seconds. */
 const TRIED_MAX = 12;
 
-/** How long somebody who calls this computer may take: longer than one try. */
+/** The timeout for a callback, which is longer than one probe. */
 const CALL_MS = 7_000;
 
 /**
- * This peer calls one member within so many milliseconds. A member can name any address as its own, and so let others call
- * a computer that has nothing to do with the group.
+ * The least time between two callbacks by this peer. A member can claim any address, and so direct probes at an
+ * unrelated host.
  */
 const CALLS_APART_MS = 3_000;
 
-/** The answer that says most about a computer comes first. */
+/** Probe results, the most informative first. */
 const BY_SIGNIFICANCE: readonly Answer[] = [
   'answers',
   'not-running',
@@ -50,22 +50,22 @@ export interface DiagnosticsDeps {
   readonly status: StatusReporter;
 }
 
-/** Somebody who is not linked. */
+/** A member or seed without a connection. */
 interface Missed {
-  /** Null if nobody knows yet what they are called. */
+  /** Null if the name is not known yet. */
   readonly who: string | null;
   readonly address: string;
 }
 
-/** A computer that listens for itself only tells others an address that leads them to their own. */
+/** A peer that listens on loopback only advertises an address that leads the others to their own machines. */
 export async function probeAddress(place: Address, listening: Address | null): Promise<Answer> {
-  // Many homes have the same addresses, and this peer would answer itself.
+  // Home networks share private addresses, so the probe would reach this very peer.
   const isThisPeer = listening !== null && isOwn(place, listening);
   const answer = isThisPeer ? 'other-network' : await probePort(place);
   return isForItself(place) && answer !== 'answers' ? 'for-itself' : answer;
 }
 
-/** The addresses of each computer, whose peer has the id in front of them. One without an id stands for itself. */
+/** Groups seed addresses by their peer id. A seed without an id is a host of its own. */
 export function computersOf(seeds: readonly string[]): readonly string[] {
   const byComputer = new Map<string, string[]>();
   for (const seed of seeds) {
@@ -78,7 +78,6 @@ export function computersOf(seeds: readonly string[]): readonly string[] {
 
 export class Diagnostics {
   readonly #deps: DiagnosticsDeps;
-  /** When this peer last called a member that asked for it. */
   #calledAt = -Infinity;
   #called: ((isReached: boolean) => void) | null = null;
 
@@ -86,7 +85,7 @@ export class Diagnostics {
     this.#deps = deps;
   }
 
-  /** Tests all ways. It takes a few seconds. */
+  /** Runs all probes. It takes a few seconds. */
   async test(): Promise<readonly Finding[]> {
     await this.#deps.network.openUp();
     const { anywhere, role } = this.#deps.status.current();
@@ -108,7 +107,7 @@ export class Diagnostics {
     ];
   }
 
-  /** What members say to each other for this test; false for any other presence. */
+  /** Handles callback requests and results; false for any other presence. */
   take(who: PeerKey, presence: Presence): boolean {
     if (presence.kind === 'call-me') void this.#callBack(who);
     else if (presence.kind === 'called') this.#called?.(presence.isReached);
@@ -116,7 +115,6 @@ export class Diagnostics {
     return true;
   }
 
-  /** Nobody is missed. */
   #noneMissing(): Finding {
     const { id, members } = this.#deps.status.current();
     const isAlone = members.every((member) => member.id === id || !belongs(member));
@@ -158,7 +156,6 @@ export class Diagnostics {
     return { kind: 'not-linked', who: who ?? best.place, ...best, ...all };
   }
 
-  /** Whether others reach this computer. */
   async #probeInbound(): Promise<readonly Finding[]> {
     const listening = this.#deps.network.listening;
     if (listening === null) return [];
@@ -168,7 +165,7 @@ export class Diagnostics {
     }
     const { farLinks, peers } = this.#deps.status.current();
     const far = new Set(farLinks.map(({ to }) => to));
-    // Somebody in another network calls in vain, however open this computer is.
+    // A member in another network can't call back, whatever the firewall allows.
     const helper = peers.find(({ connected, id }) => connected && !far.has(id));
     const isReached = helper === undefined ? null : await this.#requestCallback(helper.id);
     if (isReached === true) return [{ kind: 'called' }];
@@ -176,7 +173,7 @@ export class Diagnostics {
     return [{ kind, port, command: commandToLetIn(port) }];
   }
 
-  /** Null if no answer comes. */
+  /** Null after a timeout. */
   async #requestCallback(helper: PeerId): Promise<boolean | null> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => resolve(null), CALL_MS);
@@ -188,7 +185,7 @@ export class Diagnostics {
     });
   }
 
-  /** Calls a member at the places where it says that it listens, and at no others. */
+  /** Probes a member at its advertised addresses only. */
   async #callBack(who: PeerKey): Promise<void> {
     const member = this.#deps.status.current().members.find(({ key }) => key === who);
     const now = performance.now();

@@ -1,4 +1,4 @@
-/** Who can stop a peer, and who is not let in. */
+/** Which refusals are fatal for a peer, and which peers are refused. */
 import { describe, expect, test } from 'vitest';
 import type { NodeError } from '../../../../shared/model.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
@@ -13,7 +13,7 @@ import {
   versionError,
 } from './refusals.ts';
 
-/** All members who answer say so, and their word counts. */
+/** Every member that answers refuses, and is trusted. */
 const sure: RefusalContext = { counts: true, isOver: false, allSayNo: true };
 
 function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): ConnectionRefused {
@@ -32,7 +32,7 @@ function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): Co
   };
 }
 
-describe('endingOf', () => {
+describe('fatalErrorFor', () => {
   test.each<[string, ConnectionRefused, JoinStage, NodeError['code'] | null]>([
     [
       'a proven peer says that this is a copy',
@@ -84,7 +84,7 @@ describe('endingOf', () => {
     expect(fatalErrorFor(refusal, standing, { ...sure, isOver: false })?.code ?? null).toBe(code);
   });
 
-  test('somebody who never had a vote stops nobody', () => {
+  test('a refusal by a peer that was never a voter is not fatal', () => {
     const refusal = refused('ROLLED_BACK', { proven: true });
     expect(fatalErrorFor(refusal, 'bound', { ...sure, counts: false })).toBeNull();
   });
@@ -98,7 +98,7 @@ describe('endingOf', () => {
     },
   );
 
-  test('a newcomer sees by itself that its invite counts no more, whoever says so', () => {
+  test('a joining peer verifies by itself that its invite is closed, whoever refuses it', () => {
     const refusal = refused('INVITE_REVOKED', { seed: true });
     const ending = fatalErrorFor(refusal, 'joining', {
       counts: false,

@@ -1,7 +1,7 @@
 /**
- * What a refused link means for this peer: whether it must stop, and what its user is told. A refusal counts only from
- * somebody who has proven to belong to the group, or with a reason that this peer can check by itself. Whatever others say
- * means no more than that the next address has to be tried, and is never shown.
+ * Interprets refused connections: whether a refusal is fatal for this peer, and what is reported. A refusal is trusted
+ * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
+ * address, and its text is never shown.
  */
 import type { DeadEnd, FatalCode, NodeError, PeerKey } from '../../../../shared/model.ts';
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
@@ -14,7 +14,7 @@ import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import type { StatusReporter } from './status-reporter.ts';
 
-/** So many peers are named whose program, or this one, needs an update. */
+/** The most peers for which a version mismatch is reported. */
 const VERSION_REPORTS_MAX = 10;
 
 const WORDS: Readonly<Partial<Record<RefusalCode, string>>> = {
@@ -31,7 +31,7 @@ const WORDS: Readonly<Partial<Record<RefusalCode, string>>> = {
   INVITE_USED: 'Somebody else has used this invite. Ask a member for a new one.',
 };
 
-/** Codes that tell a newcomer that its invite does not let it in. */
+/** Codes that mean that the joining peer's invite is invalid. */
 const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
   'NOT_INVITED',
   'INVITE_EXPIRED',
@@ -40,12 +40,11 @@ const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
 ]);
 
 /**
- * What a single member may be wrong about: it was away and does not know who invites, or its clock is wrong. So the next one
- * is asked.
+ * Refusals in which one member may be mistaken, because it is behind or its clock is wrong. Other members are tried.
  */
 const UNSURE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
-/** If all members who answer say no for this long, milliseconds, it is the group's word. */
+/** A refusal is final once every member that answers has given it for this long, milliseconds. */
 const ALL_SAY_NO_MS = 60_000;
 
 const OLD_COPY: NodeError = {
@@ -56,18 +55,17 @@ const OLD_COPY: NodeError = {
   fatal: false,
 };
 
-/** How firmly a peer belongs to its group. */
 export type JoinStage =
-  /** No list has it, as far as it knows. */
+  /** In no voter set that this peer knows. */
   | 'joining'
-  /** A list that is not final has it. */
+  /** In an uncommitted voter set. */
   | 'listed'
-  /** A final list has bound its id to its key. */
+  /** A committed voter set has bound its id to its key. */
   | 'bound';
 
 /**
- * True if a refusal by the holder of `key` can stop the peer `self`: it has had a vote, or is a copy of this very
- * peer. A peer that knows no other voter believes anybody, because its data may be older than all of them.
+ * Whether a refusal by `key` may be fatal for `self`: `key` has been a voter, or is a copy of this peer. A peer that
+ * knows no other voter trusts every member, since its data may predate them all.
  */
 export function isTrustedToRefuse(
   key: PeerKey | null,
@@ -79,17 +77,16 @@ export function isTrustedToRefuse(
   return ![...known.values()].some(({ member, bound }) => bound && member.key !== self);
 }
 
-/** What this peer knows by itself about a refusal. */
 export interface RefusalContext {
   /** See {@link isTrustedToRefuse}. */
   readonly counts: boolean;
-  /** What it joins with lets nobody in any more. */
+  /** This peer has verified that its invite is invalid. */
   readonly isOver: boolean;
-  /** All members who answer refuse it, and have done so for a while. */
+  /** Every member that answers has been refusing it for a while. */
   readonly allSayNo: boolean;
 }
 
-/** The error that ends this peer because of a refusal; null when it goes on. */
+/** The fatal error that follows from a refusal; null if the peer carries on. */
 export function fatalErrorFor(
   refused: ConnectionRefused,
   stage: JoinStage,
@@ -100,17 +97,17 @@ export function fatalErrorFor(
   const trusted = by === 'them' && proven && (counts || (joining && seed));
   if (code === 'ID_IN_USE' && trusted) return fatal(code);
   if (code === 'ROLLED_BACK' && trusted) return OLD_COPY;
-  // Where nobody knows whose the id is, a list may decide for this peer yet.
+  // While the id is unbound, a voter set may still give it to this peer.
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
   if (losesId && trusted) return fatal('ID_TAKEN');
-  // A newcomer that is not in the group yet can do nothing else than ask there.
+  // A joining peer has no other source than the members that it asks.
   const isSure = trusted && (allSayNo || !UNSURE.has(code));
   if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatal(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
   return mismatch === null ? null : { ...mismatch, fatal: true };
 }
 
-/** Which of two members' programs needs an update, in words; null if that is not why the link was refused. */
+/** The error that says which of two apps needs an update; null for other refusals. */
 export function versionError({
   code,
   by,
@@ -133,7 +130,7 @@ export function versionError({
   };
 }
 
-/** A fatal error in words; `detail` is what this program knows of it. What others say is never shown. */
+/** `detail` must be a local text: what the other side sends is never shown. */
 export function fatal(code: FatalCode, detail: string | null = null): NodeError {
   const words = WORDS[code as RefusalCode] ?? null;
   const message = words !== null && detail !== null ? `${words} (${detail})` : (words ?? detail);
@@ -148,7 +145,7 @@ const DEAD_ENDS: Readonly<Record<DeadEnd, string>> = {
   others: 'belongs to somebody who does not let this peer in',
 };
 
-/** Nobody is reached at an address; `why`: what the system said about one that is silent. */
+/** `why` is the system's error for an address that does not answer. */
 export function unreachable(address: string, deadEnd: DeadEnd, why: string): NodeError {
   const detail = deadEnd === 'silent' ? ` (${why})` : '';
   const message = `${address} ${DEAD_ENDS[deadEnd]}${detail}; still trying.`;
@@ -164,14 +161,12 @@ export interface RefusalsDeps {
   readonly status: StatusReporter;
 }
 
-/** Draws the conclusions of one peer. */
 export class Refusals {
   readonly #deps: RefusalsDeps;
-  /** Places where others answer than those whom this peer looks for. */
+  /** Seeds at which another group answers. */
   readonly #wrongSeeds = new Set<string>();
-  /** What was told of peers whose programs cannot talk with this one. */
   readonly #reportedVersions = new Set<string>();
-  /** Since when every member who answers refuses this newcomer; null while none has, or one says that it has to wait. */
+  /** Since when every member that answers has refused this joining peer; null if none has, or one said WAIT. */
   #refusedSince: number | null = null;
 
   constructor(deps: RefusalsDeps) {
@@ -203,15 +198,14 @@ export class Refusals {
     const ending = fatalErrorFor(refused, this.#joinStage(), { counts, isOver, allSayNo });
     const until = this.#deps.checked.invite?.ticket.invite.until;
     if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
-    // An end that lies before the day on which the invite was sent shows that a clock is wrong.
+    // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
     return { ...fatal(ending.code, `it ended at ${about}`), about };
   }
 
   /**
-   * Somebody has typed addresses, and at none of them a member of a group answers that lets this peer in: the addresses or the
-   * code are wrong. An invite link is right whoever answers at its addresses. Homes have the same ones, and its maker may
-   * come back. So with a link this peer goes on looking.
+   * Whether every typed seed has refused this peer, which means that the addresses or the code are wrong. A peer with
+   * an invite link keeps trying instead: private addresses repeat across networks, and the inviter may come back.
    */
   #isEverySeedWrong({ address, code, proven, seed }: ConnectionRefused): boolean {
     const { checked, group } = this.#deps;
@@ -229,7 +223,7 @@ export class Refusals {
     return members.find((member) => member.key === key)?.voter === true ? 'listed' : 'joining';
   }
 
-  /** Once for each peer, and of a few only: anybody with an invite can come under any number of names. */
+  /** Bounded, since any holder of an invite can connect under any number of names. */
   #reportVersion(error: NodeError): void {
     if (
       this.#reportedVersions.has(error.message) ||

@@ -1,4 +1,4 @@
-/** What a peer tells of its group, made of what the protocol holds. */
+/** Pure helpers for a peer's status. */
 import type { MemberView, NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { decodeVoters } from '../../../../shared/protocol/wire/codec.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
@@ -34,7 +34,7 @@ export function joiningStatus({ id, key }: Pick<NodeStatus, 'id' | 'key'>): Node
   };
 }
 
-/** How a node stands that has left: with its group, and without anybody. */
+/** The status of a peer that has closed its connections. */
 export function unconnected<Status extends ReplicaStatus>(status: Status): Status {
   const peers = status.peers.map((peer) => ({ ...peer, connected: false }));
   return { ...status, role: 'joining', established: false, leader: null, peers };

@@ -1,6 +1,6 @@
 /**
- * Tells somebody who looks what happens in a node, in the facts of shared/trace. It sees one end of each frame. It
- * changes nothing, and a node that nobody watches has none.
+ * Turns the replica's inputs and outputs into the trace events of shared/trace, for the inspector. It sees only this
+ * peer's end of each frame, has no side effects, and exists only while the peer is watched.
  */
 import type { NodeStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import type { Input, Ready } from '../../../../shared/protocol/ready.ts';
@@ -20,16 +20,16 @@ import {
 import { fitLength } from '../../../../shared/markup/truncate.ts';
 import { monotonicNow } from '../../clock.ts';
 
-/** Takes what a node tells of one turn. */
+/** Receives the trace events of one turn. */
 export type PeerTraceListener = (told: readonly Telling[]) => void;
 
-/** Final entries that somebody who begins to look is told at most: nobody reads more of them in a diagram. */
+/** The most committed entries in the initial snapshot; a diagram can't show more. */
 const LOG_MAX = 200;
 
 interface Watched {
-  /** The node's id may change until it is on a list. */
+  /** A function, because the id may change until it is bound. */
   readonly self: () => Member;
-  /** People go by the names that they have chosen last. */
+  /** Adds the members' newest names. */
   readonly namesOf: (status: ReplicaStatus) => NodeStatus;
   readonly witness: PeerTraceListener;
 }
@@ -44,7 +44,7 @@ export class Tracer {
     this.#watched = watched;
   }
 
-  /** Tells how the node stands now. */
+  /** Emits a snapshot of the current state. */
   begin(replica: Replica): void {
     this.#replica = replica;
     const look = replica.inspect();
@@ -70,7 +70,7 @@ export class Tracer {
     ]);
   }
 
-  /** One turn of the node. */
+  /** Traces one turn of the replica. */
   record(inputs: readonly Input[], ready: Ready): void {
     const now = { at: monotonicNow(), peer: this.#watched.self().id };
     const told = tellingsOf(now, { inputs, ready }, readText);
@@ -79,14 +79,14 @@ export class Tracer {
     if (all.length > 0) this.#watched.witness(all);
   }
 
-  /** How the node hears the others, if that was told a while ago. */
+  /** The failure detector's state, throttled. */
   #hearing(now: Pick<Telling, 'at' | 'peer'>): readonly Telling[] {
     if (this.#replica === null || now.at < this.#tellsHearingAt) return [];
     this.#tellsHearingAt = now.at + HEARING_MS;
     return [{ ...now, ...hearingOf(this.#replica.status()) }];
   }
 
-  /** The people of the group, if anything about them is new. */
+  /** The member list, if it has changed. */
   #acquaintances(status: ReplicaStatus, now: Pick<Telling, 'at' | 'peer'>): readonly Telling[] {
     const { members } = this.#watched.namesOf(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
@@ -97,7 +97,7 @@ export class Tracer {
   }
 }
 
-/** Nobody reads more of a message in a diagram, letters. */
+/** Longer texts are truncated for the diagram, in characters. */
 const LETTERS_MAX = 200;
 
 function readText(body: Uint8Array): string {
@@ -105,9 +105,9 @@ function readText(body: Uint8Array): string {
   return text.length > LETTERS_MAX ? `${fitLength(text, LETTERS_MAX)}…` : text;
 }
 
-/** The words of a message for a diagram. A message without a text has a sign that needs no translation. */
+/** A record's label in a diagram. A record without a text gets a symbol, which needs no translation. */
 function wordsIn(body: Uint8Array): string {
-  // Most are plain texts, and reading all of a record takes longer.
+  // Fast path: most records are plain texts.
   const text = textIn(body);
   if (text !== null) return decodeUtf8(text) ?? '…';
   const said = payloadOf(body);

@@ -1,4 +1,7 @@
-/** Real peers in the test's own process: SQLite in a temporary folder, links on loopback. All end with the test. */
+/**
+ * Real peers in the test's own process: SQLite in a temporary folder, connections on loopback. They close when the test
+ * ends.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
