@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The headless peer: the same node as in the app, in a terminal or driven by a program. Wiring only:
- * options, signals, input, output, exit code.
+ * Entry point of the headless peer: the app's peer, run in a terminal or driven by a program. Wiring only: options,
+ * signals, input, output and exit code.
  */
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
@@ -27,16 +27,16 @@ import { createLogger } from './platform/logger.ts';
 import { openNearby } from './platform/mdns/discovery.ts';
 import type { Peer } from './peer/node/peer.ts';
 
-/** Exit codes: a wrong option, and a bug as in sysexits(3). */
+/** Exit codes for an invalid option, and for a bug (EX_SOFTWARE in sysexits(3)). */
 const EXIT_BAD_OPTION = 2;
 const EXIT_SOFTWARE = 70;
 
 const DAY_MS = 86_400_000;
 
-/** How long a second signal waits for a disk, milliseconds. */
+/** How long the process waits for the disk after a second signal. */
 const DISK_MS = 300;
 
-/** Signals that mean what `/quit` means, with their numbers. */
+/** Signals that act like `/quit`, with their numbers. */
 const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -110,10 +110,10 @@ async function main(argv: readonly string[]): Promise<number> {
   return code;
 }
 
-/** Carries out a command that starts no peer, and gives its exit code; null if this is none. */
+/** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */
 async function withoutPeer([name, ...others]: readonly string[]): Promise<number | null> {
   if (name === 'export' || name === 'backup') {
-    // A peer starts faster without these.
+    // Imported lazily, so that a peer starts faster.
     const { code, words } =
       name === 'export'
         ? await (await import('./cli/commands/export.ts')).exportAs(others)
@@ -127,14 +127,14 @@ async function withoutPeer([name, ...others]: readonly string[]): Promise<number
   return code;
 }
 
-/** Leaves out what people say, which stands behind its number. */
+/** For `--quiet`: drops the conversation's lines, which start with `#`. */
 function withoutTalk(print: (line: string) => void): (line: string) => void {
   return (line) => {
     if (!line.startsWith('#')) print(line);
   };
 }
 
-/** Asks the peer that runs on a data folder. The exit code is 0 if it answers. */
+/** Queries the peer that runs on a data folder. The exit code is 0 if it answers. */
 async function ask(question: 'status' | 'invite', { data, json }: CommandLine): Promise<number> {
   const { code, words, note } =
     question === 'status' ? await describeRunning(data, json) : await inviteOfRunning(data);
@@ -143,13 +143,13 @@ async function ask(question: 'status' | 'invite', { data, json }: CommandLine): 
   return code;
 }
 
-/** A link for one person and a day; null while the peer can't make one. */
+/** A single-use invite link that is valid for a day; null while the peer cannot create one. */
 async function inviteForOne(peer: Peer): Promise<string | null> {
   const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
   return made.ok ? made.value.link : null;
 }
 
-/** For a command that exports the conversation: the peer alone can read its data. Null while the group is not known. */
+/** Serves the log to `export`, because the running peer locks its database. Null while the group is not known. */
 async function logOf(peer: Peer, from: Seq): Promise<LogPart | null> {
   const roots = peer.history.roots();
   if (roots === null) return null;
@@ -164,21 +164,21 @@ function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('base64');
 }
 
-/** A pipe, a socket, and a pipe on Windows say it differently. */
+/** A pipe, a socket and a Windows pipe each use a different error code. */
 function isReaderGone(code: string | undefined): boolean {
   return code === 'EPIPE' || code === 'ECONNRESET' || code === 'EOF';
 }
 
 /**
- * A second signal: no more waiting. An exit waits for the storage thread, and that for a disk that hangs;
- * then the process kills itself.
+ * Exits on a second signal. `process.exit` waits for the storage worker, which may be blocked on a hung disk, so the
+ * process falls back on SIGKILL.
  */
 function endNow(session: Session, signal: number): void {
   setTimeout(() => process.kill(process.pid, 'SIGKILL'), DISK_MS);
   void session.abandon().then(() => process.exit(128 + signal));
 }
 
-/** The terminal was closed: the line editor wants to give it back and cannot. SIGHUP says the same. */
+/** The terminal was closed, so readline cannot restore its mode. Equivalent to SIGHUP. */
 function isHangUp({ code, syscall }: NodeJS.ErrnoException): boolean {
   return code === 'EIO' && syscall === 'setRawMode';
 }
@@ -193,14 +193,14 @@ async function refuse(argv: readonly string[], message: string): Promise<number>
   return EXIT_BAD_OPTION;
 }
 
-/** Writes and waits until it is on its way: an exit would cut it off. */
+/** Resolves once the text is flushed: exiting earlier would truncate it. */
 function say(stream: Writable, text: string): Promise<void> {
   return new Promise((resolve) => {
     stream.write(text, () => resolve());
   });
 }
 
-/** Everybody on this computer can read the options of a process, and an invite is a secret: a title takes their place. */
+/** Any local user can read a process's arguments, and an invite is a secret, so the process title overwrites them. */
 function hideInvites(argv: readonly string[]): void {
   const isSecret = /^(--(invite|code)\b|lockstep:)/i;
   if (argv.some((option) => isSecret.test(option))) process.title = 'lockstep';

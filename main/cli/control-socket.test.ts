@@ -7,11 +7,11 @@ import { createLogger } from '../platform/logger.ts';
 import { joiningStatus } from '../peer/node/runtime/status.ts';
 import { answerCommands, describeRunning } from './control-socket.ts';
 
-/** Any user but root, who may open everything. */
+/** Any user but root, who bypasses permissions. */
 const NOBODY = 65_534;
 
 test.skipIf(process.platform === 'win32')(
-  'a user who may not ask is not told that no peer runs',
+  'a permission error is not reported as "no peer runs"',
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-service-'));
     chmodSync(folder, 0);
@@ -29,7 +29,7 @@ test.skipIf(process.platform === 'win32')(
 );
 
 test.skipIf(process.platform === 'win32')(
-  'nobody else can ask, also in a folder that is open to everybody',
+  'other users cannot connect, even in a world-accessible folder',
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-open-'));
     chmodSync(folder, 0o777);
@@ -49,7 +49,7 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-test('a peer is found whose data folder has a long path', async () => {
+test('reaches a peer whose data folder has a long path', async () => {
   const top = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
   const folder = join(top, 'x'.repeat(200), 'Chat des Vorstands');
   mkdirSync(folder, { recursive: true });

@@ -1,7 +1,7 @@
 /**
- * How a command asks the peer that runs on a data folder: `lockstep status`, `invite`, `export` and `backup`. The peer
- * answers on a socket in that folder, which only the folder's user can open, whatever others may do in the folder. One line
- * asks, and one line of JSON answers. The app has such a socket for `backup` alone.
+ * The control socket, through which `lockstep status`, `invite`, `export` and `backup` query a running peer. It lies in
+ * the data folder, and only its owner can open it, whatever the folder's permissions. A request is one line, and the
+ * response is one line of JSON. The app opens such a socket for `backup` only.
  */
 import { randomUUID } from 'node:crypto';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -17,58 +17,58 @@ import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 import { noteOn } from './terminal/membership-commands.ts';
 import { peerLines, statusLines } from './terminal/status-lines.ts';
 
-/** What can be asked, and its answer. */
+/** The response type of each request. */
 export interface Answers {
   readonly status: NodeStatus;
   /** Null while the group is not known. */
   readonly invite: string | null;
-  /** The same. */
+  /** Null while the group is not known. */
   readonly log: LogPart | null;
 }
 
-/** Some of the final entries, from the number on that was asked for; bytes are in base64. */
+/** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */
 export interface LogPart {
-  /** The roots of the group: its id is their digest. */
+  /** The group's roots, whose digest is the group id. */
   readonly roots: string;
-  /** Entries up to here are final. */
+  /** The commit index. */
   readonly commit: Seq;
-  /** As the log packs them. */
+  /** In the log's packed encoding. */
   readonly entries: string;
-  /** Hidings that are not final yet. Only the part from 1 has them, and older peers leave them out. */
+  /** Pending hide records. Only the batch that starts at 1 has them, and older peers omit them. */
   readonly hidings?: readonly WaitingMessage[];
 }
 
 type Question = keyof Answers;
 
-/** Gives the answer to each question; `from` is the number behind it, or 1. */
+/** One handler per request. `from` is the request's numeric argument, 1 by default. */
 export type Answerer = {
   readonly [Q in Question]: (from: Seq) => Answers[Q] | Promise<Answers[Q]>;
 };
 
 const QUESTION = /^(status|invite|log)(?: (\d{1,15}))?\n$/;
-/** Asks for a pin of the database, or of that of the app's group with this name. */
+/** Requests a pin of the peer's database or, in the app, of the named group's database. */
 const PIN_QUESTION = /^pin(?: ([\w-]{1,64}))?\n$/;
-/** The longest question, characters. */
+/** Maximum length of a request, in characters. */
 const QUESTION_MAX = 70;
-/** A pin makes the write-ahead log grow and keeps deleted texts on disk, so it ends after an hour; milliseconds. */
+/** A pin expires after an hour, because it makes the write-ahead log grow and keeps deleted texts on disk. */
 const PIN_MS = 3_600_000;
-/** A pin waits for the disk, and for the copy of another backup; milliseconds. */
+/** Timeout of a pin request, which waits for the disk and for any other backup to finish copying. */
 const PIN_ANSWER_MS = 60_000;
-/** A peer that is up answers at once, milliseconds. */
+/** Timeout of other requests; a running peer answers at once. */
 const ANSWER_MS = 5_000;
-/** The longest path of a socket that every system takes, bytes. A longer one is reached by a short way. */
+/** Longest socket path that every OS accepts, in bytes. A longer path is reached through a symlink. */
 const SOCKET_PATH_MAX = 103;
 
-/** In the data folder: the socket itself, or on Windows the name of the pipe. */
+/** The socket in the data folder; on Windows, a file that holds the pipe's name. */
 const SOCKET_FILE = 'peer.sock';
 const PIPE_FILE = 'peer.pipe';
 
-/** In the app's data folder: it has a data folder for each group. */
+/** Subfolder of the app's data folder, with one data folder per group. */
 export const GROUPS_FOLDER = 'groups';
 
 /**
- * Answers until the server is closed; without an `answerer` only requests for a pin. The data folder must belong to this
- * process: a socket that a crash has left there is removed.
+ * Serves requests until the server is closed; without an `answerer`, only pin requests. This process must own the data
+ * folder, because a socket left behind by a crash is removed.
  */
 export function answerCommands(folder: string, answerer: Answerer | null, log: Logger): Server {
   const server = createServer((socket) => {
@@ -98,8 +98,8 @@ export function answerCommands(folder: string, answerer: Answerer | null, log: L
 }
 
 /**
- * Answers `true` once the database is pinned. At the next line it releases the pin, and answers whether the pin has held.
- * The end of the connection releases it too.
+ * Responds `true` once the database is pinned. On the next line it releases the pin and responds whether the pin held.
+ * Closing the connection also releases it.
  */
 async function servePin(socket: Socket, folder: string): Promise<void> {
   socket.removeAllListeners('data').setTimeout(PIN_MS);
@@ -112,7 +112,9 @@ async function servePin(socket: Socket, folder: string): Promise<void> {
   socket.end(`${(await pin?.release()) ?? false}\n`);
 }
 
-/** Asks the program that runs on this folder to pin its database, or that of one of its groups; null if none does it. */
+/**
+ * Asks the process that runs on this folder to pin its database, or that of one of its groups; null if no process does.
+ */
 export async function pinRunning(folder: string, group?: string): Promise<Pin | null> {
   let socket: Socket;
   try {
@@ -151,18 +153,18 @@ function listenIn(folder: string, server: Server): void {
   const path = join(resolve(folder), SOCKET_FILE);
   rmSync(path, { force: true });
   bySocketPath(folder, (short) => server.listen(short));
-  // The socket is there now, with the rights that files have here by default. An invite is for the user alone.
+  // The socket was created with default permissions. Restrict it to its owner, because it hands out invites.
   if (server.listening) chmodSync(path, 0o600);
 }
 
 /**
- * Uses the socket of a data folder by a path that the system takes: its own, or one through a link to the folder. The link
- * is needed only while the socket is bound or connected to, and both happen at once.
+ * Calls `use` with a socket path that is short enough for the OS, through a temporary symlink if necessary. The symlink
+ * is needed only for bind and connect, which are both synchronous.
  */
 function bySocketPath<T>(folder: string, use: (path: string) => T): T {
   const path = join(resolve(folder), SOCKET_FILE);
   if (Buffer.byteLength(path) <= SOCKET_PATH_MAX) return use(path);
-  // Nobody else can change what lies in it.
+  // A private folder, so that no other user can replace the symlink.
   const own = mkdtempSync(join(tmpdir(), 'lockstep-'));
   try {
     const link = join(own, 'data');
@@ -177,15 +179,15 @@ async function answerOf(answerer: Answerer, question: Question, from: Seq): Prom
   return await answerer[question](from);
 }
 
-/** What a command prints, and its exit code: 0 if the peer has answered. */
+/** A command's output and exit code: 0 if the peer answered. */
 interface Told {
   readonly code: 0 | 1;
   readonly words: string;
-  /** For a person, beside what a program may read. */
+  /** A note for the user, printed to stderr so that stdout stays machine-readable. */
   readonly note?: string | null;
 }
 
-/** `status`: how the peer stands that runs on this data folder. */
+/** `lockstep status`: the status of the peer that runs on this data folder. */
 export async function describeRunning(folder: string, isForPrograms: boolean): Promise<Told> {
   const status = await askPeer(folder, 'status');
   if (!status.ok) return { code: 1, words: status.error };
@@ -196,7 +198,7 @@ export async function describeRunning(folder: string, isForPrograms: boolean): P
   return { code: 0, words };
 }
 
-/** `invite`: a link of that peer. */
+/** `lockstep invite`: an invite link from the peer that runs on this data folder. */
 export async function inviteOfRunning(folder: string): Promise<Told> {
   const invite = await askPeer(folder, 'invite');
   if (!invite.ok) return { code: 1, words: invite.error };
@@ -205,7 +207,7 @@ export async function inviteOfRunning(folder: string): Promise<Told> {
     : { code: 0, words: invite.value, note: noteOn(invite.value) };
 }
 
-/** Asks the peer that runs on this data folder; the error says in words why there is no answer. */
+/** Sends a request to the peer that runs on this data folder. The error is a message for the user. */
 export async function askPeer<Q extends Question>(
   folder: string,
   question: Q,
@@ -228,8 +230,8 @@ export async function askPeer<Q extends Question>(
 }
 
 /**
- * Windows has its pipes outside of all folders, and any user can take a name that can be guessed. So the name is new at each
- * start, and a file in the data folder has it.
+ * Windows pipes have a global namespace, where any user can squat on a guessable name. So each start picks a new name
+ * and writes it to a file in the data folder.
  */
 function newPipe(folder: string): string {
   const path = `\\\\.\\pipe\\lockstep-${randomUUID()}`;

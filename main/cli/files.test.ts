@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What a peer is given for a file with these bytes. */
+/** Sends a file with these bytes and returns what the fake peer received. */
 async function send(bytes: Uint8Array | string, options = {}) {
   const path = join(folder, 'IMG_1.JPG');
   writeFileSync(path, bytes, 'latin1');
@@ -34,13 +34,13 @@ async function send(bytes: Uint8Array | string, options = {}) {
 
 const sent = async (bytes: Uint8Array): Promise<Buffer> => (await send(bytes)).bytes;
 
-test('a photo has its size in the record, so that windows show it', async () => {
+test("a photo's record has its dimensions, so that the app can display it", async () => {
   const { steps } = await send(photoOf(4_000, 3_000, 20), { isUnchanged: true });
   expect(steps).toMatchObject([{ media: 'picture', width: 4_000, height: 3_000 }]);
 });
 
 test.each(Object.entries(LOCATED))(
-  '%s loses its place unless it goes unchanged',
+  'strips the location from %s unless it is sent unchanged',
   async (_, file) => {
     const { bytes, steps } = await send(file, { isStrict: true });
     expect([bytes.includes(PLACE), bytes.includes(PIXELS)]).toEqual([false, true]);
@@ -49,7 +49,7 @@ test.each(Object.entries(LOCATED))(
   },
 );
 
-test('a file that keeps its place goes after a warning, or is refused on request', async () => {
+test('a file that keeps its location is sent with a warning, or rejected in strict mode', async () => {
   const raw = tiff(50706);
   expect((await send(raw)).steps).toMatchObject(['warned', { media: 'file' }]);
   expect(await send(raw, { isStrict: true })).toMatchObject({
@@ -58,7 +58,7 @@ test('a file that keeps its place goes after a warning, or is refused on request
   });
 });
 
-test('a photo from a path loses its place, also one of several pieces', async () => {
+test('strips the location from a photo that spans several chunks', async () => {
   for (const photo of [photoOf(4_000, 3_000), photoOf(4_000, 3_000, 20)]) {
     const bytes = await sent(photo);
     expect(bytes.includes(PLACE)).toBe(false);
@@ -66,12 +66,12 @@ test('a photo from a path loses its place, also one of several pieces', async ()
   }
 });
 
-test('another file from a path is sent as it is', async () => {
+test('sends other files unchanged', async () => {
   const bytes = Buffer.concat([Buffer.alloc(1024 * 1024, 1), photoOf(40, 30)]);
   expect((await sent(bytes)).equals(bytes)).toBe(true);
 });
 
-test('a disk that takes no copy is an answer, not the end', async () => {
+test('a failed copy is reported as an error and does not end the process', async () => {
   const path = join(folder, 'file');
   writeFileSync(path, 'photo');
   const take = (): Promise<never> => Promise.reject(new Error('EROFS'));
@@ -82,7 +82,7 @@ test('a disk that takes no copy is an answer, not the end', async () => {
 
 // Windows would allocate all of it.
 test.skipIf(process.platform === 'win32')(
-  'a file that is too large is refused before a copy begins',
+  'rejects an oversized file before copying it',
   async () => {
     const path = join(folder, 'file');
     writeFileSync(path, '');

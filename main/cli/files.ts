@@ -1,4 +1,4 @@
-/** Files between this computer's disk and the group, by their paths. */
+/** Sends a file from a local path, and saves a message's file to a local path. */
 import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
@@ -13,20 +13,20 @@ import { badCommand } from '../peer/node/commands/outbox.ts';
 import type { Peer } from '../peer/node/peer.ts';
 import type { MessageContext } from '../peer/node/commands/message-commands.ts';
 
-/** What is said with a file. */
+/** The text and options that accompany a file. */
 interface SaidWithFile extends MessageContext {
   readonly text: string;
-  /** A photo or a video keeps what tells where it was taken. */
+  /** Do not strip location metadata from a photo or video. */
   readonly isUnchanged?: boolean;
-  /** A file that may keep its location is refused. */
+  /** Reject a file that may still contain a location. */
   readonly isStrict?: boolean;
-  /** Hears before a file goes that it may keep its location. */
+  /** Called before sending a file that may still contain a location. */
   readonly onWarning?: (message: string) => void;
 }
 
 const TOO_LARGE = 'a file can have 4 GB at most';
 
-/** Sends the file at this path, perhaps with a text. */
+/** Sends the file at this path, with an optional text. */
 export async function sendFileAt(
   peer: Peer,
   path: string,
@@ -40,7 +40,7 @@ export async function sendFileAt(
   }
 }
 
-/** The same; throws if the disk refuses the copy. */
+/** Throws if the copy cannot be written to disk. */
 async function sendCopy(
   peer: Peer,
   path: string,
@@ -97,7 +97,7 @@ async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promis
   }
 }
 
-/** Writes the file of a message to a new path. The answer says why it could not; null if it did. */
+/** Writes a message's file to a new path. Returns an error message, or null on success. */
 export async function saveFileTo(
   peer: Peer,
   message: MessageId,

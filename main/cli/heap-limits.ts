@@ -1,38 +1,37 @@
 /**
- * Keeps the process small. By default the young generation of the heap grows to 128 MB under load, and
- * the old one by half and more before it is looked through, because that saves processor time; a peer
- * that runs for months on somebody's small server should rather stay small.
+ * Tunes V8's garbage collector for a small footprint. To save CPU time, V8 lets the young generation grow to 128 MB
+ * under load, and the old one by half or more between collections; a peer that runs for months on a small server should
+ * stay small instead.
  *
- * The process sets the flags itself, because many programs start it: npm scripts, services, the app's lab, and other
- * people's programs. V8 reads these flags anew at every decision, so they work in a running process.
+ * The process sets the flags itself, because it has many launchers: npm scripts, services, the app's lab and
+ * third-party programs. V8 rereads these flags at every decision, so they take effect at run time.
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 import type { FileState } from '../../shared/model.ts';
 
 /**
- * Size from which the young generation grows no more, bytes. With a quarter of it, messages cost a tenth more processor
- * time; with more they cost little less, for 10 to 40 MB.
+ * Maximum size of the young generation. A quarter of this costs 10 % more CPU time per message; a larger one saves
+ * little and costs 10 to 40 MB.
  */
 const YOUNG_BYTES_MAX = 16 * 1024 * 1024;
 
 /**
- * The old generation is looked through whenever it has grown by this much, percent. With 30, messages cost 4 % more
- * processor time, and a peer is 2 MB smaller.
+ * Growth of the old generation that triggers a major collection. 30 costs 4 % more CPU time per message and saves 2 MB.
  */
 const OLD_GROWTH_PERCENT = 100;
 
 /**
- * The same while a file comes. Each read of a link takes memory that counts as old, so a small heap was looked through a
- * hundred times for 600 MB, and that took more time than the file.
+ * The same threshold during a download. Each socket read allocates memory that counts towards the old generation, so a
+ * small heap would be collected a hundred times per 600 MB, which takes longer than the transfer.
  */
 const FILE_GROWTH_PERCENT = 800;
 
-/** From now on the heap of this process grows no further than it has to. */
+/** Applies the limits to this process. */
 export function boundHeap(): void {
   growBy(OLD_GROWTH_PERCENT);
-  // A small young generation is cleaned sooner by one thread than by several, which have to agree: messages cost 5 %
-  // less processor time, and the pauses are a fifth shorter.
+  // One thread scavenges a small young generation faster than several that must synchronise: 5 % less CPU time per
+  // message, and 20 % shorter pauses.
   setFlagsFromString('--no-parallel-scavenge');
   const observer = new PerformanceObserver(() => {
     const young = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
@@ -43,10 +42,10 @@ export function boundHeap(): void {
   observer.observe({ entryTypes: ['gc'] });
 }
 
-/** Files that come now, by their digests. */
+/** Digests of the downloads in progress. */
 const coming = new Set<string>();
 
-/** Gives the heap more room for as long as a file comes. */
+/** Relaxes the heap limit while any download is in progress. */
 export function noteFile({ digest, isWanted, sources }: FileState): void {
   const before = coming.size;
   if (isWanted && sources > 0) coming.add(digest);

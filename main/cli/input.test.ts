@@ -1,9 +1,9 @@
-/** What a person types arrives as it was typed, or not at all. */
+/** Terminal input is delivered exactly as typed, or rejected. */
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import { Terminal } from './input.ts';
 
-/** Lines that are given on, and reasons for those that are not. */
+/** Returns the delivered lines, and the reasons for the rejected ones. */
 function typed(...pieces: readonly Buffer[]): string[] {
   const told: string[] = [];
   const stdin = new PassThrough();
@@ -17,7 +17,7 @@ function typed(...pieces: readonly Buffer[]): string[] {
   return told;
 }
 
-test('a character may come in pieces, and a replacement character can be pasted', () => {
+test('accepts a character split across chunks, and a pasted replacement character', () => {
   const word = Buffer.from('sch\u{f6}n\r');
   expect(typed(word.subarray(0, 4), word.subarray(4))).toEqual(['sch\u{f6}n']);
   expect(typed(Buffer.from('what is \u{fffd}?\r'))).toEqual(['what is \u{fffd}?']);

@@ -1,30 +1,29 @@
 /**
- * Where lines come from: a pipe or file, or a person at a terminal whose half-typed line must survive
- * what is printed meanwhile.
+ * Sources of input lines: a pipe or file, the parent process, or an interactive terminal, where a half-typed line must
+ * survive output.
  */
 import { fstatSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { clearLine, createInterface, cursorTo, type Interface } from 'node:readline';
 import { LineCutter } from './line-splitter.ts';
 
-/** What is done with input. */
 export interface InputHandlers {
   readonly line: (line: string) => void;
-  /** A line that was left out, and why. */
+  /** Called with the reason when a line is skipped. */
   readonly unreadable: (why: string) => void;
-  /** Nothing more comes. */
+  /** Called at the end of input. */
   readonly end: () => void;
 }
 
 /** A source of lines. */
 export interface Input {
   readonly start: (handlers: InputHandlers) => void;
-  /** Stops reading for a while. */
+  /** Applies backpressure until `resume`. */
   readonly pause: () => void;
   readonly resume: () => void;
 }
 
-/** Standard input as it fits its kind; null where there is nothing to read. */
+/** Lines from standard input; null if it is not readable. */
 export function pipeInput(): Input | null {
   if (!isReadable()) return null;
   const { stdin } = process;
@@ -36,7 +35,7 @@ export function pipeInput(): Input | null {
         cutter.end();
         handlers.end();
       });
-      // The writer at the other end is gone: that is the same as the end.
+      // An error means that the writer is gone, which counts as the end of input.
       stdin.on('error', handlers.end);
     },
     pause: () => void stdin.pause(),
@@ -44,7 +43,7 @@ export function pipeInput(): Input | null {
   };
 }
 
-/** Lines from the app that has started this process: Electron gives its processes a port and no standard input. */
+/** Lines from the parent app: Electron gives a utility process a message port instead of standard input. */
 export function parentInput(): Input | null {
   const { parentPort } = process as {
     readonly parentPort?: {
@@ -59,43 +58,45 @@ export function parentInput(): Input | null {
   };
 }
 
-/** A service has the null device as its input, which ends at once: that is nobody who says goodbye. */
+/** A service's standard input is the null device, whose immediate EOF must not end the peer. */
 function isReadable(): boolean {
   try {
     const input = fstatSync(0);
     return !(input.isCharacterDevice() && input.rdev === statSync(devNull).rdev);
   } catch {
-    // No input at all.
+    // The process has no standard input.
     return false;
   }
 }
 
-/** The line editor puts it where it cannot read what a terminal sends. */
+/** Readline substitutes this character for bytes that it cannot decode. */
 const REPLACEMENT = '\u{fffd}';
 
 const NOT_UTF8 =
   'nothing was done with this line, because it is not UTF-8: set the terminal to UTF-8, then type it again';
 
-/** The two sides of a terminal. */
+/** A terminal's input and output streams. */
 interface Screen {
   readonly stdin: NodeJS.ReadableStream;
   readonly stdout: NodeJS.WritableStream;
 }
 
-/** A person's terminal: line editing below, what happens above. */
+/** An interactive terminal: a line editor at the bottom, with output printed above it. */
 export class Terminal implements Input {
   readonly #editor: Interface;
   readonly #output: NodeJS.WritableStream;
   readonly #onInterrupt: () => void;
   #closed = false;
-  /** A terminal that is set to another encoding sends its first ü in that one. */
+  /**
+   * Whether the input is valid UTF-8. A terminal with another encoding shows itself by its first non-ASCII character.
+   */
   #isUtf8 = true;
 
-  /** `onInterrupt`: Ctrl-C, which the editor takes from the system. */
+  /** `onInterrupt` handles Ctrl-C, which readline intercepts before it becomes a signal. */
   constructor(onInterrupt: () => void, { stdin: input, stdout: output }: Screen = process) {
     this.#onInterrupt = onInterrupt;
     this.#output = output;
-    // Before the editor, so that a line is known for what it is when the editor gives it.
+    // Registered before readline's listener, so that a line's encoding is checked before readline emits the line.
     const isUtf8 = utf8Check();
     input.on('data', (bytes: Buffer) => {
       if (this.#isUtf8) this.#isUtf8 = isUtf8(bytes);
@@ -130,12 +131,12 @@ export class Terminal implements Input {
     cursorTo(this.#output, 0);
     clearLine(this.#output, 0);
     this.#output.write(`${line}\n`);
-    // After Ctrl-D there is nothing to go on typing.
+    // There is no prompt after Ctrl-D.
     if (!this.#closed) this.#editor.prompt(true);
   }
 }
 
-/** Tells of each piece whether the text is UTF-8 up to its end; a character may go on in the next one. */
+/** Returns a streaming UTF-8 validator; a character may span two chunks. */
 function utf8Check(): (piece: Buffer) => boolean {
   const decoder = new TextDecoder('utf-8', { fatal: true });
   return (piece) => {
@@ -143,7 +144,7 @@ function utf8Check(): (piece: Buffer) => boolean {
       decoder.decode(piece, { stream: true });
       return true;
     } catch {
-      // It says no more than that.
+      // The decoder throws on invalid UTF-8 and gives no detail.
       return false;
     }
   };

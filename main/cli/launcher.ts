@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
- * What people and programs start as `cli.js`. It looks at the Node that runs it before anything else is loaded: in an old
- * one the database's addon ends the process without a word. Then a newer one goes on, if the package has brought it.
+ * The `cli.js` launcher. It checks the Node version before loading anything else, because on an old Node the SQLite
+ * addon crashes the process silently. In that case it relaunches on the newer Node that was installed with the package,
+ * if there is one.
  */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -11,26 +12,26 @@ import { dirname, join } from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 
-/** The version of Node-API that the addon's binaries speak, and the first Node that has it. */
+/** The Node-API version that the addon's prebuilt binaries need, and the first Node that has it. */
 const NODE_API = 10;
 const OLDEST_NODE = '22.14';
 
-/** Tells the newer Node which process has started it. */
+/** Environment variable that identifies the launcher process to the relaunched child. */
 const LAUNCHER = 'LOCKSTEP_LAUNCHER';
 
 const program = fileURLToPath(import.meta.url);
 
-/** The folder of an installed package; null if it is not there. */
+/** The folder of an installed package; null if it is not installed. */
 function folderOf(name: string): string | null {
   try {
     return dirname(createRequire(import.meta.url).resolve(`${name}/package.json`));
   } catch {
-    // Node says only that it has not found it.
+    // The package is not installed.
     return null;
   }
 }
 
-/** Whether the addon can be loaded here. In the sources it may be compiled for an old Node, too. */
+/** Whether this Node can load the addon. In a source checkout it may have been compiled for an old Node. */
 function isNewEnough(): boolean {
   if (Number(process.versions['napi']) >= NODE_API) return true;
   const addon = folderOf('better-sqlite3');
@@ -47,14 +48,14 @@ function broughtNode(): string | null {
   return places.find((file) => existsSync(file)) ?? null;
 }
 
-/** Runs this program in another Node, which gets everything that this process gets. Both end together. */
+/** Relaunches this program on another Node, forwarding standard streams and signals. Both processes exit together. */
 function goOnIn(node: string): void {
   const child = spawn(node, [program, ...process.argv.slice(2)], {
-    // The channel tells the child when this process is gone.
+    // The IPC channel lets the child detect that this process has died.
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
     env: { ...process.env, [LAUNCHER]: String(process.pid) },
   });
-  // A terminal sends its signals to both processes, and a second one would mean: at once.
+  // A terminal already signals both processes, and a second signal would force an immediate exit.
   const isAtTerminal = [0, 1, 2].some((file) => isatty(file));
   for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'] as const) {
     process.on(signal, () => {

@@ -14,7 +14,7 @@ function cut(chunks: readonly Buffer[]): string[] {
   return lines;
 }
 
-test('lines, their last one without an end, and Windows line ends', () => {
+test('splits lines, including an unterminated last line and CRLF', () => {
   expect(cut([Buffer.from('one\ntwo\r\n\nthr'), Buffer.from('ee')])).toEqual([
     'one',
     'two',
@@ -23,12 +23,12 @@ test('lines, their last one without an end, and Windows line ends', () => {
   ]);
 });
 
-test('a byte order mark at the beginning is no part of the first line', () => {
+test('strips a leading byte order mark', () => {
   expect(cut([Buffer.from('\u{feff}{}\r\n\u{feff}two\r\n')])).toEqual(['{}', '\u{feff}two']);
   expect(cut([Buffer.from('\u{feff}')])).toEqual(['']);
 });
 
-test('any split is the same, also within a character', () => {
+test('yields the same lines wherever chunks are split, even inside a character', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'ü', '🙂', '\n') });
   const property = fc.property(text, fc.array(fc.nat()), (whole, cuts) => {
     const bytes = Buffer.from(whole);
@@ -52,7 +52,7 @@ test('a line that is too long is reported once and skipped to its end', () => {
   ]);
 });
 
-test('a line that is no text is left out, and the ones around it are not', () => {
+test('skips a line that is not valid text and keeps its neighbours', () => {
   const half = Buffer.from('ü').subarray(0, 1);
   const lines = [Buffer.from('a\nb'), half, Buffer.from('\nü\n'), half];
   expect(cut(lines)).toEqual(['a', '!! the line is not UTF-8', 'ü', '!! the line is not UTF-8']);

@@ -1,24 +1,23 @@
 /**
- * Cuts standard input into lines. A line that is too long, or is no text, is reported and skipped, so that
- * input without newlines cannot fill memory, and nothing is sent that its author did not write.
+ * Splits standard input into lines. A line that is too long or not valid text is reported and skipped, so that input
+ * without newlines cannot exhaust memory and no garbled text is sent.
  */
 import { isUtf8 } from 'node:buffer';
 
 /**
- * Longest line, bytes. The longest text that can be sent takes 384 KiB with every character of it
- * escaped; a longer line is read all the same, so that its command is answered by name.
+ * Maximum line length. The longest message takes 384 KiB when fully escaped; longer lines are still read up to this
+ * limit, so that their command gets a specific error.
  */
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
 
 /** Never part of another character in UTF-8. */
 const NEWLINE = 0x0a;
 
-/** Programs on Windows begin what they write to a file or a pipe with it. */
+/** Windows programs often start a file or a pipe with one. */
 const BYTE_ORDER_MARK = '\u{feff}';
 
 const EMPTY = Buffer.alloc(0);
 
-/** Collects chunks, gives lines. */
 export class LineCutter {
   readonly #onLine: (line: string) => void;
   readonly #onUnreadable: (why: string) => void;
@@ -27,13 +26,12 @@ export class LineCutter {
   #skipping = false;
   #isFirst = true;
 
-  /** `onUnreadable` gets a reason in words, once for each line that is left out. */
+  /** `onUnreadable` is called with a reason, once per skipped line. */
   constructor(onLine: (line: string) => void, onUnreadable: (why: string) => void) {
     this.#onLine = onLine;
     this.#onUnreadable = onUnreadable;
   }
 
-  /** Takes the next bytes. */
   take(bytes: Buffer): void {
     let from = 0;
     for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, from)) {
@@ -44,7 +42,7 @@ export class LineCutter {
     this.#keep(bytes.subarray(from));
   }
 
-  /** The input has ended: what is left is the last line. */
+  /** Emits any remaining bytes as the last line. */
   end(): void {
     if (this.#size > 0) this.#give();
   }

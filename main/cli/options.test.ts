@@ -1,9 +1,9 @@
-/** The command line: what it means, and that an error names its option. */
+/** Command-line parsing, and that each error names its option. */
 import { describe, expect, test } from 'vitest';
 import { parseCommandLine, USAGE, wantsJson } from './options.ts';
 
 describe('parseCommandLine', () => {
-  test('everything at once', () => {
+  test('parses all options together', () => {
     const argv =
       '--id 7 --host [::1] --port 0 --seed 1:127.0.0.1:6001 --seed [::1]:6002 --data d --name Ada ' +
       '--group-name Lake --anywhere --json --heartbeat-ms 100 --evict-after-ms 9000 --lead-after-ms 5 --log-level info --keep-files 50G --dial 3=127.0.0.1:7003';
@@ -35,7 +35,7 @@ describe('parseCommandLine', () => {
     });
   });
 
-  test('what is not given is left to the folder', () => {
+  test("leaves omitted options to the data folder's stored values", () => {
     const parsed = parseCommandLine(['--id', '7']);
     expect(parsed).toMatchObject({
       ok: true,
@@ -75,7 +75,7 @@ describe('parseCommandLine', () => {
     ['--colour', ['--id', '1', '--colour', 'red']],
     ['--nonsense', ['--nonsense']],
     ['stray', ['--id', '1', 'stray']],
-  ])('names %s in %j', (named, argv) => {
+  ])('the error names %s in %j', (named, argv) => {
     const parsed = parseCommandLine(argv);
     expect(parsed.ok ? '' : parsed.error).toContain(named);
   });
@@ -89,16 +89,16 @@ describe('parseCommandLine', () => {
       ['--invite', 'lockstep://join?group=uUUjI2hHTzghigAKtFK0Qg'],
       '--invite: a shell has cut off the link at its first &. Put it in quotes',
     ],
-  ])('says what goes with %j', (argv, error) => {
+  ])('explains what is wrong with %j', (argv, error) => {
     expect(parseCommandLine(['--id', '1', ...argv])).toEqual({ ok: false, error });
   });
 
-  test('takes the shortest time to an eviction that it names', () => {
+  test('accepts the minimum eviction time that its error names', () => {
     const argv = ['--id', '1', '--heartbeat-ms', '5000', '--evict-after-ms', '60001'];
     expect(parseCommandLine(argv)).toMatchObject({ ok: true });
   });
 
-  test('--version asks for nothing else', () => {
+  test('--version needs no other option', () => {
     expect(parseCommandLine(['--version'])).toEqual({ ok: true, value: 'version' });
   });
 
@@ -107,7 +107,7 @@ describe('parseCommandLine', () => {
     expect(USAGE).toContain('--seed [ID:]HOST:PORT');
   });
 
-  test('the interface is known even when the rest is wrong', () => {
+  test('detects --json even when other options are invalid', () => {
     expect(wantsJson(['--json', '--id', 'x'])).toBe(true);
     expect(wantsJson(['--id', 'x'])).toBe(false);
   });

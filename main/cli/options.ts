@@ -1,7 +1,4 @@
-/**
- * The command line of the headless peer: which options there are, what they mean, and what is wrong
- * with the ones that were given. It reads no file and opens nothing.
- */
+/** Defines, parses and validates the headless peer's command-line options. Does no I/O. */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
@@ -14,22 +11,22 @@ import { parseInvite } from '../peer/keys/invite.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
 import { wrongName } from '../peer/node/peer-options.ts';
 
-/** What the command line asks for. */
+/** The parsed options. */
 export interface CommandLine {
-  /** The machine interface instead of the terminal's. */
+  /** Use the JSON interface instead of the terminal interface. */
   readonly json: boolean;
-  /** Finds members in the same network, and is found by them. */
+  /** Discover members on the local network by mDNS, and be discoverable. */
   readonly findsNearby: boolean;
-  /** Prints how the peer stands, and nothing of what people say. */
+  /** Print status lines but not the conversation. */
   readonly quiet: boolean;
-  /** Final messages say whether their authors have signed them. */
+  /** Report whether each final message is signed by its author. */
   readonly verify: boolean;
-  /** Tells what the protocol is given and what it decides. */
+  /** Emit trace events: the protocol's inputs and decisions. */
   readonly facts: boolean;
   readonly id: PeerId | null;
   readonly host: string | null;
   readonly port: number | null;
-  /** Null: as the folder has it. */
+  /** Null: use the setting stored in the data folder. */
   readonly anywhere: boolean | null;
   readonly bootstrap?: readonly string[];
   readonly seeds: readonly string[];
@@ -41,14 +38,13 @@ export interface CommandLine {
   readonly heartbeatMs: number;
   readonly evictAfterMs: number;
   readonly leadAfterMs?: number;
-  /** Null if nobody has said. */
+  /** Null if not specified. */
   readonly logLevel: LogLevel | null;
-  /** Fetches every file, up to so many bytes together; null: only small ones that are new. */
+  /** Download every file, up to this many bytes in total. Null: only small new files. */
   readonly keepFiles: number | null;
   readonly dial: ReadonlyMap<PeerId, string>;
 }
 
-/** The help that `--help` prints. */
 export const USAGE = `Usage: lockstep --id N [options]      (from the sources: npm run peer -- --id N …)
        lockstep status --data DIR     how the peer stands that runs on this folder
        lockstep invite --data DIR     a link with which others can join: a secret
@@ -91,13 +87,13 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --version            which version this is
 `;
 
-/** What `parseArgs` takes. */
+/** The option definitions for `parseArgs`. */
 export const OPTIONS = {
   id: { type: 'string' },
   host: { type: 'string' },
   port: { type: 'string' },
   anywhere: { type: 'boolean' },
-  // Nodes of another network than the public one, for tests.
+  // Bootstrap nodes of a private DHT, for tests.
   bootstrap: { type: 'string', multiple: true },
   seed: { type: 'string', multiple: true },
   invite: { type: 'string' },
@@ -115,7 +111,7 @@ export const OPTIONS = {
   'evict-after-ms': { type: 'string' },
   'lead-after-ms': { type: 'string' },
   'log-level': { type: 'string' },
-  // Routes one link elsewhere, for tests that cut it.
+  // Redirects the connection to one peer, for tests that cut it.
   dial: { type: 'string', multiple: true },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
@@ -125,10 +121,10 @@ const HEARTBEAT_MS_MAX = 60_000;
 const EVICT_MS_MAX = 7 * 24 * 3_600_000;
 const LEAD_MS_MAX = EVICT_MS_MAX;
 
-/** An option that cannot be used; thrown and caught in this file only. */
+/** An invalid option; thrown and caught in this file only. */
 class BadOption extends Error {}
 
-/** Reads the arguments after the program's name; the error names the option that is wrong. */
+/** Parses the arguments after the program's name. The error names the invalid option. */
 export function parseCommandLine(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>> = {},
@@ -143,7 +139,7 @@ export function parseCommandLine(
   }
 }
 
-/** True if the arguments ask for the machine interface, even when others of them are wrong. */
+/** Whether the arguments select the JSON interface, even if other options are invalid. */
 export function wantsJson(argv: readonly string[]): boolean {
   return argv.includes('--json');
 }
@@ -219,14 +215,14 @@ function read(
   };
 }
 
-/** After this much of it a member is suspected on the quietest of links, and not before. */
+/** The shortest silence after which the failure detector can suspect a member, on a connection without jitter. */
 function quietestSilenceMs(config: ProtocolConfig): number {
   return config.heartbeatMs * config.floorIntervals * config.quietFactor;
 }
 
-/** What is wrong with a name from the command line; null if nothing is. */
+/** Validates a name from the command line. Returns the problem, or null. */
 function wrongWords(name: string): string | null {
-  // Node puts it in the place of what it cannot read.
+  // Node substitutes U+FFFD for bytes that it cannot decode.
   return name.includes('\u{fffd}')
     ? 'it is not UTF-8. Set the terminal to UTF-8, then type it again'
     : wrongName(name);
@@ -245,7 +241,7 @@ function integer(
   );
 }
 
-/** Bytes; null if nothing is said. */
+/** Parses a size into bytes; null if the option is absent. */
 function size(option: string, text: string | undefined): number | null {
   if (text === undefined) return null;
   const [, digits = '', unit = ''] = /^(\d{1,4})([MGT])B?$/i.exec(text) ?? [];

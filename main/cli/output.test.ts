@@ -1,11 +1,11 @@
-/** One write a turn, never blocked by a slow reader, never failed by one that is gone. */
+/** Output writes once per event loop turn, never blocks on a slow reader, and survives a closed one. */
 import { PassThrough, Writable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { JsonBytes } from './json/json-writer.ts';
 import { Output } from './output.ts';
 
-test('the lines of one turn leave in one write', async () => {
+test('batches the lines of one event loop turn into one write', async () => {
   const writes: string[] = [];
   const stream = new Writable({
     write: (chunk: Buffer, _encoding, done) => {
@@ -22,7 +22,7 @@ test('the lines of one turn leave in one write', async () => {
   expect(writes).toEqual(['one\ntwo\n', 'three\n']);
 });
 
-test('a slow reader makes it congested until everything is taken', async () => {
+test('stays congested until a slow reader has read everything', async () => {
   const stream = new PassThrough();
   const output = new Output(stream, () => {});
   output.line('x'.repeat(5 * 1024 * 1024));
@@ -33,7 +33,7 @@ test('a slow reader makes it congested until everything is taken', async () => {
   expect(output.congested).toBe(false);
 });
 
-test('a reader that is gone is told once, and nobody waits for it', async () => {
+test('reports a closed reader once and stops waiting for it', async () => {
   let gone = 0;
   const stream = new PassThrough();
   const output = new Output(stream, () => {
@@ -57,7 +57,7 @@ async function* parts(count: number, told: number[]): AsyncGenerator<(bytes: Jso
   yield (bytes) => bytes.ascii('\n');
 }
 
-/** A reader that takes one piece whenever it is told to. */
+/** A reader that consumes one chunk per call of `take`. */
 function slowReader(): { stream: Writable; taken: () => string; take: () => void } {
   let text = '';
   let wake: () => void = () => {};
@@ -76,7 +76,7 @@ function slowReader(): { stream: Writable; taken: () => string; take: () => void
   return { stream, taken: () => text, take };
 }
 
-/** Takes whatever comes until `work` is done. */
+/** Keeps reading until `work` settles. */
 async function takeUntil(work: Promise<unknown>, take: () => void): Promise<void> {
   let over = false;
   void work.then(() => {
@@ -88,7 +88,7 @@ async function takeUntil(work: Promise<unknown>, take: () => void): Promise<void
   }
 }
 
-test('a long line is fetched as it is taken, and other lines wait for its end', async () => {
+test('produces a long line only as fast as it is read, and queues other lines behind it', async () => {
   const { stream, taken, take } = slowReader();
   const output = new Output(stream, () => {});
   const told: number[] = [];
@@ -96,7 +96,7 @@ test('a long line is fetched as it is taken, and other lines wait for its end', 
   output.longLine(() => parts(50, told));
   output.longLine(() => parts(1, told));
   for (let i = 0; i < 20; i++) await turn();
-  // The reader has taken nothing but the first piece.
+  // The reader has consumed only the first chunk.
   expect(told.length).toBeLessThan(4);
   output.line('between');
   await takeUntil(output.flushed(10_000), take);
@@ -106,7 +106,7 @@ test('a long line is fetched as it is taken, and other lines wait for its end', 
   expect(lines).toEqual(['before 6', '0xxxxxx 3500090', 'between 7', '0xxxxxx 70001', ' 0']);
 });
 
-test('a caller that waits for a free output gets its turn between long lines', async () => {
+test('resolves drained() between two long lines', async () => {
   const { stream, taken, take } = slowReader();
   const output = new Output(stream, () => {});
   for (let i = 0; i < 10; i++) output.longLine(() => parts(2, []));
@@ -118,7 +118,7 @@ test('a caller that waits for a free output gets its turn between long lines', a
   expect(taken().split('\n').length - 1).toBe(10);
 });
 
-test('too much that waits makes it overfull', async () => {
+test('becomes overfull when too much is buffered', async () => {
   const stream = new PassThrough();
   const output = new Output(stream, () => {});
   for (let i = 0; i < 1_002; i++) output.longLine(() => parts(0, []));

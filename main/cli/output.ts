@@ -1,41 +1,39 @@
 /**
- * Standard output. Lines are collected and leave once per turn of the event loop, in pieces, one after the other.
- * Output never blocks. A slow reader makes it `congested`, and callers that produce much then wait for `drained`
- * instead of filling memory. A line that is too long to be held whole is written as its parts come; other lines wait
- * behind it.
+ * Non-blocking standard output with backpressure. Lines are batched and written once per event loop turn, one chunk at
+ * a time. A slow reader makes the output `congested`; heavy producers then await `drained` instead of filling memory. A
+ * line too long to buffer is streamed in parts, and other lines queue behind it.
  */
 import type { Writable } from 'node:stream';
 import { JsonBytes } from './json/json-writer.ts';
 
-/** Bytes that may wait for the reader before the output counts as congested. */
+/** Buffered bytes above which the output is congested. */
 const CONGESTED_BYTES = 4 * 1024 * 1024;
 
-/** Bytes and long lines that may wait before nothing more should be asked for. */
+/** Buffered bytes and queued long lines above which no more commands should be read. */
 const OVERFULL_BYTES = 64 * 1024 * 1024;
 const OVERFULL_LONG_LINES = 1_000;
 
-/** Bytes of one write: a reader that takes so much is alive, however slow. */
+/** Size of one write. A reader that consumes this much counts as alive, however slow it is. */
 const PIECE_BYTES = 64 * 1024;
 
-/** A stream of lines. */
 export class Output {
   readonly #stream: Writable;
   readonly #lines = new JsonBytes();
   #scheduled = false;
   #gone = false;
-  /** What has left `#lines` and not this process, and how much of it that is; the first is under way. */
+  /** Chunks not yet written, and their total size. The first chunk is in flight. */
   #pieces: Buffer[] = [];
   #waitingBytes = 0;
-  /** Long lines that are not written whole; the first may be under way. */
+  /** Number of unfinished long lines; the first may be in progress. */
   #longLines = 0;
   #lastLongLine: Promise<void> = Promise.resolve();
   #inLongLine = false;
-  /** How many wait until everything is taken. */
+  /** Number of callers awaiting `drained`. */
   #drainers = 0;
-  /** Called whenever the reader has taken something, or is gone. */
+  /** Called whenever the reader consumes a chunk or closes. */
   #watchers = new Set<() => void>();
 
-  /** `onGone`: nothing can be written any more, and why. */
+  /** `onGone` is called with the error once the stream can no longer be written. */
   constructor(stream: Writable, onGone: (error: NodeJS.ErrnoException) => void) {
     this.#stream = stream;
     stream.on('error', (error) => {
@@ -48,7 +46,7 @@ export class Output {
     });
   }
 
-  /** Adds one line, without its newline. */
+  /** Appends one line; `text` has no newline. */
   line(text: string): void {
     this.lines((bytes) => {
       bytes.raw(text);
@@ -56,7 +54,7 @@ export class Output {
     });
   }
 
-  /** Adds whole lines, newlines included, in bytes. */
+  /** Appends whole lines as bytes, newlines included. */
   lines(write: (bytes: JsonBytes) => void): void {
     write(this.#lines);
     if (this.#scheduled) return;
@@ -65,8 +63,8 @@ export class Output {
   }
 
   /**
-   * Adds one line in parts, newline included: the next is asked for once the reader has taken most of
-   * those before. Long lines leave one after the other; other lines wait behind the one under way.
+   * Streams one line in parts, newline included. The next part is pulled once the reader has consumed most of the
+   * earlier ones. Long lines are written one at a time, and other lines queue behind the current one.
    */
   longLine(parts: () => AsyncIterable<(bytes: JsonBytes) => void>): void {
     this.#longLines += 1;
@@ -90,7 +88,7 @@ export class Output {
     this.#wake();
   }
 
-  /** Between two long lines, callers that wait for a free output get their turn. Otherwise they might wait for ever. */
+  /** Lets callers of `drained` run between two long lines, so that they do not starve. */
   async #serveDrainers(): Promise<void> {
     this.#flush();
     while (this.#drainers > 0) {
@@ -100,18 +98,18 @@ export class Output {
     }
   }
 
-  /** More waits for the reader than is good. */
+  /** The reader is behind: producers should await `drained`. */
   get congested(): boolean {
     return this.#waitingBytes + this.#lines.length > CONGESTED_BYTES;
   }
 
-  /** So much waits that a program that asks for more has to wait, too. */
+  /** The reader is so far behind that input should be paused. */
   get overfull(): boolean {
     const bytes = this.#waitingBytes + this.#lines.length;
     return bytes > OVERFULL_BYTES || this.#longLines > OVERFULL_LONG_LINES;
   }
 
-  /** Resolves once the reader has taken everything but long lines that were not begun, or is gone. */
+  /** Resolves once the reader has consumed everything except long lines not yet started, or has closed. */
   async drained(): Promise<void> {
     this.#drainers += 1;
     this.#flush();
@@ -119,12 +117,12 @@ export class Output {
     this.#drainers -= 1;
   }
 
-  /** Resolves once it is not overfull any more, or the reader is gone. */
+  /** Resolves once the output is no longer overfull, or the reader has closed. */
   async roomAgain(): Promise<void> {
     while (this.overfull && !this.#gone) await this.#moved(null);
   }
 
-  /** Resolves once every long line was written, or the reader has taken nothing for `idleMs` milliseconds. */
+  /** Resolves once all long lines are written, or the reader has been idle for `idleMs`. */
   async longLinesWritten(idleMs: number): Promise<void> {
     while (this.#longLines > 0 && (await this.#moved(idleMs))) {
       // The reader is alive.
@@ -132,8 +130,8 @@ export class Output {
   }
 
   /**
-   * Resolves once the reader has taken everything, is gone, or has taken nothing for `idleMs`
-   * milliseconds: for the last words before an exit, which would cut a line in two.
+   * Resolves once the reader has consumed everything, has closed, or has been idle for `idleMs`. Call it before
+   * exiting, which would otherwise truncate a line.
    */
   async flushed(idleMs: number): Promise<void> {
     this.#flush();
@@ -142,7 +140,7 @@ export class Output {
     }
   }
 
-  /** Resolves when the reader has taken a piece or is gone; with false if it did not within `ms`. */
+  /** Resolves when the reader consumes a chunk or closes; with false if neither happens within `ms`. */
   async #moved(ms: number | null): Promise<boolean> {
     return new Promise((resolve) => {
       const timer = ms === null ? undefined : setTimeout(() => done(false), ms);
@@ -175,7 +173,10 @@ export class Output {
     if (idle) this.#writeNext();
   }
 
-  /** One piece at a time: a stream joins what waits in it, and tells of all of it together. */
+  /**
+   * Writes one chunk at a time: a stream coalesces queued writes and completes them together, which would hide
+   * progress.
+   */
   #writeNext(): void {
     const [piece] = this.#pieces;
     if (piece === undefined) return;

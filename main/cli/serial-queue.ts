@@ -1,9 +1,9 @@
-/** Carries out what was asked for in its order, though some of it has to wait for an answer of the disk. */
+/** Runs tasks in order. A task runs synchronously unless an earlier asynchronous one is unfinished. */
 export class Turns {
-  /** Null if nothing waits. */
+  /** Null while the queue is idle. */
   #last: Promise<unknown> | null = null;
 
-  /** `work` runs at once, or after everything before it; what it returns is waited for. */
+  /** Runs `work` now, or after all earlier tasks. If it returns a promise, later tasks wait for that. */
   take(work: () => Promise<unknown> | null): void {
     const turn = this.#last === null ? work() : this.#last.then(work);
     if (turn === null) return;
@@ -13,7 +13,7 @@ export class Turns {
     });
   }
 
-  /** Resolves after everything that was taken; null if nothing waits. */
+  /** Resolves once the queue is idle; null if it already is. */
   done(): Promise<void> | null {
     const last = this.#last;
     return last === null ? null : last.then(() => this.done() ?? undefined);

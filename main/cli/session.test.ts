@@ -1,4 +1,4 @@
-/** How a run ends and with what, when input waits, and that a slow reader gets everything in order. */
+/** Session shutdown and exit codes, input backpressure, and in-order delivery to a slow reader. */
 import { PassThrough } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -17,17 +17,17 @@ vi.mock(import('../peer/node/peer.ts'), () => ({
   openPeer: (options, onEvent) => peer.open(options, onEvent),
 }));
 
-/** A peer whose every word the test speaks. */
+/** A peer whose events the test emits. */
 class FakePeer {
   refusal: NodeError | null = null;
-  /** Resolves when it has opened. */
+  /** Resolves when the peer has opened. */
   opening: Promise<void> = Promise.resolve();
   tell: (event: NodeEvent) => void = () => undefined;
   onFinal: (entries: readonly Entry[]) => void = () => undefined;
   unaccepted = 0;
   stored: readonly Entry[] = [];
   left = 0;
-  /** Resolves when it has left. */
+  /** Resolves when the peer has left. */
   leaving: Promise<void> = Promise.resolve();
   abandoned = 0;
 
@@ -58,13 +58,13 @@ class FakePeer {
   };
 }
 
-/** Final messages; their ids end in their seqs. */
+/** Final messages; each id ends in its sequence number. */
 const conversation = chain(
   epoch(1, 1),
   Array.from({ length: 501 }, (_, i) => messageOf(i + 1, 1, i === 0 ? null : i)),
 );
 
-/** More than a reader may leave untaken. */
+/** Enough to congest the output. */
 const much = 'x'.repeat(5 * 1024 * 1024);
 
 function error(code: 'BAD_OPTION' | 'DISK' | 'UNREACHABLE', fatal = true): NodeError {
@@ -77,10 +77,10 @@ let output: Output;
 let input: InputHandlers | null;
 /** Whether input was paused or resumed, in order. */
 let flow: string[];
-/** What the interface was given, in order. */
+/** What the interface was asked to show, in order. */
 let shown: string[];
 let session: Session;
-/** What the interface looks up. */
+/** The interface's unfinished lookup, if any. */
 let behind: Promise<void> | null;
 
 const shows: UserInterface = {
@@ -135,7 +135,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Runs until the peer is open; what it resolves with holds the exit code of the run. */
+/** Starts a session and waits until the peer is open. `exit` resolves with the exit code. */
 async function open(): Promise<{ readonly exit: Promise<number> }> {
   const exit = session.run(shows);
   await vi.waitFor(() => expect(session.peer()).not.toBeNull());
@@ -152,7 +152,7 @@ describe('the exit code', () => {
   test.each([
     ['BAD_OPTION', 2],
     ['DISK', 1],
-  ] as const)('of a peer that does not open for %s is %i', async (code, exit) => {
+  ] as const)('is, when opening fails with %s, %i', async (code, exit) => {
     peer.refusal = error(code);
     expect(await session.run(shows)).toBe(exit);
     expect(shown).toEqual([code]);
@@ -164,7 +164,7 @@ describe('the exit code', () => {
     ['nothing else', () => undefined, 0],
     ['its reader went', () => session.outputGone(true), 0],
     ['the disk of its reader was full', () => session.outputGone(false), 1],
-  ])('after %s is as it should be', async (_what, happen, code) => {
+  ])('is correct after %s', async (_what, happen, code) => {
     const { exit } = await open();
     happen();
     session.quit();
@@ -173,7 +173,7 @@ describe('the exit code', () => {
   });
 });
 
-test('who quits while it opens leaves as soon as it is open, and reads nothing', async () => {
+test('quitting during start-up leaves once the peer is open, and reads no input', async () => {
   let opened: () => void = () => undefined;
   peer.opening = new Promise((resolve) => {
     opened = resolve;
@@ -186,20 +186,20 @@ test('who quits while it opens leaves as soon as it is open, and reads nothing',
   expect([peer.left, input]).toEqual([1, null]);
 });
 
-test('who is killed says no goodbye', async () => {
+test('a killed session does not leave the group', async () => {
   await open();
   await session.abandon();
   expect([peer.abandoned, peer.left]).toEqual([1, 0]);
 });
 
 describe('the end of input', () => {
-  test('waits until own messages are stored, final and shown', async () => {
+  test("waits until the peer's own messages are persisted, final and shown", async () => {
     const { exit } = await open();
     const lefts: number[] = [];
     input?.line('hello');
     peer.unaccepted = 1;
     input?.end();
-    // Whatever waits for nothing is through by the end of a turn.
+    // Anything that is not blocked finishes within one event loop turn.
     await turn();
     lefts.push(peer.left);
     peer.unaccepted = 0;
@@ -222,14 +222,14 @@ describe('the end of input', () => {
   test.each([
     ['stored', 0, 0],
     ['not even stored', 1, 1],
-  ])('does not wait for ever for what is %s', async (_what, unaccepted, code) => {
+  ])('times out on a message that is %s', async (_what, unaccepted, code) => {
     const { exit } = await open();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     accept(1);
     peer.unaccepted = unaccepted;
     input?.end();
     await vi.advanceTimersByTimeAsync(9_999);
-    // Something moves: it waits anew.
+    // Progress resets the timeout.
     accept(2);
     await vi.advanceTimersByTimeAsync(9_999);
     expect(peer.left).toBe(0);
@@ -240,7 +240,7 @@ describe('the end of input', () => {
 });
 
 describe('input', () => {
-  test('waits while too much of it is not stored', async () => {
+  test('pauses while too many sends are not yet persisted', async () => {
     await open();
     peer.unaccepted = 8_191;
     input?.line('a');
@@ -256,7 +256,7 @@ describe('input', () => {
     expect(flow).toEqual(['pause', 'resume']);
   });
 
-  test('waits while too many answers wait for their reader', async () => {
+  test('pauses while the output is overfull', async () => {
     await open();
     for (let i = 0; i <= 1_000; i++) {
       output.longLine(async function* () {
@@ -268,7 +268,7 @@ describe('input', () => {
     await vi.waitFor(() => expect(flow).toEqual(['pause', 'resume']));
   });
 
-  test('waits while the interface looks something up, and so does its end', async () => {
+  test('pauses, and defers its end, during a lookup by the interface', async () => {
     await open();
     let found = (): void => undefined;
     behind = new Promise((resolve) => {
@@ -283,14 +283,14 @@ describe('input', () => {
     await vi.waitFor(() => expect([flow, peer.left]).toEqual([['pause', 'resume'], 1]));
   });
 
-  test('that cannot be read is complained about', async () => {
+  test('reports an unreadable line', async () => {
     await open();
     input?.unreadable('the line is too long');
     expect(shown).toEqual(['BAD_COMMAND']);
   });
 });
 
-/** Ends while a reader takes nothing, by a clock that stands still; the answer is whether the end has come. */
+/** Quits with a stalled reader under fake timers. The returned function reports whether the session has ended. */
 function quitUnread(exit: Promise<number>): () => boolean {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   let over = false;
@@ -302,8 +302,8 @@ function quitUnread(exit: Promise<number>): () => boolean {
   return () => over;
 }
 
-describe('a reader that is slow', () => {
-  test('gets final entries later, from the disk, without a gap or a repetition', async () => {
+describe('a slow reader', () => {
+  test('gets final entries later from disk, without gaps or duplicates', async () => {
     await open();
     peer.onFinal(conversation.slice(0, 2));
     output.line(much);
@@ -318,7 +318,7 @@ describe('a reader that is slow', () => {
     expect(shown).toEqual(['#1', '#2', '#3', '#4', '#5', '#6']);
   });
 
-  test('is not shown again what was final at the start', async () => {
+  test('does not get entries that were already final at the start', async () => {
     await open();
     peer.stored = conversation;
     peer.tell({
@@ -335,17 +335,17 @@ describe('a reader that is slow', () => {
     expect(shown).toEqual(['ready', '#9']);
   });
 
-  test('gets no entry after one that it was not shown', async () => {
+  test('gets no entry after a gap', async () => {
     await open();
     peer.onFinal(conversation.slice(0, 1));
-    // The disk cannot tell what is between.
+    // The missing entries cannot be read from disk.
     peer.onFinal(conversation.slice(2, 3));
     await turn();
     peer.onFinal(conversation.slice(3, 4));
     expect(shown).toEqual(['#1']);
   });
 
-  test('gets the last words, and holds up the end no longer than a leave may last', async () => {
+  test('gets the remaining output, but delays the exit by at most the leave timeout', async () => {
     const { exit } = await open();
     const isOver = quitUnread(exit);
     await vi.advanceTimersByTimeAsync(2_899);
@@ -354,7 +354,7 @@ describe('a reader that is slow', () => {
     expect(isOver()).toBe(true);
   });
 
-  test('has a moment for them even after a leave that took all its time', async () => {
+  test('gets a grace period even after a leave that used up its timeout', async () => {
     const { exit } = await open();
     let hasLeft: () => void = () => undefined;
     peer.leaving = new Promise((resolve) => {
@@ -369,7 +369,7 @@ describe('a reader that is slow', () => {
     expect(isOver()).toBe(true);
   });
 
-  test('gets an answer that was begun before the peer leaves, as long as it takes something', async () => {
+  test('gets a started long answer before the peer leaves, as long as it keeps reading', async () => {
     const { exit } = await open();
     let goOn: () => void = () => undefined;
     const answered = new Promise<void>((resolve) => {
@@ -387,7 +387,7 @@ describe('a reader that is slow', () => {
     expect(peer.left).toBe(1);
   });
 
-  test('is not waited for once it has taken them, and nothing more is read for it', async () => {
+  test('is not waited for once it has read the remaining output, and no more entries are fetched', async () => {
     const { exit } = await open();
     output.line(much);
     peer.stored = conversation;
@@ -400,7 +400,7 @@ describe('a reader that is slow', () => {
     await exit;
     expect(taken).toBe(much.length + 1);
     await turn();
-    // What it was waiting for when it was told to end, and not all that there is.
+    // Only the batch that was due when the session quit, not the whole backlog.
     expect(shown).toHaveLength(500);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * One run of the headless peer from its options to its exit code: opens the peer, feeds it standard
- * input, ends it by command, by signal, by the end of input or by a fatal error. It decides nothing
- * about messages; the two interfaces show and understand them.
+ * The lifecycle of the headless peer, from options to exit code: opens the peer, feeds it standard input with
+ * backpressure, and shuts it down on a command, a signal, the end of input or a fatal error. The JSON and terminal
+ * interfaces interpret lines and show events.
  */
 import type { MessageId, NodeError, NodeEvent, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -14,39 +14,35 @@ import { noteFile } from './heap-limits.ts';
 import type { Output } from './output.ts';
 import type { UserInterface } from './user-interface.ts';
 
-/** How long the end of input waits while no own message becomes final and nothing is shown, milliseconds. */
+/** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const OWN_FINAL_MS = 10_000;
-/**
- * How long a leave may last with everything, milliseconds, if the reader of the output takes nothing at
- * the end; and how long that reader may take nothing at least.
- */
+/** Total time for shutdown if the output's reader has stalled, and the minimum idle time that the reader is allowed. */
 const LEAVE_MS = 2_900;
 const LAST_WORDS_MS_MIN = 200;
-/** How long that reader may take nothing of a long answer before a leave begins, milliseconds. */
+/** How long the reader may stall on a long answer before the peer leaves anyway. */
 const ANSWERS_MS = 400;
-/** Sends that are not stored yet, from which on input is not read any further. */
+/** Number of unpersisted sends at which input is paused. */
 const UNACCEPTED_MAX = 8_192;
-/** Entries that are fetched at once for a reader that was slow. */
+/** Entries per disk read when a slow reader catches up. */
 const REFILL_ENTRIES = 500;
 
-/** Exit codes: a wrong option, every other fatal error. */
+/** Exit codes for an invalid option and for any other fatal error. */
 const EXIT_BAD_OPTION = 2;
 const EXIT_FATAL = 1;
 
-/** What a run is made of. */
 export interface SessionOptions {
   readonly options: CommandLine;
   readonly output: Output;
-  /** Null: nothing is read, the peer runs until it is told to stop. */
+  /** Null: read no input, and run until stopped. */
   readonly input: Input | null;
   readonly log: Logger;
-  /** Null: nobody is looked for in the same network. */
+  /** Null: no discovery on the local network. */
   readonly nearby?: PeerOptions['nearby'];
-  /** Told once the peer is open. */
+  /** Called each time the peer has opened. */
   readonly opened?: (peer: Peer) => void;
 }
 
-/** A run; `run` resolves with the exit code. */
+/** One run of the headless peer; `run` resolves with the exit code. */
 export class Session {
   readonly #options: CommandLine;
   readonly #output: Output;
@@ -58,20 +54,20 @@ export class Session {
   #peer: Peer | null = null;
   #exitCode = 0;
   #ending = false;
-  /** How the group goes on, as soon as the peer is closed. */
+  /** The fork to apply once the peer has closed. */
   #goingOn: ForkRequest | null = null;
-  /** The data were an old copy: the peer closes, and has another id when it is opened again. */
+  /** The data folder was an old copy: the peer closes and reopens with a new id. */
   #hasNewId = false;
-  /** A group that has gone on without this peer. */
+  /** The roots of a group that has forked without this peer. */
   #offered: Uint8Array | null = null;
   #endingSince: number | null = null;
   #finish: (code: number) => void = () => {};
   readonly #finished: Promise<number>;
-  /** Own messages that are stored and not final. */
+  /** This peer's messages that are persisted but not final. */
   readonly #ownOpen = new Set<MessageId>();
-  /** Told whenever something was stored, became final or was shown. */
+  /** Called whenever a message is persisted, becomes final or is shown. */
   #onProgress: (() => void) | null = null;
-  /** Last final entry that was shown, and the last one there is. */
+  /** Sequence numbers of the last entry shown and of the last final entry. */
   #shown: Seq = 0;
   #final: Seq = 0;
   #refilling = false;
@@ -90,12 +86,12 @@ export class Session {
     });
   }
 
-  /** The peer once it is open. */
+  /** Null until the peer is open. */
   peer(): Peer | null {
     return this.#peer;
   }
 
-  /** Opens the peer and stays until it has ended. */
+  /** Opens the peer and resolves with the exit code once it has closed. */
   async run(shown: UserInterface): Promise<number> {
     this.#interface = shown;
     const error = await this.#open();
@@ -105,7 +101,7 @@ export class Session {
     return this.#lastWords(await this.#finished);
   }
 
-  /** Opens the peer, which may first change its group; the error says why there is none. */
+  /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
   async #open(goOn?: ForkRequest): Promise<NodeError | null> {
     const {
       logLevel: _level,
@@ -117,7 +113,7 @@ export class Session {
       ...options
     } = this.#options;
     const onFinal = (entries: readonly Entry[]): void => this.#onFinal(entries);
-    // Meanwhile people may have taken another name than at the start.
+    // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(goOn && { goOn, name: null }) };
     const opened = await openPeer(
       { ...how, nearby: this.#nearby, log: this.#log, onFinal },
@@ -134,13 +130,13 @@ export class Session {
   }
 
   /**
-   * The group goes on without those who never come back; or, with `along`, this peer follows a group that has gone on
-   * without it. False if there is none.
+   * Forks the group without its lost members or, with `along`, joins a fork that another member made. False if there is
+   * no such fork.
    */
   goOn(how: ForkRequest['kind']): boolean {
     if (this.#ending || this.#goingOn !== null || this.#peer === null) return true;
     this.#goingOn = forkDecisionOf(how, this.#offered);
-    // Not a mere close: what was said is stored first.
+    // Leave rather than close, so that submitted messages are persisted first.
     if (this.#goingOn !== null) void this.#peer.leave();
     return this.#goingOn !== null;
   }
@@ -155,13 +151,13 @@ export class Session {
     else if (this.#ending) void this.#peer?.leave();
   }
 
-  /** Nothing can be shown any more: because the reader is gone, or its disk takes no more. */
+  /** The output has failed: its reader closed, or its disk is full. */
   outputGone(readerGone: boolean): void {
     if (!readerGone && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }
 
-  /** Leaves the group, for now or for good, and ends. */
+  /** Leaves the group, temporarily or permanently, and ends the session. */
   quit(how?: Leaving): void {
     if (this.#ending) return;
     this.#ending = true;
@@ -169,18 +165,18 @@ export class Session {
     void this.#leave(how);
   }
 
-  /** What was asked for is read from the log before that closes, as long as the reader takes it. */
+  /** Finishes long answers before the log closes, as long as the reader keeps reading. */
   async #leave(how?: Leaving): Promise<void> {
     await this.#output.longLinesWritten(ANSWERS_MS);
     await this.#peer?.leave(how);
   }
 
-  /** Ends without another word, as a crash does; resolves once the process can be ended. */
+  /** Stops without notifying other peers, like a crash. Resolves once the process can exit. */
   async abandon(): Promise<void> {
     await this.#peer?.abandon();
   }
 
-  /** What the reader has not taken yet, as long as it takes something and a leave may last. */
+  /** Flushes the remaining output while the reader makes progress, within the shutdown timeout. */
   async #lastWords(code: number): Promise<number> {
     const used = this.#endingSince === null ? 0 : performance.now() - this.#endingSince;
     await this.#output.flushed(Math.max(LAST_WORDS_MS_MIN, LEAVE_MS - used));
@@ -224,8 +220,8 @@ export class Session {
 
   #onFinal(entries: readonly Entry[]): void {
     this.#final = entries.at(-1)?.seq ?? this.#final;
-    // A reader that cannot keep up gets the rest from the disk, later: memory stays bounded. After a
-    // refill that ended early nothing more is shown, for there would be a gap.
+    // A slow reader gets the rest from disk later, which bounds memory. After a refill that ended early, nothing more
+    // is shown, because there would be a gap.
     const follows = entries[0]?.seq === this.#shown + 1;
     if (!follows || this.#refilling || this.#output.congested) void this.#refill();
     else this.#show(entries);
@@ -251,7 +247,7 @@ export class Session {
     this.#refilling = false;
   }
 
-  /** Messages that are not stored yet. */
+  /** Number of sends that are not persisted yet. */
   get #unaccepted(): number {
     return this.#peer?.unaccepted ?? 0;
   }
@@ -294,7 +290,7 @@ export class Session {
     this.#maybeResumeInput();
   }
 
-  /** Own messages first, then a leave; what was never stored makes the exit code say so. */
+  /** Waits for this peer's messages, then leaves. The exit code is 1 if any was never persisted. */
   async #endOfInput(): Promise<void> {
     if (this.#ending) return;
     await this.#interface?.settled?.();
@@ -303,7 +299,7 @@ export class Session {
     this.quit();
   }
 
-  /** Resolves once every own message is final and shown, or nothing has moved for a while. */
+  /** Resolves once all of this peer's messages are final and shown, or after `OWN_FINAL_MS` without progress. */
   async #ownShown(): Promise<void> {
     await new Promise<void>((resolve) => {
       let timer: NodeJS.Timeout | undefined;

@@ -1,12 +1,14 @@
 /**
- * Cuts an exported conversation into the lines that json.ts has written, however the file is laid out now: an editor may
- * have saved it with other line ends or indented it. Nothing but the spaces between the parts of the JSON is lost.
+ * Streaming splitter that recovers the lines json.ts wrote from a JSON export, even if an editor has re-indented it or
+ * changed its line endings. Only insignificant whitespace is dropped.
  */
 
-/** The longest entry, UTF-16 units: a record has 64 KiB, and each of its bytes may stand there escaped and in base64. */
+/**
+ * Maximum entry length in UTF-16 units. A record has up to 64 KiB, and each byte may appear both escaped and in base64.
+ */
 const LENGTH_MAX = 4 * 1024 * 1024;
 
-/** How deep the list of entries lies in the file. */
+/** Nesting depth of the array of entries. */
 const LIST = 2;
 
 const codeOf = (sign: string): number => sign.charCodeAt(0);
@@ -15,14 +17,14 @@ const OPENS = new Set(['{', '['].map(codeOf));
 const CLOSES = new Set(['}', ']'].map(codeOf));
 const SPACES = new Set([' ', '\t', '\r', '\n'].map(codeOf));
 
-/** Takes the text of the file in pieces of any length, and gives its lines. */
+/** Takes the file's text in chunks of any length and emits its lines. */
 export class EntryCutter {
   readonly #onLine: (line: string) => void;
   #line = '';
   #depth = 0;
   #isInString = false;
   #isEscaped = false;
-  /** What stands before the next sign: a part of a number or a word, spaces behind one, or something else. */
+  /** What precedes the next character: part of a number or literal, whitespace after one, or anything else. */
   #before: 'word' | 'gap' | 'other' = 'other';
 
   constructor(onLine: (line: string) => void) {
@@ -75,7 +77,7 @@ export class EntryCutter {
     if (this.#line.length > LENGTH_MAX) this.#give();
   }
 
-  /** The file has ended: what is left is the last line. */
+  /** Emits the remaining text as the last line. */
   end(): void {
     this.#give();
   }

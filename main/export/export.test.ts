@@ -1,4 +1,4 @@
-/** Exported conversations: what can be read in them, and whether somebody who changes one is found out. */
+/** Exports: the content of each format, and tamper detection in the JSON format. */
 import {
   mkdirSync,
   mkdtempSync,
@@ -45,7 +45,7 @@ const [ada, ben] = [createIdentity(), createIdentity()].map((who) => new Author(
   Author,
   Author,
 ];
-/** Somebody who writes in Ada's name. */
+/** An author who forges Ada's name. */
 const liar = new Author(group, createIdentity(), { name: ada.key });
 
 const members = [ada, ben].map(({ key }, i) => {
@@ -81,7 +81,7 @@ function sourceOf(part: Partial<Source>): Source {
   };
 }
 
-/** A source of this log, which is read two entries at a time. */
+/** An export source for this log that reads two entries at a time. */
 function sourceFor(messages: Parameters<typeof logOf>[1]): Source {
   const log = logOf(group, messages);
   const readEntries = async (from: number) => packEntries(log.slice(from - 1, from + 1));
@@ -100,7 +100,7 @@ async function verified(text: string): ReturnType<typeof verifyFile> {
   return verifyFile(file);
 }
 
-test('the JSON proves itself', async () => {
+test('a JSON export verifies', async () => {
   const text = await textOf(jsonOf(sourceFor(honest)));
   const { entries } = JSON.parse(text) as { readonly entries: readonly object[] };
   expect(entries[3]).toMatchObject({ seq: 4, author: ada.key, text: 'Who is coming? 🛶' });
@@ -109,7 +109,7 @@ test('the JSON proves itself', async () => {
   expect(code).toBe(0);
 });
 
-test('no field of the JSON holds a control character, and each reads as it was written', async () => {
+test('a JSON export has no raw control character, and each field round-trips', async () => {
   const text = String.fromCharCode(...Array.from({ length: 0xa0 }, (_, code) => code));
   const options = [{ label: 'Yes', seats: 0 }];
   const voters = encodeVoters(members.map((one) => ({ ...one, address: '\u009d0;x\u009c:1' })));
@@ -127,18 +127,18 @@ test('no field of the JSON holds a control character, and each reads as it was w
   expect(await verified(json)).toMatchObject({ code: 0 });
 });
 
-test('an export of 5cbec3fa with every kind of message and raw control characters holds', async () => {
+test('an export from 5cbec3fa with every kind of message and raw control characters verifies', async () => {
   const file = join(import.meta.dirname, 'testdata', '5cbec3fa.json');
   expect(readFileSync(file, 'utf8')).toContain('\u009b');
   expect(await verifyFile(file)).toMatchObject({ code: 0 });
 });
 
-test('the export of a peer without final entries holds, and says that it is empty', async () => {
+test('an export without final entries verifies, and is reported as empty', async () => {
   const { code, words } = await verified(await textOf(jsonOf(sourceFor([]))));
   expect([code, words]).toEqual([0, 'The file has no entries.']);
 });
 
-test('a change is found out', async () => {
+test('tampering is detected', async () => {
   const text = await textOf(jsonOf(sourceFor(honest)));
   const lines = text.split('\n');
   const without = (at: number) => lines.toSpliced(at, 1).join('\n');
@@ -159,7 +159,7 @@ test('a change is found out', async () => {
   expect((await verifyFile(join(folder, 'nowhere'))).code).toBe(2);
 });
 
-test('an editor that has saved the file again has changed nothing', async () => {
+test('an export still verifies after an editor has reformatted it', async () => {
   const text = await textOf(jsonOf(sourceFor(honest)));
   const saved = [
     `\ufeff${text.replaceAll('\n', '\r\n')}`,
@@ -187,7 +187,7 @@ test('an editor that has saved the file again has changed nothing', async () => 
   expect(damaged).toMatchObject({ code: 1, words: expect.stringContaining('not saved as UTF-8') });
 });
 
-test('a log alone is enough for every form', async () => {
+test('every format can be exported from the log alone', async () => {
   const named = ada.write(MEMBER_NAME, Buffer.from('Ada L.'));
   const { commit, readEntries } = sourceFor([...honest, named]);
   const log = { commit, readEntries, group: { ...createGroup(ada.key), origin: group } };
@@ -205,7 +205,7 @@ test('a log alone is enough for every form', async () => {
   close();
 });
 
-test('what somebody else has said in an author’s name is named', async () => {
+test('a forged message is reported', async () => {
   const forged = liar.write(TEXT, Buffer.from('Ben pays.'));
   const { code, words } = await verified(await textOf(jsonOf(sourceFor([...honest, forged]))));
   expect([code, words]).toEqual([
@@ -214,7 +214,7 @@ test('what somebody else has said in an author’s name is named', async () => {
   ]);
 });
 
-test('a file of an older version, which left control characters as they are, is whole as well', async () => {
+test("an older version's export with unescaped control characters verifies", async () => {
   const text = await textOf(
     jsonOf(sourceFor([...honest, ada.write(TEXT, Buffer.from('\u009b2J'))])),
   );
@@ -271,7 +271,7 @@ const talk = sourceOf({
   findRows: async () => rows.slice(1, 2),
 });
 
-test('in plain text nobody can write a line of somebody else', async () => {
+test("a message cannot spoof another member's line in a plain text export", async () => {
   expect(await textOf(plainTextOf(talk))).toBe(`Lake <weekend>
 
 #1 2026-05-01 12:00 Ada started the group
@@ -286,7 +286,7 @@ test('in plain text nobody can write a line of somebody else', async () => {
 `);
 });
 
-test('a web page has the marks of the window, and nothing that somebody else has typed as HTML', async () => {
+test("an HTML export renders the app's markup and escapes typed HTML", async () => {
   const page = await textOf(webPageOf(talk));
   expect(page).toContain('<h1><bdi>Lake &lt;weekend&gt;</bdi></h1>');
   expect(page).toContain('Ben: I pay &lt;b&gt;all&lt;/b&gt;');
@@ -299,7 +299,7 @@ test('a web page has the marks of the window, and nothing that somebody else has
   expect(page.match(/\d May 2026(?=<\/h2>)/g)).toEqual(['1 May 2026', '2 May 2026']);
 });
 
-test('nothing in an exported text commands a terminal, or turns the line round', async () => {
+test('a text export has no terminal controls or bidirectional overrides', async () => {
   const command = '\u001b]0;x\u0007\u009b2J\b\u007f\u202e';
   const row = { ...base, place: 1, seq: 1, sentAt: noon, kind: 'text' } as const;
   const reactions = [{ emoji: command, by: [ada.key] }];
@@ -314,7 +314,7 @@ test('nothing in an exported text commands a terminal, or turns the line round',
   }
 });
 
-test('an export speaks the language of the app', async () => {
+test("an export uses the app's language", async () => {
   speak('de', 'de');
   try {
     expect(await textOf(plainTextOf(talk))).toContain('Ada hat die Gruppe gegründet');
@@ -326,7 +326,7 @@ test('an export speaks the language of the app', async () => {
   }
 });
 
-test('a time that is none stops no export', async () => {
+test('an invalid timestamp does not abort an export', async () => {
   for (const sentAt of [Number.MAX_SAFE_INTEGER, 8_640_000_000_000_000, 0]) {
     const row = { ...base, place: 1, seq: 1, sentAt, kind: 'text', text: 'late' } as const;
     const odd = sourceOf({ places: 1, readRows: async () => [row] });
@@ -335,7 +335,7 @@ test('a time that is none stops no export', async () => {
   }
 });
 
-test('a file that could not be finished leaves what was there', async () => {
+test('a failed export leaves the existing file intact', async () => {
   const path = join(folder, 'kept.txt');
   writeFileSync(path, 'before');
   const cut = plainTextOf(sourceOf({ places: 9, readRows: async (from) => rows.slice(from - 1) }));
@@ -347,7 +347,7 @@ test('a file that could not be finished leaves what was there', async () => {
 });
 
 test.skipIf(process.platform === 'win32')(
-  'nobody else can read it, whatever lay there before',
+  "only the owner can read an export, whatever the replaced file's mode was",
   async () => {
     const shared = join(folder, 'shared');
     mkdirSync(shared);

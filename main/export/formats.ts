@@ -1,4 +1,4 @@
-/** The forms in which a conversation is exported. */
+/** The export formats. */
 import type { ExportForm } from '../../shared/ipc/contract.ts';
 import { jsonOf } from './json.ts';
 import { plainTextOf } from './plain-text.ts';
@@ -6,7 +6,7 @@ import type { Source } from './source.ts';
 import { webPageOf } from './web-page.ts';
 
 interface Form {
-  /** Of the file's name. */
+  /** The file extension. */
   readonly ending: string;
   readonly write: (source: Source) => AsyncIterable<string | Uint8Array>;
 }

@@ -1,4 +1,4 @@
-/** A message's text as HTML that is written down, with the same marks as on screen. */
+/** Renders a message's text as static HTML, with the same markup as in the app. */
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode } from '../../shared/markup/text-node.ts';
@@ -11,12 +11,11 @@ const SIGNS: Readonly<Record<string, string>> = {
   '"': '&quot;',
 };
 
-/** Text where HTML is expected, also in an attribute. */
+/** Escapes text for HTML content and attribute values. */
 export function escaped(text: string): string {
   return text.replaceAll(/[&<>"]/g, (sign) => SIGNS[sign] ?? sign);
 }
 
-/** The marked text of a message. */
 export function markedText({
   mentions = [],
   text,

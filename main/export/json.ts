@@ -1,6 +1,6 @@
 /**
- * A conversation as JSON that can be checked without asking anybody (verifier.ts). README.md describes it. Each entry has
- * a line of its own, so that a file of any length is written and read in little memory.
+ * The JSON export format, which verifier.ts can check offline; README.md describes it. Each entry has its own line, so
+ * that a file of any length can be streamed.
  */
 import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX } from '../../shared/model.ts';
@@ -17,7 +17,7 @@ const VERSION = 1;
 /** The last line. */
 export const END = ']}';
 
-/** The file in pieces. */
+/** Streams the file in chunks. */
 export async function* jsonOf(source: Source): AsyncGenerator<Uint8Array> {
   const bytes = new JsonBytes();
   bytes.raw(headOf(source.group));
@@ -32,20 +32,23 @@ export async function* jsonOf(source: Source): AsyncGenerator<Uint8Array> {
   yield bytes.take();
 }
 
-/** The first line of the file of a group. */
+/** The first line. */
 export function headOf(group: string): string {
   const head = JSON.stringify({ format: FORMAT, version: VERSION, group });
   return `${head.slice(0, -1)},"entries":[`;
 }
 
-/** The line of an entry, without the comma behind it. */
+/** An entry's line, without the trailing comma. */
 export function lineOf(entry: Entry): string {
   const bytes = new JsonBytes();
   writeEntry(bytes, entry);
   return bytes.take().toString('utf8');
 }
 
-/** The same as an older version writes it, which can't read this type of record. Null for types that every version reads. */
+/**
+ * The line as written by an older version that cannot decode this record type. Null for types that every version
+ * decodes.
+ */
 export function unreadLineOf(entry: Entry): string | null {
   if (entry.kind !== 'message' || isOfFirstRelease(entry.body)) return null;
   const bytes = new JsonBytes();
@@ -53,7 +56,7 @@ export function unreadLineOf(entry: Entry): string | null {
   return bytes.take().toString('utf8');
 }
 
-/** What a program that drives a peer is told of it, its author's message before it, and the whole record. */
+/** Writes the JSON interface's fields, plus `after` (the author's previous message) and `body` (the whole record). */
 function writeEntry(bytes: JsonBytes, entry: Entry, read = entry): void {
   bytes.ascii('{');
   writeFields(bytes, read);
@@ -92,14 +95,16 @@ const entrySchema = v.object({
   body: v.string(),
 });
 
-/** The group of the first line, hex; `newer` if this version can't read the rest, null for another kind of file. */
+/**
+ * Parses the group id (hex) from the first line; `newer` for an unsupported format version, null for any other file.
+ */
 export function groupIn(line: string): { readonly group: string } | 'newer' | null {
   const head = v.safeParse(headSchema, parsed(line + END));
   if (!head.success) return null;
   return head.output.version === VERSION ? { group: head.output.group } : 'newer';
 }
 
-/** The entry of a line; null if it is none. */
+/** Parses an entry's line; null if it is malformed. */
 export function entryIn(line: string): Entry | null {
   const read = v.safeParse(entrySchema, parsed(line));
   if (!read.success) return null;

@@ -1,6 +1,6 @@
 /**
- * The source of an export that is made of a log alone. The app has a view of each conversation, and knows its people from
- * the peer that runs; a command has neither, and learns both from the entries.
+ * Builds an export source from the log alone. The app has a view database and a running peer that knows the members;
+ * the `export` command has neither, and derives both from the entries.
  */
 import {
   type MemberEntry,
@@ -31,21 +31,21 @@ import { entriesOf, type Source, withHidden } from './source.ts';
 /** The log of a group. */
 export interface Log {
   readonly group: Group;
-  /** Entries up to here are final. */
+  /** The commit index. */
   readonly commit: Seq;
-  /** Final entries from a number on, packed; empty if the log can't be read any more. */
+  /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /** Signed hidings that are not final yet, in their order. */
+  /** Signed pending hide records, in order. */
   readonly hidings?: readonly WaitingMessage[];
 }
 
-/** The source, and what ends it. */
+/** An export source and the function that releases it. */
 export interface LogSource {
   readonly source: Source;
   readonly close: () => void;
 }
 
-/** Reads the whole log once, for the rows that people see. Throws `Interrupted`. */
+/** Reads the whole log once to project its rows. Throws `Interrupted`. */
 export async function sourceOfLog({
   commit,
   group,
@@ -82,7 +82,7 @@ export async function sourceOfLog({
   };
 }
 
-/** Who is in a group, and what everybody is called, by the final entries. */
+/** The group's members and their names, derived from the final entries. */
 class People {
   readonly #state: GroupProfile;
   readonly #roster: Roster;
@@ -110,7 +110,7 @@ class People {
       this.#roster.noteFinal(entry);
       this.#topics.noteFinal(entry, this.#roster);
       const key = personOf(entry.author);
-      // Somebody who has never had a vote is in no list.
+      // A member who has never been a voter appears in no voter set.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
     }
   }

@@ -1,16 +1,16 @@
 /**
- * A conversation as text. Only its own lines begin with a number, and those of a text are indented: nobody can write one
- * that looks like somebody else's.
+ * The plain text export format. Only the exporter's own lines begin with a number, and a message's further lines are
+ * indented, so a message cannot spoof another member's line.
  */
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { type Piece, rowsOf, type Source } from './source.ts';
 import { harmless, isSaid, momentOf, nameIn, linesBelow, topicIn, wordsOf } from './row-text.ts';
 
-/** Whatever some program takes for the end of a line. */
+/** Every sequence that some program treats as a line break. */
 const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
 
-/** The text in pieces. */
+/** Streams the file in chunks. */
 export async function* plainTextOf(source: Source): AsyncGenerator<string> {
   yield `${harmless(source.title.replaceAll(BREAKS, ' '))}\n\n`;
   for await (const piece of rowsOf(source)) {

@@ -1,14 +1,14 @@
-/** What a row says in an exported conversation, whatever form that has. Pure, but for the time zone. */
+/** The text of a row, shared by the export formats. Pure, except for the time zone. */
 import type { PersonKey, TopicView } from '../../shared/model.ts';
 import { oneLine } from '../../shared/sanitize-line.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { resultLines, wordsOf as wordsIn } from '../../shared/view/row-text.ts';
 
-/** Others may have written them, and `cat` hands them to the terminal, which obeys. A line's end and a tab are harmless. */
+/** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
 const COMMANDS = /(?![\n\t])\p{Cc}/gu;
 
-/** They turn the direction of all that follows in their line. Isolates end where they should, and stay. */
+/** Bidirectional embeddings and overrides affect the rest of the line. Isolates are self-contained and are kept. */
 const TURNS = /[\u202a-\u202e]/gu;
 
 type Names = ReadonlyMap<PersonKey, string>;
@@ -17,14 +17,14 @@ export function nameIn(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.words.somebody;
 }
 
-/** What came with a message: its kind, name and size. The bytes are not in the export. Empty if nothing did. */
+/** The attachment's kind, name and size; empty if there is none. Its content is not exported. */
 export function fileIn(row: Row): string {
   const file = row.kind === 'text' ? row.file : undefined;
   if (file === undefined) return '';
   return `${t.files.named(t.files.media[file.media], oneLine(file.name))} (${t.files.size(file.size)})`;
 }
 
-/** The text of a row, or what stands in its place. */
+/** A row's text, or its placeholder. */
 export function wordsOf(row: Row, names: Names): string {
   const file = fileIn(row);
   if (row.kind === 'text' && file !== '') return row.text === '' ? file : `${file}\n${row.text}`;
@@ -37,7 +37,7 @@ export function topicIn({ topic }: Row, topics: readonly TopicView[] = []): stri
   return name === undefined ? '' : t.topics.exported(oneLine(name));
 }
 
-/** The lines below a message: the result of its list, the page behind its link, and each emoji with those who have put it there. */
+/** The lines below a message: its list's result, its link preview, and each reaction with the people who added it. */
 export function linesBelow(row: Row, names: Names): readonly string[] {
   if (row.kind !== 'text') return [];
   const { linkPreview, list, reactions = [] } = row;
@@ -50,17 +50,17 @@ export function linesBelow(row: Row, names: Names): readonly string[] {
   return [...result, ...page, ...emoji];
 }
 
-/** Text of an exported file without anything that does more than being read. */
+/** Sanitises text for an export: no control characters or bidirectional overrides. */
 export function harmless(text: string): string {
   return text.replaceAll(/\r\n?/g, '\n').replaceAll(TURNS, '').replaceAll(COMMANDS, '\ufffd');
 }
 
-/** Whether somebody has said it, rather than done it. */
+/** Whether the row is a message rather than a notice about an action. */
 export function isSaid({ kind }: Row): boolean {
   return kind === 'text' || kind === 'erased' || kind === 'hidden' || kind === 'unknown';
 }
 
-/** The local day and time, `2026-12-17` and `12:30`; both empty for what is no time. */
+/** The local date and time, `2026-12-17` and `12:30`; both empty for an invalid timestamp. */
 export function momentOf(at: number): { readonly day: string; readonly time: string } {
   const local = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
   if (Number.isNaN(local.getTime())) return { day: '', time: '' };

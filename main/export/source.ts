@@ -1,38 +1,38 @@
-/** What an export is made of, read in small pieces, so that a conversation of any length fits into memory. */
+/** The data source of an export, read in batches so that memory stays bounded for a conversation of any length. */
 import type { MessageId, PersonKey, Seq, TopicView } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { type Hiders, rowHiddenBy } from '../../shared/view/changes.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
 
-/** Rows that are read at once. */
+/** Rows per read. */
 const ROWS = 500;
 
 /** An open conversation. */
 export interface Source {
-  /** What the group is called. */
+  /** The group's name. */
   readonly title: string;
   /** Group id, hex. */
   readonly group: string;
-  /** What everybody is called now. */
+  /** The members' current names. */
   readonly names: ReadonlyMap<PersonKey, string>;
-  /** Missing where the group has none. */
+  /** Absent if the group has no topics. */
   readonly topics?: readonly TopicView[];
-  /** Entries up to here are exported, … */
+  /** The last entry to export. */
   readonly commit: Seq;
-  /** and rows up to there. */
+  /** The position of the last row to export. */
   readonly places: Place;
-  /** Final entries from a number on, packed; empty once the group is closed. */
+  /** Packed final entries from this sequence number on; empty once the group is closed. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /** Rows from a place on; empty once the group is closed. */
+  /** Rows from this position on; empty once the group is closed. */
   readonly readRows: (from: Place, limit: number) => Promise<readonly Row[]>;
-  /** Rows of these messages, without those that are not final. */
+  /** The rows of these messages, omitting pending ones. */
   readonly findRows: (ids: readonly MessageId[]) => Promise<readonly Row[]>;
-  /** Hears which part of it has been read, from 0 to 1. */
+  /** Progress callback, from 0 to 1. */
   readonly onRead: (share: number) => void;
 }
 
-/** The same source, in whose rows hidings count that are not final yet. */
+/** Wraps a source so that pending hide records apply to its rows. */
 export function withHidden(source: Source, hiders: Hiders): Source {
   const hide = (rows: readonly Row[]): Row[] => rows.map((row) => rowHiddenBy(hiders, row));
   return {
@@ -57,13 +57,13 @@ export async function* entriesOf(source: Source): AsyncGenerator<readonly Entry[
   }
 }
 
-/** Some rows in their order, and those that they answer. */
+/** A batch of rows in order, and the rows that they reply to. */
 export interface Piece {
   readonly rows: readonly Row[];
   readonly answered: ReadonlyMap<MessageId, Row>;
 }
 
-/** All rows that people see. Throws {@link Interrupted}. */
+/** All visible rows. Throws {@link Interrupted}. */
 export async function* rowsOf(source: Source): AsyncGenerator<Piece> {
   const { findRows, onRead, places, readRows } = source;
   for (let next = 1; next <= places;) {

@@ -1,6 +1,6 @@
 /**
- * Checks an exported conversation line by line: that the chain holds from the first entry to the last, that what can be
- * read is what was recorded, and who has signed it. It needs no peer and no key.
+ * Verifies a JSON export line by line: the hash chain from the first entry to the last, that the readable fields match
+ * the records, and the signatures. It needs no peer and no key.
  */
 import type { Seq } from '../../shared/model.ts';
 import { groupHash } from '../../shared/protocol/wire/codec.ts';
@@ -11,17 +11,16 @@ import { sha256 } from '../peer/keys/identity.ts';
 import { chainHash, Signatures } from '../peer/record/verification.ts';
 import { END, entryIn, groupIn, headOf, lineOf, unreadLineOf } from './json.ts';
 
-/** The result of a check. */
 export interface VerifiedConversation {
-  /** The last number, and the hash of the chain there. */
+  /** The last sequence number, and the hash chain's value there. */
   readonly seq: Seq;
   readonly hash: string;
   readonly messages: number;
-  /** Numbers of messages that their authors have not signed. */
+  /** Sequence numbers of the messages that their authors have not signed. */
   readonly unsigned: readonly Seq[];
 }
 
-/** Takes every line of a file, then says what holds of them. */
+/** Takes every line of a file; `end` returns the verdict. */
 export class Verifier {
   #signatures: Signatures | null = null;
   #hash: Uint8Array = new Uint8Array(0);
@@ -29,16 +28,16 @@ export class Verifier {
   #messages = 0;
   readonly #unsigned: Seq[] = [];
   #isWhole = false;
-  /** A comma stands behind the last entry, so another one follows. */
+  /** The last entry ended with a comma, so another must follow. */
   #goesOn = true;
-  /** The first fault; nothing after it counts. */
+  /** The first error; later lines are ignored. */
   #fault: string | null = null;
 
   take(line: string): void {
     if (this.#fault === null && line !== '') this.#fault = this.#read(line);
   }
 
-  /** The file has ended. The error is a sentence. */
+  /** Call at the end of the file. The error is a message for the user. */
   end(): Result<VerifiedConversation, string> {
     if (this.#fault !== null) return err(this.#fault);
     if (!this.#isWhole) return err(`The file ends too early, after #${this.#seq}.`);
@@ -47,7 +46,7 @@ export class Verifier {
     return ok({ seq, hash, messages, unsigned });
   }
 
-  /** Gives the fault in this line, in words. */
+  /** Returns an error message if the line is invalid. */
   #read(line: string): string | null {
     if (this.#isWhole) return 'Something stands behind the end of the conversation.';
     if (this.#signatures === null) return this.#begin(line);
@@ -84,7 +83,7 @@ export class Verifier {
     if (!bytesEqual(chainHash(this.#hash, entry), entry.hash)) {
       return `The chain breaks at #${seq}: something was changed there, or left out before it.`;
     }
-    // Older versions left some control characters as they are.
+    // Older versions left some control characters unescaped.
     const line = withoutControls(text);
     if (lineOf(entry) !== line && unreadLineOf(entry) !== line)
       return `What can be read at #${seq} is not what was recorded.`;

@@ -1,6 +1,4 @@
-/**
- * A conversation as a web page that works alone: it loads nothing and runs nothing.
- */
+/** The HTML export format: a self-contained page without scripts or external resources. */
 import type { Row } from '../../shared/view/row.ts';
 import { language, locale, t } from '../../shared/i18n/texts.ts';
 import { escaped, markedText } from './html.ts';
@@ -18,7 +16,7 @@ import {
 
 const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 
-/** Messages of one author this close together have one heading, milliseconds. */
+/** Consecutive messages by one author within this interval share a heading. */
 const TOGETHER_MS = 5 * 60_000;
 
 const STYLE = `
@@ -44,7 +42,7 @@ small { display: block; }
 a { color: light-dark(#2f6f5e, #7cc4ae); }
 `;
 
-/** The page in pieces. */
+/** Streams the page in chunks. */
 export async function* webPageOf(source: Source): AsyncGenerator<string> {
   const title = harmless(escaped(source.title));
   yield `<!doctype html>
@@ -63,7 +61,7 @@ export async function* webPageOf(source: Source): AsyncGenerator<string> {
   yield '</section>\n</html>\n';
 }
 
-/** Knows what stands above. */
+/** Renders rows in order, tracking the previous row and day for headings. */
 class PageWriter {
   readonly #names: Source['names'];
   readonly #topics: Source['topics'];
@@ -80,7 +78,7 @@ class PageWriter {
 
   add(row: Row, answered: Piece['answered']): string {
     const { day } = momentOf(row.sentAt);
-    // A message may be final days after it was written: a day that has begun does not begin again.
+    // A message may become final days after it was written, so day headings only move forwards.
     const begins = this.#above === null || (day > this.#day && day <= this.#today);
     const isLate = !begins && day !== this.#day;
     const goesOn = !begins && !isLate && this.#goesOn(row);

@@ -1,4 +1,4 @@
-/** Checks what the page of a lab asks for. */
+/** Validates the actions that the lab's renderer requests. */
 import * as v from 'valibot';
 import { type LabAct, SCENARIOS } from '../../shared/ipc/inspector.ts';
 
@@ -21,7 +21,7 @@ const act = v.variant('kind', [
   v.strictObject({ kind: v.literal('play'), scenario: v.picklist(SCENARIOS) }),
 ]) satisfies v.GenericSchema<unknown, LabAct>;
 
-/** Null for anything else. */
+/** Null for an invalid action. */
 export function decodeAct(asked: unknown): LabAct | null {
   const decoded = v.safeParse(act, asked);
   return decoded.success ? decoded.output : null;

@@ -1,11 +1,11 @@
 /**
- * The guarantees of the protocol, checked over what processes say: the `final`, `accepted`, `provisional` and `status`
- * events of every process that ever ran in a group, across kills and restarts. The same rules as the simulator's
- * checkers, from outside: nothing here knows how a peer works. A history is judged while it is told, so that a fault is
- * found when it happens. The tests on real peers and the verdict of a lab come from here.
+ * Black-box checker of the protocol's guarantees. It reads the `final`, `accepted`, `provisional` and `status` events
+ * of every process that ever ran in a group, across kills and restarts, and applies the same rules as the simulator's
+ * checkers. It checks incrementally, so a violation is found when it happens. Both the process tests and the lab's
+ * verdict use it.
  */
 
-/** A final entry as the `final` event has it. */
+/** The fields of a `final` event. */
 export interface FinalWord {
   readonly seq: number;
   readonly epoch: readonly [number, number];
@@ -15,20 +15,20 @@ export interface FinalWord {
   readonly text: string | null;
   readonly sentAt: number;
   readonly hash: string;
-  /** It says who belongs to the group, and nothing to people. */
+  /** Set on a membership record. */
   readonly belonging?: string;
-  /** It says what its author's app can read, and nothing to people. */
+  /** Set on a control record that announces which features the author's app supports. */
   readonly features?: number;
-  /** It deletes this message. */
+  /** The message that this record deletes. */
   readonly deletes?: string;
-  /** Its author has picked an option of this list. */
+  /** The list in which the author picked an option. */
   readonly picks?: { readonly message: string };
 }
 
-/** The `ref` of a pick: it has no text by which the judge could know it. */
+/** The `ref` of a pick, which has no text by which the checker could identify it. */
 export const PICK_REF = 'a pick';
 
-/** What else a process says; the judge looks at some of it. */
+/** A process's other events, as far as the checker reads them. */
 export type Word =
   | { readonly event: 'ready'; readonly id: number; readonly key: string; readonly commit: number }
   | { readonly event: 'accepted'; readonly ref: unknown; readonly message: string }
@@ -55,14 +55,14 @@ export type Word =
         | 'gone-on';
     };
 
-/** A process, and everything that it has said so far. */
+/** A process and all its output so far. */
 export interface Teller {
   readonly pid: number | undefined;
-  /** Null while it runs. */
+  /** Null while the process runs. */
   readonly exit: object | null;
   readonly events: readonly Word[];
   readonly final: readonly FinalWord[];
-  /** Lines that were no JSON. */
+  /** Output lines that were not JSON. */
   readonly garbage: readonly string[];
 }
 
@@ -70,55 +70,55 @@ export interface Teller {
 interface Sent {
   readonly peer: number;
   readonly text: string;
-  /** Order of sending, by peer. */
+  /** Position in this peer's send order. */
   readonly index: number;
-  /** Its id, once the peer said that it is stored. */
+  /** The message id, once the peer has emitted `accepted`. */
   message: string | null;
   isFinal: boolean;
 }
 
-/** What one process has told so far, and how far that was looked at. */
+/** One process's output, and how much of it has been checked. */
 interface Telling {
   readonly id: number;
   readonly peer: Teller;
   finals: number;
   events: number;
   garbage: number;
-  /** Seq of the final event that is due; null before `ready`. */
+  /** Sequence number of the next expected `final` event; null before `ready`. */
   due: number | null;
   readonly told: Set<string>;
-  /** Commit mark and hash of statuses, not compared with the history yet. */
+  /** Commit index and hash of each status that has not been compared with the history yet. */
   readonly claims: Map<number, string>;
 }
 
-/** How many messages there were. */
+/** Message counts. */
 export interface Counts {
   readonly sent: number;
   readonly accepted: number;
   readonly final: number;
   /** Accepted and not final. */
   readonly open: number;
-  /** Messages that were final once more. */
+  /** Messages that became final more than once. */
   readonly doubled: number;
 }
 
-/** The one history of a group, and everything that must agree with it. */
+/** Builds the group's single history and checks every process against it. */
 export class Judge {
-  /** By text: people may say the same twice. */
+  /** Keyed by text; the same text may be sent more than once. */
   readonly #sent = new Map<string, Sent[]>();
   readonly #sentBy = new Map<number, number>();
-  /** The peer of each key, and the ids that keys were up with: a newcomer may change its own. */
+  /** The peer of each key, and the ids that each key has run with: a joining peer may change its id. */
   readonly #peers = new Map<string, number>();
   readonly #ids = new Set<string>();
   readonly #canonical = new Map<number, FinalWord>();
-  /**
-   * Entries that were told although nobody has told what comes before them: the peer that knew it died before it
-   * could say so.
-   */
+  /** Entries after a gap in the history: the peer that knew the missing entries died before reporting them. */
   readonly #ahead = new Map<number, FinalWord>();
   readonly #seqs = new Map<string, number>();
   readonly #refused = new Set<string>();
-  /** Texts of messages that their authors were asked to delete, by id: some processes told them, others never will. */
+  /**
+   * Texts of the messages whose deletion was requested, by id. Some processes have reported the text; others never
+   * will.
+   */
   readonly #deleted = new Map<string, string>();
   /** Accepted and not final, by id. */
   readonly #open = new Map<string, Sent>();
@@ -130,7 +130,7 @@ export class Judge {
   #doubled = 0;
   #end = 0;
 
-  /** Says that a peer is about to be given this message, with its text as `ref`. */
+  /** Registers a message that is about to be sent to a peer, with its text as `ref`. */
   sent(peer: number, text: string): void {
     const index = (this.#sentBy.get(peer) ?? 0) + 1;
     this.#sentBy.set(peer, index);
@@ -138,7 +138,7 @@ export class Judge {
     this.#sent.set(text, [...same, { peer, text, index, message: null, isFinal: false }]);
   }
 
-  /** Says that a peer is about to delete this message of its own. Returns the `ref` to do it with. */
+  /** Registers that a peer is about to delete one of its messages. Returns the `ref` for that command. */
   deletes(
     peer: number,
     { message, text }: { readonly message: string; readonly text: string },
@@ -154,7 +154,7 @@ export class Judge {
     return this.#deleted.has(message);
   }
 
-  /** Follows one more process; `id` is its peer. */
+  /** Starts observing another process of the peer `id`. */
   follow(id: number, peer: Teller): void {
     if (this.#tellings.has(peer)) return;
     this.#tellings.set(peer, {
@@ -185,8 +185,8 @@ export class Judge {
   }
 
   /**
-   * A process begins with these messages in its folder. What it had called accepted must be among them, unless it is
-   * final: that is what accepted means.
+   * Checks the messages that a restarted process finds on disk. Durability requires every message it had accepted to be
+   * among them, or final.
    */
   returned(peer: number, held: ReadonlySet<string>): readonly string[] {
     return [...this.#open]
@@ -194,15 +194,15 @@ export class Judge {
       .map(([, { text }]) => `peer ${peer} has lost “${text.slice(0, 60)}”, which was accepted`);
   }
 
-  /** Seq of the last entry that anybody told as final. */
+  /** Sequence number of the last entry reported as final. */
   get end(): number {
     return this.#end;
   }
 
-  /** Looks at everything that was said since the last time; what is wrong with it. */
+  /** Checks all output since the last call and returns the violations. */
   check(): readonly string[] {
     const faults: string[] = [];
-    // Other peers may tell of a message before its author's own events are looked at.
+    // Other peers may report a message before its author's own events are checked.
     for (const { id, peer } of this.#tellings.values()) {
       const ready = peer.events.find((event) => event.event === 'ready');
       if (ready === undefined) continue;
@@ -214,7 +214,7 @@ export class Judge {
         faults.push(`peer ${telling.id} (process ${telling.peer.pid}): ${what}`);
       };
       this.#lookAt(telling, fault);
-      // The memory of a process that is gone and was looked through to its end can go, too.
+      // Forget a process that has exited and is fully checked.
       if (telling.peer.exit !== null) this.#tellings.delete(telling.peer);
     }
     return faults;
@@ -280,7 +280,7 @@ export class Judge {
     if (!this.#seqs.has(event.message)) this.#open.set(event.message, sent);
   }
 
-  /** If its author was told that a message will not be sent, it must not turn up. */
+  /** A message that was rejected must never appear. */
   #onRefused(text: string, fault: (what: string) => void): void {
     this.#refused.add(text);
     const isFinal = this.#sent.get(text)?.some((sent) => sent.isFinal) === true;
@@ -302,7 +302,7 @@ export class Judge {
     }
   }
 
-  /** An entry that is new: it extends the history, with what was told of what follows, or waits. */
+  /** A new entry either extends the history, along with any buffered successors, or is buffered. */
   #learn(entry: FinalWord, fault: (what: string) => void): void {
     this.#ahead.set(entry.seq, entry);
     for (;;) {
@@ -313,13 +313,13 @@ export class Judge {
     }
   }
 
-  /** Entries that must exist, because later ones were told, but that nobody has told; null if there are none. */
+  /** The range of entries that no process has reported although later ones were; null if there is no gap. */
   get gap(): { readonly from: number; readonly to: number } | null {
     if (this.#ahead.size === 0) return null;
     return { from: this.#end + 1, to: Math.min(...this.#ahead.keys()) - 1 };
   }
 
-  /** Takes in entries that a process has stored and that nobody lived to tell. */
+  /** Fills a gap with entries read from a peer's disk. */
   learn(entries: readonly FinalWord[]): readonly string[] {
     const faults: string[] = [];
     for (const entry of entries) {
@@ -328,7 +328,7 @@ export class Judge {
     return faults;
   }
 
-  /** True if this is what was told at its number. */
+  /** Whether the entry matches the history at its sequence number. */
   isKnown(entry: FinalWord): boolean {
     const known = this.#canonical.get(entry.seq);
     return known !== undefined && this.#isSame(known, entry);
@@ -344,7 +344,7 @@ export class Judge {
     return isSame(a, b) && (a.text === b.text || this.isToGo(a.message));
   }
 
-  /** G3, G5 and G6 for an entry that no peer has told before. */
+  /** G3, G5 and G6 for an entry that no peer has reported before. */
   #extend(entry: FinalWord, fault: (what: string) => void): void {
     const before = this.#canonical.get(entry.seq - 1);
     if (before !== undefined && compareEpochs(entry.epoch, before.epoch) < 0) {
@@ -359,7 +359,7 @@ export class Judge {
       if (!isLeader) fault(`epoch ${epoch} began by ${this.#peers.get(entry.author)}`);
       this.#led.add(epoch);
     }
-    // Nobody has sent what peers say by themselves: that they let others in, and what they can read.
+    // Peers write membership and feature records on their own, so these match no registered send.
     const { belonging, features, kind } = entry;
     if (kind === 'message' && belonging === undefined && features === undefined)
       this.#onFinalMessage(entry, fault);
@@ -397,7 +397,7 @@ export class Judge {
     this.#lastFinal.set(sent.peer, sent.index);
   }
 
-  /** Of messages with one text: the one with this id, or else one whose id nobody has told yet. */
+  /** Among messages with the same text: the one with this id, or else one whose id is not known yet. */
   #whichIs(entry: FinalWord, same: readonly Sent[]): Sent | undefined {
     const open = same.filter(({ isFinal }) => !isFinal);
     const last = this.#lastFinal.get(same[0]?.peer ?? 0) ?? 0;
@@ -409,12 +409,12 @@ export class Judge {
   }
 }
 
-/** What stands for the deletion of a message, which has no text. */
+/** The key that stands in for the text of a deletion. */
 function deletionOf(message: string): string {
   return `delete ${message}`;
 }
 
-/** Whatever their texts are. */
+/** Compares two entries, ignoring their texts. */
 function isSame(a: FinalWord, b: FinalWord): boolean {
   return (
     a.seq === b.seq &&

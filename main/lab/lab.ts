@@ -1,6 +1,7 @@
 /**
- * A lab: a few real peers on this computer, each a process of its own with links and a disk, and everything that can be
- * done to them. It tells what they tell, and what it does to them. Ending it ends them and deletes what they stored.
+ * The lab: a few real peers on this computer, each a separate process with its own connections and data folder, plus
+ * fault injection. It reports the peers' trace events and its own actions. Ending the lab ends the processes and
+ * deletes their data.
  */
 import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -15,25 +16,23 @@ import { LabNetwork } from './network.ts';
 import { type Command, Scenarios } from './scenarios.ts';
 import type { ListLine } from './seat-race.ts';
 
-/** People that may be in a lab; the first three are there from the beginning. */
+/** Names of the lab's peers; the first three start with the lab. */
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jana'];
 
-/** Their ids. */
 export const LAB_IDS: readonly PeerId[] = NAMES.slice(0, LAB_PEERS_MAX).map((_, at) => at + 1);
 
 const FOUNDERS = 3;
 
 /**
- * Words of different processes are judged together, this much later, milliseconds: nobody knows in which order they
- * come out of their pipes.
+ * Output is checked in batches after this delay, because the order of events across the processes' pipes is undefined.
  */
 const JUDGE_MS = 100;
 
 /** A running process of the headless peer. */
 export interface LabProcess {
-  /** Undefined if it has ended at once. */
+  /** Undefined if the process exited immediately. */
   readonly pid: number | undefined;
-  /** Gives it a command as a line of JSON. */
+  /** Writes a command as a line of JSON. */
   readonly write: (line: string) => void;
 }
 
@@ -41,14 +40,14 @@ export interface LabProcessOptions {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly onOutput: (bytes: Buffer) => void;
-  /** It has ended. What it said last may still come. */
+  /** Called when the process has exited. Its last output may still arrive. */
   readonly onExit: () => void;
 }
 
 /** Starts the headless peer. */
 export type StartProcess = (options: LabProcessOptions) => Promise<LabProcess>;
 
-/** What the lab tells its page. */
+/** Receives the events that the lab reports to its renderer. */
 export type LabWitness = (told: readonly (Telling | Fact)[]) => void;
 
 interface Running {
@@ -58,7 +57,7 @@ interface Running {
   isKilled: boolean;
 }
 
-/** What a process has said to the judge. */
+/** A process's output, as collected for the checker. */
 interface Heard extends Teller {
   readonly events: Word[];
   readonly final: FinalWord[];
@@ -70,7 +69,7 @@ type Line =
   | { readonly event: 'history'; readonly entries: readonly FinalWord[] }
   | ({ readonly event: 'final' } & FinalWord)
   | (Extract<Word, { event: 'ready' }> & { readonly port: number })
-  /** `ref` is the id of the peer that it is for. */
+  /** `ref` is the id of the invited peer. */
   | { readonly event: 'invite'; readonly link: string; readonly ref: PeerId }
   | Extract<Word, { event: 'accepted' | 'error' | 'status' }>
   | Extract<ListLine, { event: 'result' }>
@@ -81,23 +80,23 @@ export class Lab {
   readonly #witness: LabWitness;
   readonly #folder: string;
   readonly #running = new Map<PeerId, Running>();
-  /** Everybody who is in the group, up or not. */
+  /** All members of the group, running or not. */
   readonly #members = new Set<PeerId>();
   readonly #ids = new Map<PeerKey, PeerId>();
   readonly #scenarios: Scenarios;
   readonly #judge = new Judge();
   #judged: Judgement = { final: 0, open: 0, broken: null };
   #judging: NodeJS.Timeout | null = null;
-  /** What peers had on their disks when they came back, not judged yet. */
+  /** Messages that restarted peers found on disk, not yet checked. */
   #returned: { readonly peer: PeerId; readonly held: ReadonlySet<string> }[] = [];
-  /** The peers that the others do not hear while the network is split. */
+  /** The peers on the far side of the network partition. */
   #beyond: ReadonlySet<PeerId> = new Set();
-  /** Ways that are not whole. */
+  /** Directed connections with an injected fault. */
   #treated = new Map<string, Extract<LabAct, { kind: 'treat' }>>();
   #network: LabNetwork | null = null;
   #isEnding = false;
 
-  /** `folder` is the lab's own: whatever is in it goes. */
+  /** The lab owns `folder` and deletes everything in it. */
   constructor(folder: string, start: StartProcess, witness: LabWitness) {
     this.#folder = folder;
     this.#start = start;
@@ -117,7 +116,7 @@ export class Lab {
 
   /** Starts the peers: the first one founds a group, the others are invited. */
   async begin(): Promise<void> {
-    // The last lab may have ended with a crash of the app.
+    // A crash of the app may have left an earlier lab's data.
     await this.#deleteAll();
     this.#network = await LabNetwork.open(LAB_IDS);
     this.#tell({ at: monotonicNow(), kind: 'judged', ...this.#judged });
@@ -128,7 +127,7 @@ export class Lab {
     void this.#scenarios.open();
   }
 
-  /** Does something to a peer. What makes no sense any more does nothing. */
+  /** Applies an action. An action that no longer applies is ignored. */
   act(act: LabAct): void {
     if (this.#isEnding) return;
     switch (act.kind) {
@@ -185,7 +184,7 @@ export class Lab {
         break;
       case 'kill':
         if (running.isKilled || !signal(running.process, 'SIGKILL')) break;
-        // At once: on a busy computer the others hear of it before this program does.
+        // Set at once: on a busy computer the other peers notice the kill before this process does.
         running.isKilled = true;
         this.#tell({ at: monotonicNow(), peer, kind: 'ends', how: 'crashed' });
         break;
@@ -212,7 +211,7 @@ export class Lab {
     running.process.write(JSON.stringify(command));
   }
 
-  /** One of the members makes an invite for somebody new, who starts with it. */
+  /** Has a member create an invite, with which the new peer then starts. */
   #invite(id: PeerId): void {
     const [host] = this.#running.values();
     if (host === undefined) return;
@@ -249,7 +248,7 @@ export class Lab {
       const onOutput = (bytes: Buffer): void => cutter.take(bytes);
       void this.#start({ args, env: { LOCKSTEP_HOME: home }, onOutput, onExit }).then((process) => {
         this.#running.set(id, { process, ended, isPaused: false, isKilled: false });
-        // Somebody has closed the lab meanwhile.
+        // The lab was closed meanwhile.
         if (this.#isEnding) signal(process, 'SIGKILL');
       });
     });
@@ -264,7 +263,7 @@ export class Lab {
     void this.#network?.down(id);
   }
 
-  /** One line of a peer. */
+  /** Handles one line of a peer's output. */
   #take(id: PeerId, line: Line, heard: Heard): void {
     if (line.event === 'accepted' || line.event === 'final' || line.event === 'result')
       this.#scenarios.hear(id, line);
@@ -299,7 +298,7 @@ export class Lab {
   }
 
   #note(id: PeerId, fact: Telling): void {
-    // What a process said last may come after its end.
+    // A process's last output may arrive after its exit.
     if (this.#running.has(id)) this.#scenarios.note(id, fact);
     if (fact.kind !== 'begins') return;
     const numbered = fact.log.flatMap(({ content }) =>
@@ -323,7 +322,7 @@ export class Lab {
     }, JUDGE_MS);
   }
 
-  /** The verdict, if it is another one than before. */
+  /** Reports the verdict if it has changed. */
   #tellJudgement(): void {
     const faults = [
       ...this.#judge.check(),
@@ -339,7 +338,7 @@ export class Lab {
     this.#fillGap();
   }
 
-  /** The peers that knew of an entry may have died before they could say so. Another peer has it on disk. */
+  /** The peers that knew an entry may have died before reporting it, so it is requested from another peer's log. */
   #fillGap(): void {
     const { gap } = this.#judge;
     const [running] = this.#running.values();
@@ -348,7 +347,7 @@ export class Lab {
     running.process.write(JSON.stringify(command));
   }
 
-  /** Everybody is up, and hears everybody. */
+  /** Brings every peer back and heals the network. */
   #mend(): void {
     if (this.#beyond.size > 0) this.#split(new Set());
     for (const way of this.#treated.values()) this.#treat({ ...way, how: 'whole' });
@@ -383,7 +382,7 @@ function nameOf(id: PeerId): string {
   return NAMES[id - 1] ?? String(id);
 }
 
-/** False where the system has no such signal, or the process has ended. */
+/** False if the OS lacks this signal or the process has exited. */
 function signal({ pid }: LabProcess, name: NodeJS.Signals): boolean {
   try {
     return pid !== undefined && process.kill(pid, name);

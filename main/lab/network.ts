@@ -1,11 +1,14 @@
-/** The links between the peers of a lab. Each goes through a proxy, so that a way can be slow, lossy or cut. */
+/**
+ * The network between a lab's peers. Each connection passes through a proxy, so that either direction can be slow,
+ * lossy or cut.
+ */
 import type { PeerId } from '../../shared/model.ts';
 import type { WayState } from '../../shared/trace/events.ts';
 import { ChaosProxy, type Treatment } from './proxy.ts';
 
 const HOST = '127.0.0.1';
 
-/** What a proxy does to a way in each state. */
+/** The proxy's settings for each state of a direction. */
 const TREATMENTS: Readonly<Record<WayState, Treatment>> = {
   whole: { delayMs: 0, loss: 0, swallow: false },
   slow: { delayMs: 150, loss: 0, swallow: false },
@@ -14,23 +17,23 @@ const TREATMENTS: Readonly<Record<WayState, Treatment>> = {
 };
 
 interface Link {
-  /** The peer that dials. Frames go both ways. */
+  /** The peer that dials. Frames flow in both directions. */
   readonly from: PeerId;
   readonly to: PeerId;
-  /** Where `from` finds `to`. */
+  /** The port that `from` dials to reach `to`. */
   readonly port: number;
-  /** Null while nobody listens: the peer there is not up. */
+  /** Null while the peer `to` is down. */
   proxy: ChaosProxy | null;
 }
 
 export class LabNetwork {
   readonly #links: readonly Link[];
   readonly #ports = new Map<PeerId, number>();
-  /** By the way from one peer to another; whole unless it is here. */
+  /** The state of each direction between two peers; healthy if absent. */
   readonly #states = new Map<string, WayState>();
   #beyond: ReadonlySet<PeerId> = new Set();
 
-  /** Peers learn at their start where to find others, so there is a link for each one that may ever join. */
+  /** Peers get their dial addresses at start-up, so a port is reserved for every peer that may ever join. */
   static async open(ids: readonly PeerId[]): Promise<LabNetwork> {
     const network = new LabNetwork([]);
     const links: Link[] = [];
@@ -49,14 +52,14 @@ export class LabNetwork {
     this.#links = links;
   }
 
-  /** Options with which a peer finds the others. */
+  /** Command-line options that route a peer's connections through the proxies. */
   optionsFor(id: PeerId): readonly string[] {
     return this.#links
       .filter(({ from }) => from === id)
       .flatMap(({ to, port }) => ['--dial', `${to}=${HOST}:${port}`]);
   }
 
-  /** A peer is up, and listens there. */
+  /** Opens the proxies to a peer that now listens on `port`. */
   async up(id: PeerId, port: number): Promise<void> {
     this.#ports.set(id, port);
     for (const link of this.#links) {
@@ -66,19 +69,19 @@ export class LabNetwork {
     }
   }
 
-  /** A peer has died: nobody answers there, as without a proxy. */
+  /** Closes the proxies to a dead peer, so that dialling it fails as it would without a proxy. */
   async down(id: PeerId): Promise<void> {
     const gone = this.#links.filter(({ to }) => to === id);
     await Promise.all(gone.map(shut));
   }
 
-  /** From now on these peers hear each other and nobody else. Without any the network is whole. */
+  /** Partitions these peers from the rest. An empty set heals the partition. */
   split(beyond: ReadonlySet<PeerId>): void {
     this.#beyond = beyond;
     for (const link of this.#links) this.#treat(link);
   }
 
-  /** From now on frames from one peer to another fare like this. */
+  /** Sets the state of the direction from one peer to another. */
   treat(from: PeerId, to: PeerId, how: WayState): void {
     this.#states.set(`${from} ${to}`, how);
     for (const link of this.#links) this.#treat(link);

@@ -1,4 +1,4 @@
-/** The proxy that breaks links does what it says. */
+/** Fault injection by the TCP proxy. */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -11,7 +11,7 @@ afterEach(async () => {
   for (const close of closing.splice(0).toReversed()) await close();
 });
 
-/** What came out of a socket so far, and how it ended. */
+/** The data received on a socket so far, and how the socket ended. */
 class Reading {
   text = '';
   end: 'open' | 'ended' | 'broken' = 'open';
@@ -35,7 +35,7 @@ class Reading {
   }
 }
 
-/** A server that keeps what it gets, and a proxy in front of it. */
+/** A server that records what it receives, behind a proxy. */
 async function behindProxy(): Promise<{ proxy: ChaosProxy; accepted: Reading[] }> {
   const accepted: Reading[] = [];
   const server: Server = createServer((socket) => accepted.push(new Reading(socket)));
@@ -61,7 +61,7 @@ async function joined(
   return { client, server: accepted[before] as Reading };
 }
 
-test('passes bytes and their end both ways', async () => {
+test('forwards data and end of stream in both directions', async () => {
   const { proxy, accepted } = await behindProxy();
   const { client, server } = await joined(proxy, accepted);
   server.socket.end('bye');
@@ -73,7 +73,7 @@ test('delays without reordering', async () => {
   const { proxy, accepted } = await behindProxy();
   const { client, server } = await joined(proxy, accepted);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  // Each look at a condition advances the fake time, but never this far.
+  // Each poll advances the fake timers, but never this far.
   const delayMs = 3_600_000;
   proxy.treat('out', { delayMs });
   client.socket.write('one ');
@@ -86,7 +86,7 @@ test('delays without reordering', async () => {
   await vi.waitFor(() => expect(server.text).toBe('hello one two'));
 });
 
-test('swallows one way in silence, and breaks the connection when that ends', async () => {
+test('silently drops one direction, and breaks the connection when the fault ends', async () => {
   const { proxy, accepted } = await behindProxy();
   const { client, server } = await joined(proxy, accepted);
   proxy.treat('out', { swallow: true });
@@ -101,7 +101,7 @@ test('swallows one way in silence, and breaks the connection when that ends', as
   expect(server.text).toBe('hello ');
 });
 
-test('a connection that finds a cut is taken, and never reaches the other side', async () => {
+test('accepts a connection during a cut without forwarding it', async () => {
   const { proxy, accepted } = await behindProxy();
   proxy.treat('back', { swallow: true });
   const client = new Reading(connect(proxy.port, '127.0.0.1'));

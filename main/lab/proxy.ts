@@ -1,38 +1,41 @@
 /**
- * A TCP proxy in the middle of one link, which can be slow, break, or swallow. Peers are sent through
- * proxies by the option `--dial ID=HOST:PORT`. A proxy never invents, repeats or reorders a byte; a
- * connection that lost one is broken before anything else passes, as TCP would have it.
+ * A fault-injecting TCP proxy between two peers: it can delay, reset or blackhole connections. The option `--dial
+ * ID=HOST:PORT` routes a peer through it. Like TCP, it never invents, repeats or reorders a byte: a connection that has
+ * lost one is broken before anything else passes.
  */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
 
-/** What a proxy does with the bytes of one direction. */
+/** The faults applied to one direction. */
 export interface Treatment {
-  /** Every chunk arrives this much later, milliseconds. */
+  /** Added latency per chunk. */
   readonly delayMs: number;
-  /** This part of the chunks gets lost and is sent again, as TCP does it: it arrives late, and all behind it wait. */
+  /**
+   * Fraction of chunks that are lost and retransmitted, as in TCP: such a chunk arrives late and blocks those behind
+   * it.
+   */
   readonly loss: number;
-  /** Chunks vanish, and their sender learns nothing. */
+  /** Blackhole: chunks are dropped without the sender noticing. */
   readonly swallow: boolean;
 }
 
 const untreated: Treatment = { delayMs: 0, loss: 0, swallow: false };
 
-/** TCP waits about this long before it sends again what got lost, milliseconds. */
+/** Roughly TCP's retransmission timeout. */
 const RESEND_MS = 250;
 
-/** `out` leads from the peer that dialled to the other one, `back` from there. */
+/** `out` is from the dialling peer to the other one; `back` is the reverse. */
 export type Way = 'out' | 'back';
 
 /** One direction of one connection. */
 class Pipe {
-  /** Bytes were swallowed: what comes after them can't be told from garbage. */
+  /** Bytes were dropped, so the rest of the stream is unusable. */
   broken = false;
-  /** Chunks that were made to wait, those that have passed since included. */
+  /** Total number of chunks delayed so far, including delivered ones. */
   delayed = 0;
   readonly #to: Socket;
   readonly #treatment: () => Treatment;
-  /** What waits, in order. */
+  /** Delayed chunks, in order. */
   readonly #late: { readonly due: number; readonly pass: () => void }[] = [];
   #timer: NodeJS.Timeout | null = null;
 
@@ -43,7 +46,7 @@ class Pipe {
     ends.from.on('end', () => this.#take(() => this.#to.end()));
   }
 
-  /** Passes on what arrived, bytes or their end, now or later. */
+  /** Forwards a chunk or the end of stream, now or after a delay. */
   #take(pass: () => void): void {
     const { delayMs, loss, swallow } = this.#treatment();
     if (swallow) this.broken = true;
@@ -58,14 +61,17 @@ class Pipe {
     if (this.#timer === null) this.#wait();
   }
 
-  /** One timer, for the first: timers of different lengths that end together have no order. */
+  /**
+   * Uses a single timer for the queue's head: timers of different durations that expire together fire in no defined
+   * order.
+   */
   #wait(): void {
     const first = this.#late[0];
     if (first === undefined) return;
     this.#timer = setTimeout(
       () => {
         this.#timer = null;
-        // Cut while it was on its way.
+        // The direction was cut while the chunk was in flight.
         if (this.#treatment().swallow) this.broken = true;
         const now = performance.now();
         while (this.#late[0] !== undefined && this.#late[0].due <= now) {
@@ -84,7 +90,7 @@ class Pipe {
   }
 }
 
-/** A connection with its two ends and directions. In a cut there is only the end that dialled. */
+/** A connection's two sockets and directions. One made during a cut has only the dialling socket. */
 interface Connection {
   readonly ends: readonly Socket[];
   readonly pipes: readonly Pipe[];
@@ -97,7 +103,7 @@ export class ChaosProxy {
   readonly #connections = new Set<Connection>();
   readonly #treatments: Record<Way, Treatment> = { out: untreated, back: untreated };
 
-  /** Listens on loopback; `target` is asked at every connection and may be unknown yet. Port 0 is a free one. */
+  /** Listens on loopback; port 0 picks a free port. `target` is called for each connection and may not be known yet. */
   static async open(
     target: () => { readonly host: string; readonly port: number } | null,
     port = 0,
@@ -117,7 +123,7 @@ export class ChaosProxy {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Connections that are open now. */
+  /** Number of open connections. */
   get connections(): number {
     return this.#connections.size;
   }
@@ -126,13 +132,13 @@ export class ChaosProxy {
     return this.#treatments.out.swallow || this.#treatments.back.swallow;
   }
 
-  /** Chunks of open connections that were made to wait, those that have passed since included. */
+  /** Total number of chunks delayed on open connections, including delivered ones. */
   get delayed(): number {
     const pipes = [...this.#connections].flatMap((connection) => connection.pipes);
     return pipes.reduce((sum, pipe) => sum + pipe.delayed, 0);
   }
 
-  /** Changes what happens to one direction. Connections that lost bytes are broken by the change. */
+  /** Changes the faults of one direction. The change breaks any connection that has lost bytes. */
   treat(way: Way, treatment: Partial<Treatment>): void {
     this.#treatments[way] = { ...this.#treatments[way], ...treatment };
     if (this.#swallows) return;
@@ -143,7 +149,7 @@ export class ChaosProxy {
     }
   }
 
-  /** Breaks every connection with a reset; new ones are welcome. */
+  /** Resets every open connection; new ones are still accepted. */
   reset(): void {
     for (const connection of this.#connections) this.#end(connection);
   }
@@ -162,7 +168,7 @@ export class ChaosProxy {
     else this.#join(client, connect({ ...target, allowHalfOpen: true }));
   }
 
-  /** A connection that finds the cut there already gets no answer, whichever direction is cut. */
+  /** A connection made during a cut gets no answer, whichever direction is cut. */
   #swallow(client: Socket): void {
     client.resume();
     this.#keep({ ends: [client], pipes: [] });
@@ -178,13 +184,13 @@ export class ChaosProxy {
     this.#connections.add(connection);
     for (const end of connection.ends) {
       end.setNoDelay(true);
-      // An error is always followed by `close`, and that is all a proxy has to know.
+      // `close` always follows an error, and the proxy handles only `close`.
       end.on('error', () => undefined);
       end.once('close', (failed) => this.#onClose(connection, failed));
     }
   }
 
-  /** An end that vanishes behind a cut is not seen on the other side before the cut is mended. */
+  /** A socket that closes behind a cut goes unnoticed on the other side until the cut is healed. */
   #onClose(connection: Connection, failed: boolean): void {
     if (connection.ends.every(({ destroyed }) => destroyed)) this.#end(connection);
     else if (failed && !this.#swallows) this.#end(connection);

@@ -1,6 +1,6 @@
 /**
- * Stories that a lab plays at a click. Each begins with a whole group in which everybody is up, and waits for what the
- * peers say, never for a time. Another story takes the place of the one that is played.
+ * The lab's scripted scenarios. Each starts from a healthy group with all peers running, and waits for the peers'
+ * events, never for a fixed time. Starting a scenario cancels the current one.
  */
 import { type LabAct, LAB_PEERS_MAX, type Scenario } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey, Seq } from '../../shared/model.ts';
@@ -15,44 +15,47 @@ export interface Command {
   readonly [field: string]: unknown;
 }
 
-/** What a story can do to its lab, and ask of it. */
+/** The lab's operations that a scenario may call. */
 export interface Stage {
   readonly act: (act: LabAct) => void;
-  /** Everybody in the group, up or not, ascending. */
+  /** All members, running or not, in ascending order. */
   readonly members: () => readonly PeerId[];
   readonly isUp: (peer: PeerId) => boolean;
   readonly nameOf: (peer: PeerId) => string;
   readonly nameOfKey: (key: PeerKey) => string;
-  /** Gives a peer a command of the machine interface. One with a `ref` says something, and the judge knows it by that. */
+  /**
+   * Sends a JSON command to a peer. A command with a `ref` creates a message, which the checker identifies by that
+   * `ref`.
+   */
   readonly command: (peer: PeerId, command: Command) => void;
-  /** Something is wrong that the judge does not look at. */
+  /** Reports a violation that the checker does not cover. */
   readonly fail: (what: string) => void;
-  /** Starts the peers that are down, wakes those that stand still, and mends every link. */
+  /** Starts stopped peers, resumes paused ones, and heals every connection. */
   readonly mend: () => void;
   readonly split: (beyond: ReadonlySet<PeerId>) => void;
 }
 
-/** A peer that comes and goes does so this many times. */
+/** How often a flapping peer dies and returns. */
 const FLAPS = 3;
 
 export class Scenarios {
   readonly #stage: Stage;
   readonly #standings = new Map<PeerId, Standing>();
-  /** The last number that is final for a peer, and that of the last message in its log. */
+  /** Per peer: the commit index, and the sequence number of the last message in its log. */
   readonly #finals = new Map<PeerId, Seq>();
   readonly #messages = new Map<PeerId, Seq>();
-  /** Provisional leaders that have given a message its place for now. */
+  /** Provisional leaders that have given a message a provisional position. */
   readonly #placed = new Set<PeerId>();
-  /** Null until the story of the seat is played. */
+  /** Null until the seat race scenario runs. */
   #race: SeatRace | null = null;
-  /** What the story that is played waits for. */
+  /** The condition that the current scenario is waiting for. */
   #awaited: { readonly isTrue: () => boolean; readonly goOn: () => void } | null = null;
 
   constructor(stage: Stage) {
     this.#stage = stage;
   }
 
-  /** Takes in what a peer has told. */
+  /** Records a peer's trace event. */
   note(id: PeerId, fact: Telling): void {
     switch (fact.kind) {
       case 'stands':
@@ -75,19 +78,19 @@ export class Scenarios {
     }
   }
 
-  /** Takes in a line of a peer that may be about a list. */
+  /** Records a peer's output line, if it concerns the seat race's list. */
   hear(id: PeerId, line: ListLine): void {
     this.#race?.note(id, line);
     this.look();
   }
 
-  /** A peer's process has ended. */
+  /** Records that a peer's process has exited. */
   gone(id: PeerId): void {
     this.#standings.delete(id);
     this.#placed.delete(id);
   }
 
-  /** Something has happened: the story may go on. */
+  /** Re-evaluates the awaited condition, and resumes the scenario if it holds. */
   look(): void {
     const awaited = this.#awaited;
     if (awaited?.isTrue() !== true) return;
@@ -95,12 +98,12 @@ export class Scenarios {
     awaited.goOn();
   }
 
-  /** Whatever is played ends where it is. */
+  /** Cancels the current scenario. */
   stop(): void {
     this.#awaited = null;
   }
 
-  /** As soon as the group is whole, somebody says something: so there is a message to follow. */
+  /** Sends a first message once the group is healthy, so that the user has one to follow. */
   async open(): Promise<void> {
     await this.#until(() => this.#isWhole());
     const [first = 1] = this.#stage.members();
@@ -143,7 +146,7 @@ export class Scenarios {
     for (const peer of members()) act({ kind: 'say', peer, text: said.name(nameOf(peer)) });
   }
 
-  /** The leader is cut off, both sides talk, and then they meet again. */
+  /** Partitions the leader from the rest, sends messages on both sides, then heals the partition. */
   async #splitAndReunite(): Promise<void> {
     const { act, split } = this.#stage;
     const { said } = t.sight;
@@ -160,7 +163,7 @@ export class Scenarios {
     split(new Set());
   }
 
-  /** Two people talk; then somebody joins who has missed it all, and says hello. */
+  /** Two peers send messages; then a new peer joins, catches up and sends one too. */
   async #joinLate(): Promise<void> {
     const { act, members } = this.#stage;
     const { said } = t.sight;
@@ -177,7 +180,7 @@ export class Scenarios {
     act({ kind: 'say', peer: newcomer, text: said.newHere });
   }
 
-  /** The highest peer keeps dying and coming back. */
+  /** The peer with the highest id dies and returns repeatedly. */
   async #flap(): Promise<void> {
     const peer = this.#highest();
     for (let times = 0; times < FLAPS; times++) {
@@ -188,7 +191,7 @@ export class Scenarios {
     }
   }
 
-  /** One after the other dies, the highest first. The last one writes all the same; then the others come back. */
+  /** Kills the peers one by one, highest id first. The survivor sends a message, and then the others return. */
   async #leaveOneStanding(): Promise<void> {
     const { act, isUp, members, mend } = this.#stage;
     const { said } = t.sight;
@@ -203,7 +206,7 @@ export class Scenarios {
     mend();
   }
 
-  /** People join, one after the other, until the lab is full. */
+  /** Adds peers one by one until the lab is full. */
   async #fillUp(): Promise<void> {
     while (this.#stage.members().length < LAB_PEERS_MAX) {
       this.#stage.act({ kind: 'join' });
@@ -211,7 +214,7 @@ export class Scenarios {
     }
   }
 
-  /** Everybody clicks the same seat, and the leader dies in the middle of it. In the end all are asked who has it. */
+  /** All peers pick the same seat while the leader is killed. Afterwards each peer is asked who has the seat. */
   async #raceForSeat(): Promise<void> {
     const { act, command, fail, isUp, members, nameOfKey } = this.#stage;
     const [all, leader, race] = [members(), this.#highest(), new SeatRace(t.sight.said.lastSeat)];
@@ -221,7 +224,7 @@ export class Scenarios {
     this.#race = race;
     command(driver, { cmd: 'list', look: 'task', text: race.question, ref: race.question });
     await this.#until(isEverywhere);
-    // The leader has the shortest way, so it is asked first. It dies as soon as its disk has its own click.
+    // The leader has the shortest path, so it picks first. It is killed as soon as it has persisted its own pick.
     for (const peer of all.toReversed())
       command(peer, { cmd: 'pick', message: race.list, ref: PICK_REF });
     await this.#until(() => race.clicked.has(leader));
@@ -236,7 +239,7 @@ export class Scenarios {
     else act({ kind: 'say', peer: driver, text: t.sight.said.hasSeat(first, next) });
   }
 
-  /** Everybody is up and follows the highest of all. */
+  /** Whether all peers are running and follow the one with the highest id. */
   #isWhole(): boolean {
     const { isUp, members } = this.#stage;
     const highest = this.#highest();
@@ -255,7 +258,7 @@ export class Scenarios {
     return message > before && (this.#finals.get(peer) ?? 0) >= message;
   }
 
-  /** The peer that leads with a quorum, other than this one. */
+  /** The leader with a quorum, other than `except`. */
   #leader(except: PeerId): PeerId | null {
     for (const [id, { role, established }] of this.#standings) {
       if (id !== except && role === 'leader' && established) return id;
@@ -263,12 +266,12 @@ export class Scenarios {
     return null;
   }
 
-  /** The peers that lead, with a quorum or without. */
+  /** All leaders, with or without a quorum. */
   #everyLeader(): readonly PeerId[] {
     return [...this.#standings].filter(([, { role }]) => role === 'leader').map(([id]) => id);
   }
 
-  /** Never resolves if another story begins first. */
+  /** Never resolves if another scenario starts first. */
   #until(isTrue: () => boolean): Promise<void> {
     if (isTrue()) return Promise.resolve();
     return new Promise((goOn) => {

@@ -1,8 +1,11 @@
-/** What the peers of a lab have said about one list with one seat: who has clicked, and which result each of them has. */
+/**
+ * Tracks the seat race scenario, a list with one seat: which peers have picked it, and the result that each peer
+ * reports.
+ */
 import type { MessageId, PeerId, PeerKey, Seq } from '../../shared/model.ts';
 import { type FinalWord, PICK_REF } from './checker.ts';
 
-/** The lines of a peer that concern a list. */
+/** A peer's output lines that concern a list. */
 export type ListLine =
   | { readonly event: 'accepted'; readonly ref: unknown; readonly message: MessageId }
   | ({ readonly event: 'final' } & FinalWord)
@@ -16,15 +19,15 @@ export type ListLine =
 
 export class SeatRace {
   readonly question: string;
-  /** Null until its author has stored it. */
+  /** Null until its author has persisted the list. */
   list: MessageId | null = null;
-  /** The number of the list, and then that of the last pick that is final. */
+  /** Sequence number of the list, and later of the last final pick. */
   seq: Seq = Infinity;
-  /** Peers that have their own pick on their disks. */
+  /** Peers that have persisted their own pick. */
   readonly clicked = new Set<PeerId>();
   /** The authors of the final picks. */
   readonly picks = new Set<PeerKey>();
-  /** For each peer that was asked: who has the seat, and behind them the line. */
+  /** Each queried peer's result: the seat's holder, followed by the waiting list. */
   readonly results = new Map<PeerId, readonly PeerKey[]>();
 
   constructor(question: string) {
@@ -47,7 +50,7 @@ export class SeatRace {
     }
   }
 
-  /** The result that all peers have; null if they differ. */
+  /** The result that all peers agree on; null if they differ. */
   get agreed(): readonly PeerKey[] | null {
     const [first = [], ...others] = this.results.values();
     return others.every((result) => result.join() === first.join()) ? first : null;

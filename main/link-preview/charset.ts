@@ -4,13 +4,13 @@ import { TextDecoder } from 'node:util';
 import { analyse } from 'chardet';
 import { encodingByMark } from '../platform/fs/text-file.ts';
 
-/** What browsers in Western countries assume where nothing else fits. It reads every byte, and ASCII as ASCII. */
+/** The default of browsers in Western locales. It decodes every byte and is ASCII-compatible. */
 export const FALLBACK = 'windows-1252';
 
-/** The detector sees this many bytes. It is slow, and a title with its description is much shorter. */
+/** Sample size for the charset detector, which is slow. A title and description are much shorter. */
 const SAMPLE_BYTES_MAX = 8_192;
 
-/** Fewer bytes beyond ASCII than this tell the detector little. Then the top-level domain decides, as in Firefox. */
+/** With fewer non-ASCII bytes than this the detector is unreliable, and the top-level domain decides, as in Firefox. */
 const TELLING_BYTES = 24;
 
 const BY_COUNTRY: ReadonlyMap<string, string> = new Map([
@@ -27,12 +27,12 @@ const BY_COUNTRY: ReadonlyMap<string, string> = new Map([
 /** Text in these encodings is mostly ASCII. */
 const LATIN = /^(?:windows-125[024]|iso-8859-2)$/;
 
-/** The encoding that a page has before any tag is read; null if neither its first bytes nor the header name a known one. */
+/** The encoding from the byte order mark or the Content-Type header; null if neither names a known one. */
 export function encodingUpFront(beginning: Uint8Array, contentType: string): string | null {
   return encodingByMark(beginning) ?? encodingIn(contentType);
 }
 
-/** The encoding that a meta tag names. A tag that could be read as ASCII is not in UTF-16, whatever it says. */
+/** The encoding that a meta tag declares. A tag that was readable as ASCII cannot be UTF-16, whatever it declares. */
 export function encodingOfMeta(attributes: Readonly<Record<string, string>>): string | null {
   const { charset, content = '', 'http-equiv': header = '' } = attributes;
   const inHeader = header.toLowerCase() === 'content-type' ? encodingIn(content) : null;
@@ -40,9 +40,9 @@ export function encodingOfMeta(attributes: Readonly<Record<string, string>>): st
   return named?.startsWith('utf-16') === true ? 'utf-8' : named;
 }
 
-/** For a page of this host that names none. `bytes` may end in the middle of a character. */
+/** Guesses the encoding of a page that declares none. `bytes` may end in the middle of a character. */
 export function guessEncoding(bytes: Buffer, host: string): string {
-  // Markup would outweigh the words, so only runs of text with bytes beyond ASCII count.
+  // Markup would outweigh the text, so only runs with non-ASCII bytes are sampled.
   const runs = bytes.toString('latin1').split(/[<>"]/).slice(0, -1);
   const words = Buffer.from(runs.filter((run) => /[\x80-\xff]/.test(run)).join(' '), 'latin1');
   if (isUtf8(words)) return 'utf-8';
@@ -67,7 +67,7 @@ function encodingIn(contentType: string): string | null {
   return label === undefined ? null : known(label);
 }
 
-/** The standard name for a label; null if there is no decoder for it. */
+/** The canonical name for an encoding label; null if there is no decoder for it. */
 function known(label: string): string | null {
   try {
     return new TextDecoder(label).encoding;

@@ -1,6 +1,6 @@
 /**
- * Asking a site for its page. The only server is this test's own, on this computer: names are looked up in a table, and
- * whatever is connected to leads there.
+ * Fetching link previews. The only server is this test's own, on loopback: DNS is a lookup table, and every connection
+ * goes to that server.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
@@ -13,12 +13,12 @@ import { lookAt } from './preview.ts';
 import type { Server as Place, WaysOut } from './fetch-page.ts';
 
 const PUBLIC = '93.184.215.14';
-/** A picture of 2 × 1 pixels, as far as its header goes. */
+/** Just the header of a 2 × 1 PNG. */
 const PICTURE = Buffer.from('\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x02\0\0\0\x01', 'latin1');
 
 let server: Server;
 let answer: (request: IncomingMessage, response: ServerResponse) => void;
-/** By name. */
+/** The fake DNS table. */
 let addresses: Record<string, readonly string[]>;
 let lookedUp: string[];
 let connected: Place[];
@@ -52,7 +52,7 @@ const ways: WaysOut = {
   },
 };
 
-/** Answers with pages by their paths, and others with 404. */
+/** Serves these pages by path, and 404 for any other path. */
 function serve(pages: Readonly<Record<string, string | Uint8Array>>): void {
   answer = ({ url = '' }, response) => {
     const page = pages[url];
@@ -61,7 +61,7 @@ function serve(pages: Readonly<Record<string, string | Uint8Array>>): void {
   };
 }
 
-test('a page tells its title, site and picture', async () => {
+test('reads the title, site name and picture of a page', async () => {
   serve({
     '/x?y=1': `<head><meta property="og:title" content=" Tom &amp; Jerry\n in  colour ">
       <meta content="The site" property="og:site_name"><meta property="og:image" content="p.png">`,
@@ -75,7 +75,7 @@ test('a page tells its title, site and picture', async () => {
   ]);
 });
 
-test('the site learns nothing but the address that was asked for', async () => {
+test('the request reveals nothing but the URL', async () => {
   let headers: IncomingMessage['headers'] = {};
   answer = (request, response) => {
     ({ headers } = request);
@@ -102,7 +102,7 @@ test.each([
   ['a name of this computer', 'https://localhost/'],
   ['no address', 'https://'],
   ['a file', 'file:///etc/hostname'],
-])('an address with %s is not even looked up', async (_, address) => {
+])('a URL with %s is rejected before the DNS lookup', async (_, address) => {
   expect(await lookAt(address, ways)).toBeNull();
   expect([lookedUp, connected]).toEqual([[], []]);
 });
@@ -112,13 +112,13 @@ test.each([
   ['this computer', ['127.0.0.1']],
   ['the public internet and the network at home', [PUBLIC, '192.168.1.1']],
   ['the public internet and this computer', [PUBLIC, '::ffff:127.0.0.1']],
-])('nobody connects to a name that leads to %s', async (_, found) => {
+])('does not connect to a host name that resolves to %s', async (_, found) => {
   addresses = { 'a.example': found };
   expect(await lookAt('https://a.example/', ways)).toBeNull();
   expect([lookedUp, connected]).toEqual([['a.example'], []]);
 });
 
-test('redirects are followed a few times, and checked like the first address', async () => {
+test('follows a limited number of redirects, and checks each like the first URL', async () => {
   addresses['home.example'] = ['10.0.0.1'];
   const leads = (to: string) => {
     answer = ({ headers, url }, response) => {
@@ -139,7 +139,7 @@ test('redirects are followed a few times, and checked like the first address', a
   expect(connected).toHaveLength(5);
 });
 
-test('a picture elsewhere is checked, too, and the rest is shown without it', async () => {
+test("checks a picture's URL too, and returns the preview without a blocked picture", async () => {
   addresses['home.example'] = ['192.168.1.1'];
   const none = new Uint8Array(0);
   for (const address of [
@@ -161,7 +161,7 @@ test('a picture elsewhere is checked, too, and the rest is shown without it', as
   expect(connected.map(({ name }) => name)).not.toContain('home.example');
 });
 
-test('a link to a picture shows that', async () => {
+test('previews a link to a picture as that picture', async () => {
   answer = (_, response) => response.setHeader('content-type', 'image/png').end(PICTURE);
   expect(await lookAt('https://a.example/2026/Lake%20at%20dawn.png?w=9', ways)).toEqual({
     title: 'Lake at dawn.png',
@@ -170,7 +170,7 @@ test('a link to a picture shows that', async () => {
   });
 });
 
-test('where one address does not answer, one of the other kind is tried', async () => {
+test('falls back on the other IP family when an address does not answer', async () => {
   serve({ '/': '<title>B</title>' });
   const connectTo = (isThere: (address: string) => boolean): WaysOut => ({
     ...ways,
@@ -192,7 +192,7 @@ test('where one address does not answer, one of the other kind is tried', async 
   ).toBeNull();
 });
 
-test('a page without an end is read up to a limit', async () => {
+test('reads an endless page only up to a limit', async () => {
   answer = (_, response) => {
     response.write('<head><title>Long</title></head><body>');
     const more = (): void => void response.write('x'.repeat(65_536), more);
@@ -207,7 +207,7 @@ test('a page without an end is read up to a limit', async () => {
   expect(await lookAt('https://a.example/', ways)).toMatchObject({ title: 'Longer' });
 });
 
-test('a site that is silent, or says too much, holds nobody up', async () => {
+test('gives up on a silent site and on an oversized response', async () => {
   const silent: readonly (typeof answer)[] = [
     () => undefined,
     (_, response) => void response.write('<title>A'),
@@ -215,7 +215,7 @@ test('a site that is silent, or says too much, holds nobody up', async () => {
   for (answer of silent) expect(await lookAt('https://a.example/', ways, 500)).toBeNull();
   const nobody = { ...ways, lookUp: () => new Promise<never>(() => undefined) };
   expect(await lookAt('https://a.example/', nobody, 50)).toBeNull();
-  // It is a picture by its beginning, and has no end.
+  // An endless response that starts like a picture.
   answer = ({ url }, response) => {
     if (url === '/') {
       response.end('<title>A</title><meta property=og:image content=/p>');
@@ -228,7 +228,7 @@ test('a site that is silent, or says too much, holds nobody up', async () => {
   expect((await lookAt('https://a.example/', ways))?.picture).toHaveLength(0);
 });
 
-test('there is no preview of a page without a title, or where nobody answers', async () => {
+test('returns no preview for a page without a title or an unreachable server', async () => {
   serve({ '/': '<p>Hello</p>' });
   expect(await lookAt('https://a.example/', ways)).toBeNull();
   answer = (_, response) => response.destroy();
@@ -245,7 +245,7 @@ test.each<[string, string, Uint8Array]>([
     Buffer.from('<meta charset="windows-1252"><title>Größe</title>', 'latin1'),
   ],
   ['text/html; charset=klingon', 'Größe', Buffer.from('<title>Größe</title>')],
-])('letters are read as %s says', async (type, title, page) => {
+])('decodes text according to %s', async (type, title, page) => {
   answer = (_, response) => response.setHeader('content-type', type).end(page);
   expect(await lookAt('https://a.example/', ways)).toMatchObject({ title });
 });

@@ -1,7 +1,7 @@
 /**
- * Asks a web server for one page or picture, as far as a link that somebody has written may lead: over HTTPS, to the public
- * internet, without saying who asks. The name is looked up once. Each of its addresses is checked, and the connection goes
- * to one of these, so that no second answer can lead elsewhere.
+ * Fetches one page or picture for a link preview, with SSRF protection: HTTPS only, public addresses only, and no
+ * identifying headers. The host name is resolved once, every address is checked, and the connection goes to a checked
+ * address, which prevents DNS rebinding.
  */
 import { get, type IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
@@ -9,25 +9,28 @@ import type { Duplex } from 'node:stream';
 import { REDIRECT_CODES } from '../../shared/http-redirects.ts';
 import { isPublic } from './ssrf-guard.ts';
 
-/** One server: an internet address that was checked, and the name that its certificate has to have. */
+/** A checked IP address, and the host name that its certificate must match. */
 export interface Server {
   readonly address: string;
   readonly name: string;
 }
 
-/** The ways to the internet. Tests have ways of their own, which lead to no other computer. */
+/** DNS and TLS. Tests inject fakes that reach no other computer. */
 export interface WaysOut {
-  /** All internet addresses of a name. */
+  /** Resolves a host name to all its IP addresses. */
   readonly lookUp: (name: string) => Promise<readonly string[]>;
-  /** Rejects if there is no server, or one that can't prove its name. */
+  /** Rejects if the server is unreachable or its certificate does not match. */
   readonly connect: (server: Server, signal: AbortSignal) => Promise<Duplex>;
 }
 
-/** What a server answers. Whoever stops reading ends the connection, and so does the signal where nobody reads. */
+/**
+ * A response. The connection closes when the caller stops reading the body or, if it is never read, when the signal
+ * aborts.
+ */
 export interface WebPage {
-  /** Where redirects have led. */
+  /** The URL after redirects. */
   readonly address: URL;
-  /** As in the header `content-type`. */
+  /** The Content-Type header. */
   readonly type: string;
   readonly body: AsyncIterable<Uint8Array>;
 }
@@ -35,10 +38,10 @@ export interface WebPage {
 /** Most sites need one or two. */
 const REDIRECTS_MAX = 4;
 
-/** After this long the next address of a site is tried, milliseconds: many networks have IPv6 that leads nowhere. */
+/** Delay before the next address is tried: many networks have broken IPv6. */
 const NEXT_ADDRESS_MS = 2_000;
 
-/** The same for everybody. No cookies, no referrer, no language. */
+/** Identical for all users: no cookies, referrer or language. */
 const HEADERS = {
   'user-agent': 'Mozilla/5.0 (compatible; Lockstep)',
   accept: '*/*',
@@ -46,7 +49,7 @@ const HEADERS = {
   connection: 'close',
 };
 
-/** Null if there is no page, or the app must not ask for it. Rejects if the network fails or the signal comes. */
+/** Null if there is no page or the URL is not allowed. Rejects on a network failure or when the signal aborts. */
 export async function openWebPage(
   address: string,
   ways: WaysOut,
@@ -96,7 +99,7 @@ async function ask(
   });
 }
 
-/** Tries the first address, then the first one of the other kind: IPv4 or IPv6. */
+/** Tries the first address, then the first one of the other IP family. */
 async function connectToOne(
   [first = '', ...others]: readonly string[],
   name: string,
@@ -113,13 +116,13 @@ async function connectToOne(
   }
 }
 
-/** Whether an address has a name for its server, and neither a port of its own nor a user. */
+/** Whether the URL has a host name rather than an IP address, and no explicit port or credentials. */
 function hasOnlyName({ hostname, password, port, protocol, username }: URL): boolean {
   const isNamed = hostname.includes('.') && isIP(hostname) === 0;
   return protocol === 'https:' && port === '' && username === '' && password === '' && isNamed;
 }
 
-/** Looking a name up can't be stopped. Nobody waits for it any longer. */
+/** Rejects on abort. A DNS lookup cannot be cancelled, so it is raced against this. */
 function rejectionOf(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     const stop = (): void => reject(signal.reason as Error);

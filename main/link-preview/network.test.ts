@@ -1,4 +1,7 @@
-/** The real way out leads exactly where it is told. Nothing is connected here: TLS is a stand-in that remembers its options. */
+/**
+ * The real network adapter connects to exactly the given address. TLS is a stub that records its options, so nothing is
+ * connected.
+ */
 import { EventEmitter } from 'node:events';
 import { expect, test, vi } from 'vitest';
 import { WAYS_OUT } from './network.ts';
@@ -19,7 +22,7 @@ vi.mock('node:tls', () => ({
   },
 }));
 
-test('a connection goes to the checked address, and its server has to prove the name', async () => {
+test('connects to the checked address and verifies the certificate against the host name', async () => {
   const server = { address: '93.184.215.14', name: 'a.example' };
   const { signal } = new AbortController();
   expect(await WAYS_OUT.lookUp('a.example')).toEqual(['93.184.215.14']);

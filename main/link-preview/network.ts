@@ -1,4 +1,4 @@
-/** The real ways to the internet, for the one thing that the app asks of it: the page behind a link, after a click. */
+/** Real DNS and TLS for link previews, which the app fetches only after a click. */
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { connect } from 'node:tls';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readHead } from './open-graph.ts';
 
-/** Encodes by looking each character up among all sequences of one and two bytes. */
+/** Encodes text by searching all one- and two-byte sequences for each character. */
 function encoded(text, encoding) {
   const decoder = new TextDecoder(encoding);
   const table = new Map();
@@ -31,7 +31,7 @@ const TITLES = [
 ];
 const pageIn = (encoding, html) => (encoding === 'utf-8' ? html : encoded(html, encoding));
 
-test.each(TITLES)('%s is read where a tag names it late', async (encoding, title) => {
+test.each(TITLES)('decodes %s when a meta tag declares it late', async (encoding, title) => {
   for (const meta of [
     `<meta charset="${encoding}">`,
     `<meta http-equiv="Content-Type" content="text/html; charset=${encoding}">`,
@@ -41,7 +41,7 @@ test.each(TITLES)('%s is read where a tag names it late', async (encoding, title
   }
 });
 
-test.each(TITLES)('%s is guessed where nothing names it', async (encoding, title) => {
+test.each(TITLES)('detects %s when it is not declared', async (encoding, title) => {
   const page = pageIn(encoding, `<head>${SCRIPT}<title>${title}</title></head><body>`);
   expect(await read(page)).toMatchObject({ title });
 });
@@ -63,7 +63,7 @@ test.each([
   expect(await read(page, 'text/html', host)).toMatchObject({ title });
 });
 
-test('a byte order mark counts before the header, and the header before a tag', async () => {
+test('a byte order mark overrides the header, and the header overrides a meta tag', async () => {
   const page = '<meta charset="koi8-r"><title>Größe</title>';
   const type = 'text/html; charset=windows-1252';
   expect(await read(Buffer.from(`\ufeff${page}`, 'utf16le'), type)).toMatchObject({
@@ -73,7 +73,7 @@ test('a byte order mark counts before the header, and the header before a tag', 
   expect(await read(Buffer.from(page, 'latin1'), type)).toMatchObject({ title: 'Größe' });
 });
 
-test('tags in the body count, but not the title of a drawing', async () => {
+test('reads tags in the body, but not the title of an SVG', async () => {
   const start = `<head></head><body><svg><title>Menu</title></svg>${'<p>word</p>'.repeat(5_000)}`;
   expect(await read(`${start}<title>Cabin</title>`)).toMatchObject({ title: 'Cabin' });
   const tags = '<meta property="og:title" content="Lake"><meta property="og:image" content="/a">';
@@ -83,14 +83,14 @@ test('tags in the body count, but not the title of a drawing', async () => {
   });
 });
 
-test('Twitter’s tags stand in for Open Graph’s', async () => {
+test('falls back on Twitter card tags when Open Graph tags are missing', async () => {
   const twitter = '<meta name="twitter:title" content="T"><meta name="twitter:image" content="/t">';
   expect(await read(`<title>A</title>${twitter}`)).toEqual({ title: 'T', site: '', picture: '/t' });
   const both = `${twitter}<meta property="og:title" content="O"><meta property="og:image" content="">`;
   expect(await read(both)).toEqual({ title: 'O', site: '', picture: '/t' });
 });
 
-test('a body that breaks off leaves the title of the head; with a shared title it is not read at all', async () => {
+test("keeps the head's title if the body breaks off, and skips the body if the head has a sharing title", async () => {
   let partsRead = 0;
   async function* breaking(head) {
     yield Buffer.from(`<head>${head}</head><body>`);

@@ -1,22 +1,25 @@
-/** Reads what a web page says about itself in its tags. The page is text here: nothing in it runs, and nothing is loaded. */
+/**
+ * Extracts a page's title and its Open Graph and Twitter card metadata. The page is parsed as text: no script runs and
+ * no resource is loaded.
+ */
 import { TextDecoder } from 'node:util';
 import { Parser } from 'htmlparser2';
 import { encodingOfMeta, encodingUpFront, FALLBACK, guessEncoding } from './charset.ts';
 import type { WebPage } from './fetch-page.ts';
 
-/** What a page says, as it stands there. Empty where it says nothing. */
+/** A page's raw metadata; a missing field is empty. */
 export interface PageHead {
   readonly title: string;
-  /** What the site calls itself. */
+  /** The site's name. */
   readonly site: string;
-  /** The address of a picture. */
+  /** The URL of a picture. */
   readonly picture: string;
 }
 
-/** More than this is not read, bytes. The heads of some sites are full of scripts. */
+/** Read limit. Some sites' heads are full of scripts. */
 const BYTES_MAX = 1024 * 1024;
 
-/** The meta tags for each fact, the preferred one first: Open Graph (ogp.me), then Twitter's cards. */
+/** The meta tags for each field, in order of preference: Open Graph (ogp.me), then Twitter cards. */
 const TAGS = {
   title: ['og:title', 'twitter:title'],
   site: ['og:site_name'],
@@ -47,28 +50,28 @@ export async function readHead({ address, body, type }: WebPage): Promise<PageHe
       if (reader.isDone || bytes >= BYTES_MAX) break;
     }
   } catch (error) {
-    // A body that stalls or breaks does not spoil a whole head.
+    // A stalled or broken body does not invalidate a complete head.
     if (reader?.isPastHead !== true) throw error;
   }
   if (reader !== null && upFront !== null) return reader.end();
-  // Tags are ASCII in every encoding that a page may name in them. The words are read again, now that it is known.
+  // Tags are ASCII in every encoding that a meta tag can declare. Parse the page again now that the encoding is known.
   const page = Buffer.concat(parts);
   const again = new TagReader(reader?.namedEncoding ?? guessEncoding(page, address.hostname));
   again.write(page);
   return again.end();
 }
 
-/** Collects the title and the meta tags of a page that comes in parts. */
+/** Streaming parser that collects a page's title and meta tags. */
 class TagReader {
   isPastHead = false;
-  /** What the first meta tag that names a known encoding says. */
+  /** From the first meta tag that declares a known encoding. */
   namedEncoding: string | null = null;
   readonly #decoder: TextDecoder;
   readonly #meta = new Map<string, string>();
   #title = '';
   #isInTitle = false;
   #isSharedInHead = false;
-  /** A drawing has titles of its own. */
+  /** An SVG has `title` elements of its own. */
   #svgDepth = 0;
   readonly #parser = new Parser({
     onopentag: (tag, attributes) => this.#open(tag, attributes),

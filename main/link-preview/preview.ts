@@ -1,18 +1,18 @@
-/** Finds out for somebody who writes a link how the page behind it would look in a preview. */
+/** Builds the link preview for a URL that the user has typed. */
 import { DRAWN_PIXELS_MAX, HEAD_BYTES, kindOf } from '../../shared/files/sniff.ts';
 import type { PageLook } from '../../shared/ipc/contract.ts';
 import { previewLine } from '../../shared/record/link-preview.ts';
 import { readHead } from './open-graph.ts';
 import { openWebPage, type WaysOut, type WebPage } from './fetch-page.ts';
 
-/** For the page and its picture together, milliseconds. */
+/** Total timeout for the page and its picture. */
 const PATIENCE_MS = 10_000;
 
 const PICTURE_BYTES_MAX = 5 * 1024 * 1024;
 
 const NO_PICTURE = new Uint8Array(0);
 
-/** Null if the page has no title, or can't or mustn't be reached. */
+/** Null if the page has no title, is unreachable, or is blocked by the SSRF guard. */
 export async function lookAt(
   address: string,
   ways: WaysOut,
@@ -30,12 +30,12 @@ export async function lookAt(
     const picture = await pictureAt(head.picture, page.address, ways, signal);
     return { title, site, picture: picture ?? NO_PICTURE };
   } catch {
-    // The network fails in many ways, and for somebody who writes they are all the same.
+    // To the user, all network failures mean the same: no preview.
     return null;
   }
 }
 
-/** A link may lead to a picture itself, which is then called like its file. */
+/** Previews a link that points directly to a picture, with the file name as its title. */
 async function lookOfPicture(page: WebPage): Promise<PageLook | null> {
   const { hostname, pathname } = page.address;
   const picture = await pictureIn(page);
@@ -51,7 +51,7 @@ function decoded(part: string): string {
   }
 }
 
-/** Null if there is none: the page has a preview all the same. */
+/** Null if there is no usable picture; the page still gets a preview. */
 async function pictureAt(
   address: string,
   page: URL,
@@ -60,7 +60,7 @@ async function pictureAt(
 ): Promise<Uint8Array | null> {
   if (address === '' || !URL.canParse(address, page.href)) return null;
   const url = new URL(address, page);
-  // Many pages still have an old address there, which works with both.
+  // Many pages still give an http: URL for a picture that is also served over HTTPS.
   if (url.protocol === 'http:') url.protocol = 'https:';
   try {
     const picture = await openWebPage(url.href, ways, signal);
@@ -70,7 +70,9 @@ async function pictureAt(
   }
 }
 
-/** The bytes as they came, because the window draws the picture anew. Null for what is none, or too large. */
+/**
+ * Returns the original bytes, because the renderer re-encodes the picture. Null if it is not a picture or is too large.
+ */
 async function pictureIn(page: WebPage): Promise<Uint8Array | null> {
   const bytes = await allOf(page);
   if (bytes === null) return null;
@@ -78,7 +80,7 @@ async function pictureIn(page: WebPage): Promise<Uint8Array | null> {
   return size !== null && size.width * size.height <= DRAWN_PIXELS_MAX ? bytes : null;
 }
 
-/** Null if it is too large. */
+/** Reads the whole body; null if it is too large. */
 async function allOf({ body }: WebPage): Promise<Uint8Array | null> {
   const parts: Uint8Array[] = [];
   let bytes = 0;

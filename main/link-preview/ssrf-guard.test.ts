@@ -1,4 +1,4 @@
-/** Only addresses of the public internet are asked for a page. Nothing here connects to anything. */
+/** The SSRF guard allows only public IP addresses. These tests open no connection. */
 import { expect, test } from 'vitest';
 import { isPublic } from './ssrf-guard.ts';
 

@@ -1,11 +1,10 @@
 /**
- * Which internet addresses the app may ask for a page: those that lead to the public internet. Everything else leads to this
- * computer, its network or nowhere, and a link that somebody has written must not reach there. Pure: it reads the address
- * and tries nothing.
+ * SSRF guard: link previews may be fetched only from public IP addresses. Any other address leads to this computer, to
+ * its local network or nowhere, and an untrusted link must not reach those. Pure: it only inspects the address.
  */
 import { BlockList, isIP } from 'node:net';
 
-/** What IANA keeps for special purposes in IPv4 (RFC 6890 and later). */
+/** IANA's special-purpose IPv4 ranges (RFC 6890 and later). */
 const SPECIAL_4: readonly (readonly [from: string, bits: number])[] = [
   ['0.0.0.0', 8],
   ['10.0.0.0', 8],
@@ -23,14 +22,17 @@ const SPECIAL_4: readonly (readonly [from: string, bits: number])[] = [
   ['198.18.0.0', 15],
   ['198.51.100.0', 24],
   ['203.0.113.0', 24],
-  // Multicast, and all that is reserved behind it.
+  // Multicast, and the reserved range above it.
   ['224.0.0.0', 3],
 ];
 
-/** The public part of IPv6. A mapped IPv4 address lies outside of it. */
+/** IPv6 global unicast. IPv4-mapped addresses lie outside it. */
 const GLOBAL_6 = ['2000::', 3] as const;
 
-/** What is special inside that part: Teredo and others, examples, and 6to4, which has an IPv4 address inside. */
+/**
+ * Special-purpose ranges within global unicast: Teredo and others, documentation, and 6to4, which embeds an IPv4
+ * address.
+ */
 const SPECIAL_6: readonly (readonly [from: string, bits: number])[] = [
   ['2001::', 23],
   ['2001:db8::', 32],
@@ -39,7 +41,7 @@ const SPECIAL_6: readonly (readonly [from: string, bits: number])[] = [
   ['3fff::', 20],
 ];
 
-/** Behind NAT64 a site that has only IPv4 gets this prefix, with its address in the last 32 bits (RFC 6052). */
+/** The NAT64 prefix; the last 32 bits hold the IPv4 address (RFC 6052). */
 const NAT64 = '64:ff9b::';
 
 const special = new BlockList();
@@ -50,13 +52,13 @@ const global6 = new BlockList();
 global6.addSubnet(NAT64, 96, 'ipv6');
 global6.addSubnet(...GLOBAL_6, 'ipv6');
 
-/** False also for what is no internet address. */
+/** False for a string that is not an IP address. */
 export function isPublic(address: string): boolean {
   switch (isIP(address)) {
     case 4:
       return !special.check(address, 'ipv4');
     case 6:
-      // With a zone it belongs to one network card.
+      // An address with a zone id is scoped to one network interface.
       return (
         !address.includes('%') && global6.check(address, 'ipv6') && !special.check(address, 'ipv6')
       );

@@ -44,7 +44,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true });
 });
 
-/** An open store with the first `count` entries; `append` adds the next one, and waits for the disk. */
+/** An open store with the first `count` entries; `append` persists the next one. */
 async function running(folder: string, count: number) {
   const driver = await drive(async (handlers, tail) => {
     const opened = await openSqliteLogStore({ folder, tail, handlers });
@@ -97,7 +97,7 @@ function put(path: string): void {
 
 const marked = { ...facts, stale: 'backup' };
 
-test('the backup of a peer that goes on writing has its key, its files and all earlier writes', async () => {
+test('a backup of a peer that keeps writing has its key, its files and all earlier writes', async () => {
   const { append, store } = await running(data, 50);
   for (const path of ['files.noindex/ab', 'files.noindex/ab.list', 'view.db', 'opened.noindex/x'])
     put(path);
@@ -112,7 +112,7 @@ test('the backup of a peer that goes on writing has its key, its files and all e
   expect(contentOf(data)).toEqual({ lastSeq: 60, facts });
 });
 
-test('a pinned database file does not change, whatever is written, and two pins take turns', async () => {
+test('a pinned database file does not change under writes, and two pins are serialised', async () => {
   const { append, store } = await running(data, 5);
   answer(data);
   const bytes = (): Buffer => readFileSync(join(data, DATABASE_FILE));
@@ -120,7 +120,7 @@ test('a pinned database file does not change, whatever is written, and two pins 
   const pinned = bytes();
   const next = pinRunning(data);
   await append();
-  // This write is checkpointed at once otherwise.
+  // Without the pin, this write would be checkpointed at once.
   await store.saveMetadata({ ...facts, name: 'Another name' });
   expect(bytes().equals(pinned)).toBe(true);
   expect(await pin?.release()).toBe(true);
@@ -131,7 +131,7 @@ test('a pinned database file does not change, whatever is written, and two pins 
   expect(bytes().includes('A third name')).toBe(true);
 });
 
-test('a pin has not held if the peer has closed meanwhile', async () => {
+test('a pin is reported as broken if the peer closed meanwhile', async () => {
   const { store } = await running(data, 5);
   answer(data);
   const pin = await pinRunning(data);
@@ -139,7 +139,7 @@ test('a pin has not held if the peer has closed meanwhile', async () => {
   expect(await pin?.release()).toBe(false);
 });
 
-test('the backup of the app has its list and every group, open or not', async () => {
+test('a backup of the app has its group list and every group, open or not', async () => {
   await running(join(data, 'groups', 'open-1'), 7);
   await (await running(join(data, 'groups', 'closed-2'), 9)).store.close();
   const kept = ['groups/open-1/files.noindex/ab', 'lockstep.copy.json', 'lockstep.json'];
@@ -157,7 +157,7 @@ test('the backup of the app has its list and every group, open or not', async ()
   ]);
 });
 
-test('the backup of a killed older peer has what its journal had, and leaves its layout alone', async () => {
+test('a backup of a killed older peer includes its journal and does not migrate its layout', async () => {
   cpSync(
     fileURLToPath(new URL('../../peer/storage/testdata/5cbec3fa-killed', import.meta.url)),
     data,
@@ -173,7 +173,7 @@ test('the backup of a killed older peer has what its journal had, and leaves its
   expect(contentOf(copy).lastSeq).toBe(contentOf(data).lastSeq);
 });
 
-test('what cannot be backed up is refused with its cause, and leaves nothing behind', async () => {
+test('an impossible backup fails with its cause and leaves nothing behind', async () => {
   const refusal = async (to: string): Promise<string> => {
     const { code, words } = await backUp([to, '--data', data]);
     return `${code} ${words}`;
@@ -193,7 +193,7 @@ test('what cannot be backed up is refused with its cause, and leaves nothing beh
   expect(existsSync(copy)).toBe(false);
 });
 
-test('a history that is damaged far from its end is not passed off as a backup', async () => {
+test('a backup fails if the log is corrupt far from its end', async () => {
   const long = makeLog(CHECKED_AT_OPENING + 50);
   const { store } = await running(data, 1);
   store.write({ number: 99, urgent: true, ops: [{ kind: 'append', entries: long.slice(1) }] });
@@ -205,7 +205,7 @@ test('a history that is damaged far from its end is not passed off as a backup',
   expect([code, words]).toEqual([1, expect.stringContaining('entry 3 does not match its hash')]);
 });
 
-test('a folder that lacks its journal is told of, and is still stale after its backup', async () => {
+test('a folder without its journal causes a warning, and its backup is stale too', async () => {
   const killed = fileURLToPath(
     new URL('../../peer/storage/testdata/5cbec3fa-killed', import.meta.url),
   );

@@ -25,22 +25,22 @@ import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
 import { splitPositional } from './positional.ts';
 import { GROUPS_FOLDER, pinRunning } from '../control-socket.ts';
 
-/** Inside DIR until the backup is whole. */
+/** Staging folder inside DIR, used until the backup is complete. */
 const STAGING_FOLDER = 'incomplete';
 
-/** The app's list of groups with its settings and drafts, and the second copy of that list. */
+/** The app's settings store (groups, settings, drafts) and its redundant copy. */
 const APP_FILES = ['lockstep.json', 'lockstep.copy.json'] as const;
 
-/** In a group's folder: the database, which is copied by itself, and what a peer makes anew. */
+/** Skipped in a group's folder: the database, which is copied separately, and files that a peer recreates. */
 const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex)/;
 
-/** What the command prints, and its exit code: 0 if the backup is on disk, 1 if not, 2 for a wrong option. */
+/** The command's output and exit code: 0 if the backup is on disk, 1 if not, 2 for an invalid option. */
 interface Told {
   readonly code: 0 | 1 | 2;
   readonly words: string;
 }
 
-/** Takes the arguments behind `backup`. */
+/** `argv` holds the arguments after `backup`. */
 export async function backUp(argv: readonly string[]): Promise<Told> {
   const { others, positional } = splitPositional(argv);
   const usage = 'backup needs a new or empty folder for the copy: lockstep backup DIR --data DIR';
@@ -58,7 +58,7 @@ export async function backUp(argv: readonly string[]): Promise<Told> {
   }
 }
 
-/** Resolves with a warning for each stale folder. Throws an error that says why not, and then leaves nothing behind. */
+/** Resolves with a warning for each stale folder. On failure it cleans up and throws an error that names the cause. */
 async function writeBackup(data: string, target: string): Promise<readonly string[]> {
   const names = existsSync(data) ? await readdir(data) : [];
   const isApp = names.includes(APP_FILES[0]);
@@ -71,7 +71,7 @@ async function writeBackup(data: string, target: string): Promise<readonly strin
     throw new Error(`${target} is not empty. Name a new folder.`);
   }
   const staging = join(target, STAGING_FOLDER);
-  // Of two backups into one folder only one gets past this line.
+  // Acts as a lock: of two concurrent backups into one folder, only one gets past this line.
   await mkdir(staging, { mode: 0o700 });
   try {
     const warnings = await (isApp
@@ -88,10 +88,10 @@ async function writeBackup(data: string, target: string): Promise<readonly strin
 
 async function copyApp(root: string, to: string): Promise<readonly string[]> {
   const warnings: string[] = [];
-  // First the list: the app makes a group's folder before it lists the group.
+  // Copy the group list first: the app creates a group's folder before it lists the group.
   for (const name of APP_FILES) await copyIfThere(join(root, name), join(to, name));
   for (const entry of await entriesIn(join(root, GROUPS_FOLDER))) {
-    // A name with a dot is that of a group that was left.
+    // A dot in the name marks a group that the user has left.
     if (!entry.isDirectory() || entry.name.includes('.')) continue;
     const path = join(GROUPS_FOLDER, entry.name);
     const pin = (): Promise<Pin | null> => pinRunning(root, entry.name);
@@ -101,7 +101,7 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
   return warnings;
 }
 
-/** The database comes first: a stored file is on disk before the record that names it. */
+/** Copies the database before the blobs: a blob is always on disk before the record that refers to it. */
 async function copyGroup(
   folder: string,
   to: string,
@@ -153,7 +153,7 @@ async function copyTree(
   makePrivateFolder(to);
   for (const { name } of await entriesIn(from)) {
     if (!isWanted(name)) continue;
-    // Follows links: the stored files may lie on another drive.
+    // Follows symlinks: the blob store may be on another drive.
     const found = await stat(join(from, name)).catch(unlessGone);
     if (found?.isDirectory() === true) await copyTree(join(from, name), join(to, name));
     else if (found?.isFile() === true) await copyIfThere(join(from, name), join(to, name));
@@ -179,7 +179,7 @@ function unlessGone(error: unknown): null {
   throw error;
 }
 
-/** The file that makes a folder a data folder comes last. */
+/** Moves the backup out of the staging folder. The file that identifies a data folder moves last. */
 async function moveUp(staging: string): Promise<void> {
   const target = dirname(staging);
   const isLast = (name: string): number => Number(name === DATABASE_FILE || name === APP_FILES[0]);
@@ -190,7 +190,7 @@ async function moveUp(staging: string): Promise<void> {
   await sync(target);
 }
 
-/** Makes a file, or the names in a folder, durable. */
+/** Calls fsync on a file or a directory. */
 async function sync(path: string): Promise<void> {
   const isFolder = (await stat(path)).isDirectory();
   if (isFolder && process.platform === 'win32') return;
@@ -198,7 +198,7 @@ async function sync(path: string): Promise<void> {
   try {
     await file.sync();
   } catch (error) {
-    // Some file systems can't do it for a folder.
+    // Some file systems cannot fsync a directory.
     if (!isFolder || (error as NodeJS.ErrnoException).code !== 'EINVAL') throw error;
   } finally {
     await file.close();
@@ -210,7 +210,7 @@ function isInside(path: string, folder: string): boolean {
   return !isAbsolute(way) && way.split(sep)[0] !== '..';
 }
 
-/** Resolves the links in a path whose end may not exist yet. */
+/** Resolves the symlinks in a path whose last components may not exist yet. */
 function realPathOf(path: string): string {
   if (existsSync(path)) return realpathSync(path);
   return dirname(path) === path ? path : join(realPathOf(dirname(path)), basename(path));

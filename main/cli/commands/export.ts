@@ -1,4 +1,7 @@
-/** `export FILE`: saves the conversation of a data folder in the forms that the app has, whether a peer runs there or not. */
+/**
+ * `export FILE`: exports a data folder's conversation in any of the app's formats, whether or not a peer is running
+ * there.
+ */
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { HIDING } from '../../../shared/record/record.ts';
@@ -22,20 +25,20 @@ import { askPeer } from '../control-socket.ts';
 /** Bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
 
-/** The log, and what lets a peer start there again. */
+/** `close` releases the data folder, so that a peer can start there again. */
 interface OpenLog extends Log {
-  /** Why the folder may lack messages; missing if it lacks none, and where a peer runs, which has told so itself. */
+  /** Why the folder may lack messages. Absent if it lacks none, or if a peer is running, which reports that itself. */
   readonly stale?: Staleness;
   readonly close: () => Promise<void>;
 }
 
-/** What the command prints, and its exit code: 0 if the file is there, 1 if not, 2 for a wrong option. */
+/** The command's output and exit code: 0 if the file was written, 1 if not, 2 for an invalid option. */
 interface Told {
   readonly code: 0 | 1 | 2;
   readonly words: string;
 }
 
-/** Takes the arguments behind `export`. */
+/** `argv` holds the arguments after `export`. */
 export async function exportAs(argv: readonly string[]): Promise<Told> {
   const { others, positional: file } = splitPositional(argv);
   const ending = extname(file).slice(1).toLowerCase();
@@ -49,7 +52,7 @@ export async function exportAs(argv: readonly string[]): Promise<Told> {
   }
   const log = await openLog(options.value.data);
   if (!log.ok) return { code: 1, words: log.error };
-  // Like the app: in the language of the system.
+  // Use the system's language, as the app does.
   const { locale } = new Intl.DateTimeFormat().resolvedOptions();
   speak('system', locale);
   try {
@@ -73,10 +76,10 @@ export async function exportAs(argv: readonly string[]): Promise<Told> {
   }
 }
 
-/** The log of a data folder: from the peer that runs there, or from the disk. The error is a sentence. */
+/** Opens a data folder's log, through its running peer or from disk. The error is a message for the user. */
 async function openLog(folder: string): Promise<Result<OpenLog, string>> {
   const running = await logOfRunning(folder);
-  // While a peer runs, its data are locked; then its answer counts.
+  // A running peer locks its database, so its answer takes precedence.
   return running.ok || !existsSync(join(folder, DATABASE_FILE)) ? running : logOnDisk(folder);
 }
 
@@ -97,7 +100,7 @@ async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
   });
 }
 
-/** No peer can start on the folder until this is closed. */
+/** Locks the folder: no peer can start there until the log is closed. */
 async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   const opened = await openSqliteLogStore({
     folder,

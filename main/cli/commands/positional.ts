@@ -1,4 +1,4 @@
-/** The one argument of a command that is no option, as FILE in `export FILE --data DIR`. */
+/** Extracts a subcommand's positional argument, such as FILE in `export FILE --data DIR`. */
 import { parseArgs } from 'node:util';
 import { OPTIONS } from '../options.ts';
 

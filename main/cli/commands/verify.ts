@@ -1,19 +1,19 @@
-/** `verify FILE`: whether an exported conversation is what was said, without a peer. */
+/** `verify FILE`: checks the hash chain and signatures of an exported conversation, without a peer. */
 import { createReadStream } from 'node:fs';
 import { EntryCutter } from '../../export/entry-splitter.ts';
 import { Verifier, type VerifiedConversation } from '../../export/verifier.ts';
 
-/** Numbers that are named; more are counted. */
+/** At most this many sequence numbers are listed; the rest are counted. */
 const NAMED_MAX = 10;
 
-/** What the command prints, and its exit code: 0 if everything holds, 1 if not, 2 if there is nothing to check. */
+/** Returns the output and exit code: 0 if the export is valid, 1 if not, 2 if there is nothing to check. */
 export async function verifyFile(
   path: string | undefined,
 ): Promise<{ readonly code: 0 | 1 | 2; readonly words: string }> {
   if (path === undefined) return { code: 2, words: 'verify needs the FILE that was exported.' };
   const verifier = new Verifier();
   const cutter = new EntryCutter((line) => verifier.take(line));
-  // It leaves out a byte order mark.
+  // TextDecoder strips a byte order mark.
   const decoder = new TextDecoder('utf-8', { fatal: true });
   try {
     for await (const bytes of createReadStream(path)) {

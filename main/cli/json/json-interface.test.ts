@@ -1,4 +1,4 @@
-/** Programs rely on these names and fields, whatever shape a message has inside. */
+/** The JSON interface's field names are a contract, independent of a message's internal encoding. */
 import { expect, test } from 'vitest';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { idOf, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
@@ -64,7 +64,7 @@ test.each<[string, Message, object]>([
   });
 });
 
-/** An interface on a peer that has Ada's and Ben's messages 1 and 2, and what it has asked of that peer and told. */
+/** An interface on a fake peer that has message 1 by Ada and message 2 by Ben. `told` records peer calls and output. */
 function driven(): { readonly machine: JsonInterface; readonly told: unknown[] } {
   const told: unknown[] = [];
   const say =
@@ -88,7 +88,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   return { machine: new JsonInterface(output, session), told };
 }
 
-test('nobody says anything about a message that is not there, or changes those of others', async () => {
+test("rejects commands about unknown messages, and changes to other members' messages", async () => {
   const { machine, told } = driven();
   const commands = [
     { cmd: 'delete', message: idOf(1) },
@@ -97,7 +97,7 @@ test('nobody says anything about a message that is not there, or changes those o
     { cmd: 'react', message: idOf(2), emoji: '👍' },
     { cmd: 'react', message: idOf(3), emoji: '👍', ref: 5 },
     { cmd: 'send', text: 'Yes', re: idOf(3), ref: 6 },
-    // It may be on its way.
+    // This message may still arrive.
     { cmd: 'send', text: 'Yes', re: idOf(9), ref: 7 },
     { cmd: 'send', text: 'and then', ref: 8 },
     { cmd: 'quit' },

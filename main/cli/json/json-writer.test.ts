@@ -1,4 +1,4 @@
-/** The bytes are those that JSON.stringify gives, for every text and number, but for control characters. */
+/** The output equals that of JSON.stringify for all strings and integers, except for control characters. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JsonBytes } from './json-writer.ts';
@@ -19,7 +19,7 @@ test('strings', () => {
   );
 });
 
-test('no text commands the terminal that shows the line', () => {
+test('escapes all terminal control characters', () => {
   const text = 'a\u001b[2J\u007f\u0080\u009b2J\u009f\u00a0ö';
   const json = written((bytes) => bytes.string(Buffer.from(text)));
   expect(json).not.toMatch(/\p{Cc}/u);
@@ -47,7 +47,7 @@ test('hex', () => {
   );
 });
 
-test('what was taken stays as it is while more is collected, beyond every capacity', () => {
+test('bytes that were taken are unaffected by later writes and by buffer growth', () => {
   const bytes = new JsonBytes();
   bytes.ascii('first');
   const first = bytes.take();

@@ -1,15 +1,14 @@
 /**
- * Lines of JSON as bytes, in memory that is used again. A busy peer prints a line for every final entry;
- * put together as strings those lines were more than half of what the process allocated. It knows JSON
- * and UTF-8, and nothing of what a line means.
+ * Writes JSON as UTF-8 into a reused buffer. A busy peer prints a line per final entry, and building those lines as
+ * strings would account for more than half of the process's allocations.
  */
 
-/** First capacity, bytes: a few hundred lines. */
+/** Initial buffer size in bytes: a few hundred lines. */
 const FIRST_CAPACITY = 64 * 1024;
-/** Memory that grew beyond this is not kept for the next lines, bytes. */
+/** A buffer that has grown beyond this many bytes is not reused. */
 const KEPT_CAPACITY = 1024 * 1024;
 
-/** From this length on Node copies a text faster than a loop does. */
+/** From this length on, `Buffer.write` is faster than a loop. */
 const COPIED_FROM = 12;
 
 const QUOTE = 0x22;
@@ -17,14 +16,14 @@ const BACKSLASH = 0x5c;
 const SPACE = 0x20;
 const ZERO = 0x30;
 
-/** Character codes of the two hex digits of each byte, one after the other. */
+/** Lookup table: the character codes of each byte's two hex digits. */
 const HEX = Buffer.from(
   Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0')).join(''),
 );
 
 /**
- * JSON that means the same and has no control characters. JSON.stringify escapes those below U+0020 only, and a terminal
- * obeys the others as well.
+ * Escapes DEL and the C1 controls in JSON text. JSON.stringify escapes only those below U+0020, but terminals interpret
+ * these too.
  */
 export function withoutControls(json: string): string {
   return json.replaceAll(/[\u007f-\u009f]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
@@ -35,7 +34,7 @@ export function safeJson(value: unknown): string {
   return withoutControls(JSON.stringify(value));
 }
 
-/** 1 for each byte that JSON can't take as it is, or that is a part of a longer character. */
+/** Lookup table: 1 for each byte that needs escaping or is part of a multi-byte character. */
 const SPECIAL = Uint8Array.from({ length: 256 }, (_, byte) =>
   Number(byte < SPACE || byte > 0x7e || byte === QUOTE || byte === BACKSLASH),
 );
@@ -47,17 +46,17 @@ function isPlain(utf8: Uint8Array): boolean {
   return special === 0;
 }
 
-/** Bytes that are collected and taken. */
+/** A growable buffer for JSON output. */
 export class JsonBytes {
   #bytes = Buffer.allocUnsafeSlow(FIRST_CAPACITY);
   #at = 0;
 
-  /** Bytes collected and not taken. */
+  /** Bytes written since the last `take`. */
   get length(): number {
     return this.#at;
   }
 
-  /** Takes everything collected so far; the caller owns it. */
+  /** Returns a copy of the contents and empties the buffer. */
   take(): Buffer {
     const taken = Buffer.from(this.#bytes.subarray(0, this.#at));
     this.#at = 0;
@@ -67,13 +66,13 @@ export class JsonBytes {
     return taken;
   }
 
-  /** Text as it is, in UTF-8. */
+  /** Appends text as UTF-8, unescaped. */
   raw(text: string): void {
     this.#reserve(text.length * 3);
     this.#at += this.#bytes.write(text, this.#at, 'utf8');
   }
 
-  /** Text of ASCII characters as it is: names of fields, ids. */
+  /** Appends ASCII text such as field names and ids, unescaped. */
   ascii(text: string): void {
     this.#reserve(text.length);
     const bytes = this.#bytes;
@@ -112,7 +111,7 @@ export class JsonBytes {
     this.#at = at;
   }
 
-  /** The UTF-8 text in `utf8` as a string with quotes; what is not UTF-8 becomes U+FFFD. */
+  /** Appends UTF-8 text as a quoted JSON string. Invalid sequences become U+FFFD. */
   string(utf8: Uint8Array): void {
     if (!isPlain(utf8)) {
       this.raw(withoutControls(JSON.stringify(Buffer.from(utf8).toString('utf8'))));
@@ -125,7 +124,7 @@ export class JsonBytes {
     this.#bytes[this.#at++] = QUOTE;
   }
 
-  /** Of a value below 2^31: divisions of such integers take a quarter of the time. */
+  /** `value` must be below 2^31: 32-bit integer division is four times as fast. */
   #digits(value: number, count: number): void {
     this.#reserve(count);
     const bytes = this.#bytes;

@@ -1,4 +1,4 @@
-/** What a program is told while a group gets many topics. */
+/** Throttling of `status` events while a group gains many topics. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { NodeStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
@@ -7,7 +7,7 @@ import { joiningStatus } from '../../peer/node/runtime/status.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { Output } from '../output.ts';
 
-/** An interface whose peer has opened so many topics in one burst. */
+/** An interface whose peer has created `count` topics in one burst. */
 function afterTopics(count: number) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
@@ -28,7 +28,7 @@ function afterTopics(count: number) {
   return { change, countsFrom, machine };
 }
 
-test('each of the first 50 topics is told at once', () => {
+test('reports each of the first 50 topics at once', () => {
   expect(afterTopics(50).countsFrom(0)).toEqual(Array.from({ length: 50 }, (_, i) => i + 1));
 });
 
@@ -37,7 +37,7 @@ test.each<[string, (run: ReturnType<typeof afterTopics>) => unknown]>([
   ['with any other change', ({ change }) => change({ leader: 3 })],
   ['when asked', ({ machine }) => machine.takeLine('{"cmd":"status"}')],
   ['before the end', ({ machine }) => machine.flush()],
-])('further topics are told together %s', (_, cause) => {
+])('reports further topics in one status %s', (_, cause) => {
   const run = afterTopics(400);
   expect(run.countsFrom(50)).toEqual([]);
   cause(run);

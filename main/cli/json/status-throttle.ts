@@ -1,12 +1,12 @@
 /**
- * Limits how often a group with many topics prints its `status` unasked. Each one holds all topics, so one for every new
- * topic would grow with the square of their number.
+ * Throttles unsolicited `status` events in a group with many topics. Each event lists all topics, so one event per new
+ * topic would make the output quadratic.
  */
 import type { NodeStatus } from '../../../shared/model.ts';
 
-/** With up to this many topics nothing is held back. */
+/** No throttling up to this many topics. */
 const FEW_TOPICS = 50;
-/** With more, a status whose only news is about topics waits this long for further ones, milliseconds. */
+/** Above that, a status in which only the topics changed is delayed this long. */
 const HOLD_MS = 1_000;
 
 export class StatusThrottle {
@@ -16,20 +16,20 @@ export class StatusThrottle {
   #printed = '';
   #timer: NodeJS.Timeout | null = null;
 
-  /** `current`: the status at that moment. One that was held back would have an outdated `commit`. */
+  /** `current` returns the up-to-date status, because a delayed one would have an outdated `commit`. */
   constructor(print: (status: NodeStatus) => void, current: () => NodeStatus | undefined) {
     this.#print = print;
     this.#current = current;
   }
 
-  /** Takes a status that nobody has asked for. */
+  /** Prints an unsolicited status, now or after the delay. */
   offer(status: NodeStatus): void {
     const isFew = (status.topics?.length ?? 0) <= FEW_TOPICS;
     if (isFew || urgentPartOf(status) !== this.#printed) this.print(status);
     else this.#timer ??= setTimeout(() => this.flush(), HOLD_MS);
   }
 
-  /** Prints at once, in place of what is held back. */
+  /** Prints at once, superseding any delayed status. */
   print(status: NodeStatus): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
@@ -37,14 +37,14 @@ export class StatusThrottle {
     this.#print(status);
   }
 
-  /** Prints now if something is held back. */
+  /** Prints now if a status is being delayed. */
   flush(): void {
     const status = this.#timer === null ? undefined : this.#current();
     if (status !== undefined) this.print(status);
   }
 }
 
-/** Without the topics, and without the figures that move with every message. */
+/** The fields whose change bypasses the throttle: all but the topics and the values that change with every message. */
 function urgentPartOf(status: NodeStatus): string {
   const peers = status.peers.map(({ connected, id, suspected }) => [id, connected, suspected]);
   return JSON.stringify({ ...status, peers, topics: [], commit: 0, hash: '', pending: 0 });

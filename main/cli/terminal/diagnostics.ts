@@ -1,4 +1,4 @@
-/** What a test of the ways between peers has found, for a person at a terminal. */
+/** Formats the findings of the connectivity diagnostics for the terminal. */
 import { detailsOf, wordsOf } from '../../../shared/diagnostics/finding-text.ts';
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { english } from '../../../shared/i18n/en.ts';
@@ -6,7 +6,7 @@ import { formatAddress, parseAddress } from '../../peer/network/addresses.ts';
 import { probePort } from '../../platform/network/port-probe.ts';
 import { printable } from './status-lines.ts';
 
-/** The way out of these is a button of the app; here it is an option. */
+/** The app offers a button that resolves these findings; the terminal names an option instead. */
 const OPTIONS: Readonly<Partial<Record<Finding['kind'], string>>> = {
   'only-here': 'start this peer with --host 0.0.0.0',
   'elsewhere-off': 'start this peer with --anywhere',
@@ -24,7 +24,7 @@ export function findingLines(finding: Finding): readonly string[] {
   ];
 }
 
-/** `check HOST:PORT`: what is there. The exit code is 0 if a peer answers. */
+/** `check HOST:PORT`: probes that address. The exit code is 0 if a peer answers. */
 export async function checkPlace(
   text: string | undefined,
 ): Promise<{ readonly code: 0 | 1 | 2; readonly words: string }> {

@@ -6,7 +6,7 @@ import { openPeer, type Peer } from '../../peer/node/peer.ts';
 import { memoryFolder, openMemoryLogStore } from '../../peer/storage/memory-log-store.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 
-test('somebody makes a list in a topic, picks, and finds its result in the history', async () => {
+test('a user creates a list in a topic, picks an option, and finds the result in the history', async () => {
   const printed: string[] = [];
   let peer: Peer | null = null;
   const terminal = new TerminalInterface((line) => printed.push(line), {
@@ -38,7 +38,7 @@ test('somebody makes a list in a topic, picks, and finds its result in the histo
   );
   if (!opened.ok) throw new Error(opened.error.message);
   peer = opened.value;
-  /** Types a line, and gives the one that answers it. */
+  /** Types a line and returns the line printed in response. */
   const type = (line: string, answer: RegExp): Promise<string> => {
     printed.length = 0;
     terminal.takeLine(line);

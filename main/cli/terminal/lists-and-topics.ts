@@ -41,7 +41,7 @@ const ABOUT_TOPIC = [
 type Answer = Result<readonly string[], NodeError>;
 
 export class TerminalTogether {
-  /** Gives a person's name. */
+  /** Returns a person's display name. */
   readonly #called: (who: PersonKey) => string;
   #topic: TopicRef | undefined;
 
@@ -49,12 +49,12 @@ export class TerminalTogether {
     this.#called = called;
   }
 
-  /** Where the user's messages go. */
+  /** The topic that the user's messages are sent to. */
   get topic(): TopicRef | undefined {
     return this.#topic;
   }
 
-  /** Carries out a command; null if it is none of these. */
+  /** Runs a list or topic command; null for any other command. */
   take(peer: Peer, name: string, argument: string): Promise<Answer> | null {
     const look = name.slice(1);
     if (Object.hasOwn(PRESETS, look)) return quietly(this.#sendList(peer, look as Look, argument));
@@ -64,7 +64,7 @@ export class TerminalTogether {
     return aboutTopic === undefined ? null : this.#aboutTopic(peer, aboutTopic, argument);
   }
 
-  /** The options of a list, with the people on them. They stand below its question. */
+  /** The lines printed below a list's question: each option with the people who picked it. */
   linesOf(list: List): readonly string[] {
     return resultLines(list, this.#called).map((line) => `    ${printable(line)}`);
   }
@@ -127,7 +127,7 @@ export class TerminalTogether {
     const topic = typeof wanted === 'object' ? topicCalled(topics, wanted.name)?.id : wanted;
     if (topic === undefined)
       return refused(wanted === undefined ? 'choose a topic with /topic first' : NO_TOPIC);
-    // Its name may change now.
+    // Remember the topic by id, because its name may change.
     this.#topic = topic;
     if (name === '/rename-topic')
       return quietly(peer.topics.renameTopic({ topic, name: argument }));
@@ -135,13 +135,13 @@ export class TerminalTogether {
   }
 }
 
-/** The line of a record comes when it is final. */
+/** Prints nothing on success: the record's line appears once it is final. */
 async function quietly(said: Promise<SendOutcome>): Promise<Answer> {
   const outcome = await said;
   return outcome.ok ? ok([]) : outcome;
 }
 
-/** Reads `Ann’s car =4`. */
+/** Parses an option such as `Ann’s car =4`. */
 function optionIn(typed: string, usualSeats: number): NewOption {
   const [, label = typed, seats = usualSeats] = /^(.*\S)\s+=(\d{1,9})$/.exec(typed) ?? [];
   return { label, seats: Number(seats) };
@@ -151,7 +151,7 @@ function topicLine({ isClosed, name }: TopicView): string {
   return `-- ${printable(name)}${isClosed ? ' (closed)' : ''}`;
 }
 
-/** Gives the number of a message and the name of a topic, as the terminal prints them. */
+/** Formats a message's sequence number and a topic's name for the terminal. */
 interface Known {
   readonly numberOf: (message: MessageId) => string;
   readonly topicName: (topic: TopicId) => string;

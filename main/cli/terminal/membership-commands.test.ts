@@ -1,4 +1,4 @@
-/** Whom a command at a terminal is about: nobody may remove the wrong person. */
+/** Resolving a command's argument to a member: an ambiguous name must never remove the wrong person. */
 import { expect, test } from 'vitest';
 import type { MemberEntry } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';

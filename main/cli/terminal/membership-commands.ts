@@ -1,4 +1,4 @@
-/** What somebody at a terminal can do about who belongs to the group. */
+/** The terminal's commands for invites and members. */
 import type { InviteView, MemberEntry, NodeError, PeerKey } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { isForItself, parseAddressList } from '../../peer/network/addresses.ts';
@@ -8,7 +8,7 @@ import { namesAtTerminal } from './status-lines.ts';
 
 const HOUR_MS = 3_600_000;
 
-/** Without a number, `/invite` is for one person and a day. */
+/** Defaults of `/invite`: one use, valid for a day. */
 const USUAL = { uses: 1, hours: 24 };
 
 export const BELONGING_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
@@ -20,7 +20,7 @@ export const BELONGING_HELP = `  /invite [N [HOURS]]  a secret link with which N
   /admin NAME        makes a member an admin; /unadmin takes that back
 `;
 
-/** Commands that {@link belong} carries out. */
+/** The commands that {@link belong} handles. */
 export const BELONGING_COMMANDS: ReadonlySet<string> = new Set([
   '/invite',
   '/code',
@@ -32,7 +32,7 @@ export const BELONGING_COMMANDS: ReadonlySet<string> = new Set([
   '/unadmin',
 ]);
 
-/** Carries out a command, and says what came of it. */
+/** Runs a command and returns the text to print. */
 export async function belong(peer: Peer, command: string, argument: string): Promise<string> {
   switch (command) {
     case '/invite':
@@ -79,7 +79,7 @@ async function invite(peer: Peer, argument: string): Promise<string> {
   return note === null ? link : `${link}\n-- ${note}`;
 }
 
-/** What is wrong with a link that leads to this computer alone; null if others can follow it. */
+/** A warning if the invite link has only local addresses; null if other computers can use it. */
 export function noteOn(link: string): string | null {
   const invitation = parseInvite(link);
   const isForHere =
@@ -107,7 +107,7 @@ function describe(one: InviteView, members: readonly MemberEntry[]): string {
   return `by ${maker}, used by ${one.used} of ${uses}, ${state}`;
 }
 
-/** Namesakes are told apart by the name that stands before what they say, as “Ben (2)”, or by their number. */
+/** Members with the same name are distinguished by their display name, such as “Ben (2)”, or by their peer id. */
 async function about(peer: Peer, command: string, asked: string): Promise<string> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);

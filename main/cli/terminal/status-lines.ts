@@ -1,9 +1,9 @@
-/** How a peer stands, in lines for a person at a terminal. What others are called is untrusted. */
+/** Formats a peer's status for the terminal. Members' names are untrusted. */
 import type { MemberEntry, NodeStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
 import { namesOf, plainName } from '../../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 
-/** The leader, and whether messages become final. */
+/** The lines of `/status`: the leader, the quorum and the voters. */
 export function statusLines(status: NodeStatus): readonly string[] {
   const { id, role, leader, epoch, voters, commit, pending } = status;
   const named = namedIn(status);
@@ -24,7 +24,7 @@ function takeoverLine({ at, id }: Takeover, named: (id: PeerId) => string): stri
   return `peer ${named(id)} has a higher id but is new: it takes over ${when}`;
 }
 
-/** The other peers and how well they are heard. */
+/** The lines of `/peers`: connection state, round-trip time, phi and commit index of each other peer. */
 export function peerLines(status: NodeStatus): readonly string[] {
   if (status.peers.length === 0) return ['no other peer was met yet'];
   const named = namedIn(status);
@@ -39,8 +39,8 @@ export function peerLines(status: NodeStatus): readonly string[] {
 }
 
 /**
- * What people are called at a terminal: as in the window, the second who has a name gets a number behind it, “Ben (2)”. The
- * names themselves are as they were told, for {@link printable}.
+ * Display names. As in the app, a duplicate name gets a suffix: “Ben (2)”. The names are not sanitised yet; pass them
+ * through {@link printable}.
  */
 export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<PeerKey, string> {
   const called = namesOf(members);
@@ -52,7 +52,7 @@ export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<Pe
   );
 }
 
-/** Peers by number and name, “2 (Ben)”, or by the number alone where there is no other name. */
+/** Formats a peer as id and name, “2 (Ben)”, or as the id alone if it has the default name. */
 function namedIn({ members }: NodeStatus): (id: PeerId) => string {
   const names = namesAtTerminal(members);
   return (id) => {
@@ -62,7 +62,7 @@ function namedIn({ members }: NodeStatus): (id: PeerId) => string {
   };
 }
 
-/** Whether messages become final now, and if not, which peers they wait for. */
+/** Whether there is a quorum and, if not, which peers are needed for one. */
 function quorumOf(status: NodeStatus): string {
   if (status.established) return 'a quorum is up';
   if (status.stale === true) {
@@ -70,7 +70,7 @@ function quorumOf(status: NodeStatus): string {
   }
   const quorum = viewQuorum(status);
   if (quorum.isQuorum || status.lists.length === 0) return 'messages wait to be final';
-  // The others may have changed the list since this peer last saw it.
+  // The voter set may have changed since this peer last saw it.
   return `no quorum: by the voters known here, messages become final when ${neededPeers(quorum)}`;
 }
 
@@ -83,7 +83,9 @@ function neededPeers({ anyOneOf, wanted }: QuorumView): string {
     : `enough of peers ${list(wanted, 'conjunction')} are back`;
 }
 
-/** Text without anything that moves the cursor, changes colours or turns the writing round. */
+/**
+ * Sanitises untrusted text: replaces control characters and bidirectional overrides, and indents continuation lines.
+ */
 export function printable(text: string): string {
   return text
     .replaceAll(/\r?\n/g, '\n    ')

@@ -1,4 +1,4 @@
-/** What a person sees: each message once, nothing that others could do to the screen, and commands. */
+/** The terminal interface: each message printed once, untrusted text sanitised, and slash commands. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type {
   Hiding,
@@ -62,18 +62,18 @@ function textOf(n: number, author: number): Message {
   return { ...message, body: unsignedText(message.body) };
 }
 
-/** Twenty final messages of Ben. */
+/** Twenty final messages by Ben. */
 const stored = chain(
   epoch(4, 2),
   Array.from({ length: 20 }, (_, i) => textOf(i + 1, 2)),
 );
 
-/** One message of this peer, and one of Ben. */
+/** One message by this peer, and one by Ben. */
 const own = chain(epoch(4, 2), [textOf(1, 1), textOf(2, 2)]);
 
 let printed: string[];
 let sent: string[];
-/** What was done beside sending texts. */
+/** Calls to the peer other than sending a text. */
 let acts: string[];
 let asked: [from: number, limit: number][];
 let quits: number;
@@ -84,7 +84,7 @@ let signatures: Signatures | null;
 let log: readonly Entry[];
 let terminal: TerminalInterface;
 
-/** Tells the terminal how the peer stands, with this part of it changed. */
+/** Shows a status with these fields overridden. */
 function show(part: Partial<NodeStatus> = {}): void {
   terminal.show({ kind: 'status', status: { ...status, ...part } });
 }
@@ -147,7 +147,7 @@ function final(n: number, text = `text ${n}`): Entry[] {
   return chain(epoch(4, 2), [{ ...messageOf(n, 2), body: unsignedText(encodeUtf8(text)) }]);
 }
 
-test('nobody passes for somebody else by taking their name', () => {
+test('a member cannot impersonate another by taking their name', () => {
   const [ann, ben] = status.members as [MemberEntry, MemberEntry];
   show({
     members: [
@@ -173,7 +173,7 @@ describe('a message', () => {
     expect(printed).toEqual(['#1 somebody: text 1']);
   });
 
-  test('that is not is marked once, and appears again with its number', () => {
+  test('that stays pending is marked once, and printed again with its number', () => {
     terminal.show({ kind: 'accepted', message: waiting(1), ref: null });
     vi.advanceTimersByTime(250);
     terminal.show({ kind: 'provisional', message: waiting(1) });
@@ -191,7 +191,7 @@ describe('a message', () => {
     ['\u202eright to left\u2066\u2069', '\ufffdright to left\ufffd\ufffd'],
     ['a\u2028b\u2029c', 'a\ufffdb\ufffdc'],
     ['日本 👍 ä', '日本 👍 ä'],
-  ])('of %j does nothing to the screen, waiting or final', (text, shown) => {
+  ])('of %j is sanitised, pending or final', (text, shown) => {
     const message = { ...waiting(1), said: { kind: 'text', text } as const };
     terminal.show({ kind: 'accepted', message, ref: null });
     vi.advanceTimersByTime(250);
@@ -203,7 +203,7 @@ describe('a message', () => {
 test.each([
   [GROUP_NAME, 'Lake', '#1 somebody named the group Lake'],
   [MEMBER_NAME, 'B\u202e', '#1 somebody took the name B\ufffd'],
-])('a name is no text', (type, name, shown) => {
+])('that changes a name is not printed as a text', (type, name, shown) => {
   terminal.showFinal(
     chain(epoch(4, 2), [{ ...messageOf(1, 2), body: unsigned(type, encodeUtf8(name)) }]),
   );
@@ -213,7 +213,7 @@ test.each([
 test.each([
   ['', '#1 somebody: [Hütte.jpg, 3.4 MB]'],
   ['Look', '#1 somebody: [Hütte.jpg, 3.4 MB] Look'],
-])('a file is told by name and size', (text, shown) => {
+])('with a file shows its name and size', (text, shown) => {
   const photo = { digest: 'cd'.repeat(32), size: 3_449_000, width: 0, height: 0 };
   const file = {
     ...photo,
@@ -226,7 +226,7 @@ test.each([
   expect(printed).toEqual([shown]);
 });
 
-test('what refers to a message names its number', () => {
+test("a record that refers to a message shows that message's number", () => {
   terminal.showFinal(
     story(
       [2],
@@ -248,18 +248,18 @@ test('what refers to a message names its number', () => {
   ]);
 });
 
-test('what an admin has hidden is not printed', () => {
+test('a message hidden by an admin is not printed', () => {
   terminal.showFinal(final(77));
   expect(printed).toEqual(['#1 somebody: (hidden by somebody)']);
 });
 
-test('what its author has not signed is marked', () => {
+test('an unsigned message is marked', () => {
   signatures = new Signatures(new Uint8Array(16));
   terminal.showFinal(final(1));
   expect(printed).toEqual(['#1 somebody (not signed): text 1']);
 });
 
-test('names and the words of errors do nothing to the screen either', () => {
+test('names and error messages are sanitised too', () => {
   const members = [{ id: 2, key: keyOf(2), name: '\u001bBen', address: '', voter: true }];
   show({ members });
   terminal.showFinal(final(1));
@@ -273,7 +273,7 @@ test('names and the words of errors do nothing to the screen either', () => {
   ]);
 });
 
-test('who leads is said when it changes, and not before this peer is in the group', () => {
+test('the leader is printed when it changes, and not before this peer has joined', () => {
   show({ role: 'joining', leader: null });
   show();
   show({ commit: 21 });
@@ -297,7 +297,7 @@ describe('a line', () => {
     expect([sent, printed, quits]).toEqual([sends, prints, 0]);
   });
 
-  test('of /status tells who leads, whether there is a quorum, and who is in', () => {
+  test('of /status prints the leader, the quorum and the voters', () => {
     show();
     printed.length = 0;
     terminal.takeLine('/status');
@@ -307,7 +307,7 @@ describe('a line', () => {
     ]);
   });
 
-  test('of /status names people as their messages do, whichever way they write', () => {
+  test('of /status shows the same names as messages do, in any writing direction', () => {
     const members = status.members.map((member) => ({ ...member, name: 'שרה' }));
     show({ members });
     terminal.showFinal(final(1));
@@ -315,7 +315,7 @@ describe('a line', () => {
     expect(statusLines({ ...status, members })[1]).toContain('1 (שרה), 2 (שרה (2))');
   });
 
-  test('of /go-on leaves nobody behind while a quorum is up, unless that is meant', () => {
+  test('of /go-on needs confirmation while there is a quorum', () => {
     terminal.takeLine('/go-on');
     expect([goneOn, printed.join()]).toEqual([0, expect.stringContaining('/go-on anyway')]);
     terminal.takeLine('/go-on anyway');
@@ -348,14 +348,14 @@ describe('a line', () => {
     ['/delete #1', `delete ${idOf(1)}`],
     ['/hide #2', `hide ${idOf(2)} true`],
     ['/unhide #2', `hide ${idOf(2)} false`],
-  ])('of %j does so', async (line, done) => {
+  ])('of %j calls the peer', async (line, done) => {
     log = own;
     terminal.takeLine(line);
     await vi.waitFor(() => expect(acts).toEqual([done]));
   });
 
   test.each(['/delete', '/delete #2', '/delete 3', '/delete x'])(
-    'of %j deletes nothing of anybody else',
+    'of %j deletes no message of another member',
     async (line) => {
       log = own;
       terminal.takeLine(line);
@@ -367,7 +367,7 @@ describe('a line', () => {
     },
   );
 
-  test('that comes before there is a peer goes nowhere', () => {
+  test('is ignored before the peer is open', () => {
     isOpen = false;
     terminal.takeLine('hello');
     terminal.takeLine('/quit');
@@ -375,7 +375,7 @@ describe('a line', () => {
   });
 });
 
-test('the conversation so far is shown at the start, once there is a peer to ask', async () => {
+test('history is printed at the start, once the peer is open', async () => {
   isOpen = false;
   const ready = {
     kind: 'ready',
