@@ -1,8 +1,7 @@
 /**
- * How Lockstep is bundled and tested. The default export is the renderer's configuration plus the
- * Vitest projects; `buildConfigs` adds the bundles that run outside the page, and the playground. Targets follow
- * the oldest runtime the code must work on: Chromium 130 and Node 20.18.
- * Nothing here decides when to build: scripts/build.mjs does.
+ * Bundling and test configuration. The default export is the renderer's configuration plus the Vitest projects;
+ * `buildConfigs` adds the other bundles and the playground. Targets follow the oldest supported runtimes, Chromium 130
+ * and Node 20.18. scripts/build.mjs decides when to build.
  */
 import react from '@vitejs/plugin-react';
 import { availableParallelism } from 'node:os';
@@ -17,13 +16,13 @@ import { EVENTS, REQUEST_NAMES } from './shared/ipc/requests.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const nodeTarget = 'node20.18';
-/** Where each target names the packages that it has bundled, for scripts/lib/licences.mjs. */
+/** The file in which each target lists its bundled packages, for scripts/lib/licences.mjs. */
 const license = { fileName: 'licences.json' };
-/** Tests also wait for disks and timers, so one worker more than there are cores keeps these busy. */
+/** Tests also wait for disks and timers, so one extra worker keeps all cores busy. */
 const allCores = availableParallelism() + 1;
-/** Tests of functions and components wait for no clock, but may meet a busy machine. Milliseconds. */
+/** Timeout of unit and component tests. They never wait for a clock, but may run on a busy machine. */
 const BUSY_MS = 60_000;
-/** What every Vitest project has. */
+/** Settings shared by all Vitest projects. */
 const common = { root, setupFiles: [`${root}e2e/setup/defaults.ts`], expect: { poll: POLL } };
 
 const rendererConfig = {
@@ -40,7 +39,7 @@ const rendererConfig = {
     sourcemap: true,
     license,
     rolldownOptions: { input: [`${root}renderer/index.html`, `${root}renderer/inspector.html`] },
-    // The page's content security policy forbids data: fonts and scripts; files are as fast.
+    // The renderer's content security policy forbids data: fonts and scripts, and files load just as fast.
     assetsInlineLimit: 0,
     // The default of 500 kB is meant for downloads. These files come from the local disk, the large ones only when needed.
     chunkSizeWarningLimit: 1_000,
@@ -64,7 +63,10 @@ const serverConfig = programsConfig('server', {
   'storage-worker': `${root}main/platform/workers/storage-worker.ts`,
 });
 
-/** Programs that run in Node: ESM in one flat folder, so that a path beside `import.meta.url` is right from every chunk. */
+/**
+ * Node programs are built as ESM into one flat folder, so that paths relative to `import.meta.url` work from every
+ * chunk.
+ */
 function programsConfig(folder: string, input: Readonly<Record<string, string>>): InlineConfig {
   return {
     root,
@@ -84,7 +86,7 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
         plugins: [addonsOfDht()],
         output: {
           format: 'es',
-          // Node reads a short file with one byte a character faster.
+          // Node parses a short, ASCII-only file faster.
           comments: false,
           charset: 'ascii',
           entryFileNames: '[name].js',
@@ -97,8 +99,8 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
 }
 
 /**
- * HyperDHT loads two addons by a search through package folders, for which it brings twenty packages along. In a bundle
- * each is one file of a known name.
+ * HyperDHT locates its two addons with a search that pulls in twenty packages. This plugin replaces the search, because
+ * in a bundle each addon is one file with a known name.
  */
 function addonsOfDht(): Plugin {
   return {
@@ -135,7 +137,7 @@ const preloadConfig: InlineConfig = {
   ssr: { noExternal: true, external: ['electron'] },
 };
 
-/** The preload needs only the names of the requests. Their checks and texts would make it fifty times as long. */
+/** The preload script needs only the requests' names. Their schemas and texts would make it fifty times as large. */
 function namesOfRequests(): Plugin {
   return {
     name: 'names-of-requests',
@@ -146,7 +148,9 @@ function namesOfRequests(): Plugin {
   };
 }
 
-/** The playground is one page that opens from a file, where a browser loads neither scripts nor styles. */
+/**
+ * The playground is a single page that opens from a file: URL, where browsers load neither external scripts nor styles.
+ */
 const playgroundConfig: InlineConfig = {
   root: `${root}teaching/playground`,
   configFile: false,
@@ -162,12 +166,12 @@ const playgroundConfig: InlineConfig = {
   },
 };
 
-/** Puts the script and the style sheet of a page into its HTML, and the licences of what is in it. */
+/** Inlines a page's script, style sheet and third-party licences into its HTML. */
 function intoOneFile(): Plugin {
   return {
     name: 'into-one-file',
     generateBundle: {
-      // Vite lists the licences first.
+      // Run after Vite has listed the licences.
       order: 'post',
       handler(_options, bundle) {
         const page = bundle['index.html'];
@@ -196,7 +200,7 @@ function intoOneFile(): Plugin {
   };
 }
 
-/** Everything `npm run build` writes to dist/, by the folder it fills. */
+/** Every target of `npm run build`, by its folder in dist/. */
 export const buildConfigs: Readonly<
   Record<'renderer' | 'preload' | 'main' | 'server' | 'playground', InlineConfig>
 > = {
@@ -249,7 +253,7 @@ export default defineConfig({
           name: 'renderer',
           maxWorkers: allCores,
           environment: 'happy-dom',
-          // Makes a page in half the time that a process of its own takes.
+          // Creates a DOM in half the time that a separate process takes.
           pool: 'vmForks',
           testTimeout: BUSY_MS,
           hookTimeout: BUSY_MS,
@@ -273,15 +277,16 @@ export default defineConfig({
         test: {
           ...common,
           name: 'app',
-          // Each look asks a window, which shares the cores with the test.
+          // Each poll queries a window, which shares the cores with the test.
           expect: { poll: WINDOW_POLL },
           ...testsIn('e2e/app/**/*.test.ts'),
           pool: 'forks',
-          // Windows on one display share its clipboard: then one file at a time. Without one, each test opens its own.
+          // Windows on one display share its clipboard, so files run one at a time. Without a display, each test opens
+          // its own.
           maxWorkers: hasDisplay() ? 1 : 2,
           fileParallelism: !hasDisplay(),
           testTimeout: 180_000,
-          // Some open the windows of all tests of a file.
+          // Some hooks open the windows for all tests of a file.
           hookTimeout: 180_000,
         },
       },

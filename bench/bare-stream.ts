@@ -1,4 +1,7 @@
-/** Sends so many bytes over TLS to whoever calls, as fast as that goes: `npx node bench/bare-stream.ts BYTES` prints its port. */
+/**
+ * Baseline for file transfers: `npx node bench/bare-stream.ts BYTES` prints its port, and sends that many bytes over
+ * TLS to each client as fast as possible.
+ */
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
 import { createCertificate } from '../main/platform/network/certificate.ts';

@@ -1,8 +1,9 @@
 /**
- * Compares two builds of the program on one machine: `npx node bench/compare.ts --with ../other/dist/main/cli.js`.
- * Both have a group of three peers on loopback. They are measured in turns, so that whatever else the machine does
- * meets both alike. The table has the medians, and the median of the ratios within the pairs.
- * Options: --pairs N, --messages N (in each measurement of load), --only join, latency, load or catch-up.
+ * Compares two builds on one machine: `npx node bench/compare.ts --with ../other/dist/main/cli.js`. Each runs a group
+ * of three peers on loopback. Measurements alternate between them, so that background load affects both equally. The
+ * table shows the medians, and the median of the per-pair ratios.
+ *
+ * Options: --pairs N, --messages N (per load measurement), --only join, latency, load or catch-up.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -31,23 +32,23 @@ if (!existsSync(other) || values.with === undefined) {
   process.exit(2);
 }
 
-/** Members of each group; joiners have lower ids, so that nobody is elected while they come and go. */
+/** Members of each group. Joining peers have lower ids, so that they trigger no election. */
 const MEMBERS = [101, 102, 103] as const;
-/** Those who come when much has been written. */
+/** The first id of the peers that join for the catch-up measurement. */
 const FIRST_LATE = 51;
 const CATCH_UP_MS = 120_000;
-/** Messages one at a time in each measurement of latency, and before the first one. */
+/** Messages sent one at a time in each latency measurement, and as a warm-up. */
 const ALONE = 300;
 const WARM_UP = 5_000;
 
-/** A group of one build. */
+/** The group that runs one of the two builds. */
 interface Side {
   readonly name: string;
   readonly program: string | undefined;
   readonly cluster: Cluster;
 }
 
-/** What one measurement has found, by name. */
+/** One measurement's results, by name. */
 type Figures = Readonly<Record<string, number>>;
 
 async function openSide(name: string, program?: string): Promise<Side> {
@@ -62,7 +63,7 @@ function startOf({ program }: Side): { program?: string } {
   return program === undefined ? {} : { program };
 }
 
-/** A newcomer, from the start of its process until it can write and vote. */
+/** Time from the start of a joining peer's process until it can write and vote. */
 async function join({ cluster, ...side }: Side, turn: number): Promise<Figures> {
   const began = performance.now();
   const since = (): number => performance.now() - began;
@@ -114,7 +115,7 @@ async function load({ cluster }: Side): Promise<Figures> {
   };
 }
 
-/** A newcomer, from the start of its process until it has told all of the `written` messages. */
+/** Time from the start of a joining peer's process until it has reported all `written` messages. */
 async function catchUp(
   { cluster, ...side }: Side,
   turn: number,
@@ -131,7 +132,7 @@ async function catchUp(
   }
 }
 
-/** Measures both sides `pairs` times; the one that begins changes. */
+/** Measures both sides `pairs` times, alternating which goes first. */
 async function inTurns(
   sides: readonly [Side, Side],
   measure: (side: Side, turn: number) => Promise<Figures>,

@@ -1,6 +1,6 @@
 /**
- * `npx node bench/diagram.ts` (after `npm run build`): whether the diagram of the protocol stays smooth with 10,000 messages
- * between five peers, signs of life not counted. It opens such a recording in the playground, in Debian's Chromium.
+ * `npx node bench/diagram.ts` (after `npm run build`): measures the protocol diagram's frame times with 10,000 protocol
+ * messages between five peers, excluding heartbeats. It opens such a recording in the playground, in Debian's Chromium.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ import { recordingOf } from '../shared/trace/recording.ts';
 import { Play } from '../shared/sim/interactive.ts';
 
 const FRAMES = 10_000;
-/** Pictures that are timed in each part. */
+/** Animation frames timed per measurement. */
 const PICTURES = 180;
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-diagram-'));
@@ -41,7 +41,7 @@ try {
   rmSync(folder, { recursive: true });
 }
 
-/** Five people talk, and now and then the leader dies and comes back. */
+/** A recording in which five peers send messages and the leader occasionally dies and returns. */
 function talk(): readonly Fact[] {
   const facts: Fact[] = [];
   let frames = 0;
@@ -63,7 +63,7 @@ function talk(): readonly Fact[] {
   return facts;
 }
 
-/** Prints the time from one picture on the screen to the next, while the diagram scrolls by so many pixels in each. */
+/** Prints the time between animation frames while the diagram scrolls `by` pixels per frame. */
 async function measure(page: Page, what: string, by = 0): Promise<void> {
   const gaps = await page.evaluate(
     async ([pictures, step]) => {

@@ -1,6 +1,6 @@
 /**
- * `npx node bench/exports.ts`: how long it takes to save a long conversation, how much memory, and how long to check it. Makes
- * a folder with a history, or goes on with one of bench/views.ts. Options: --messages N, --data FOLDER.
+ * `npx node bench/exports.ts`: time and memory to export a long conversation, and time to verify it. Generates a
+ * history, or reuses a folder from bench/views.ts. Options: --messages N, --data FOLDER.
  */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ import { NOTHING_DECIDED } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 
-/** As one read of the log by a running peer. */
+/** The size of a running peer's log reads. */
 const READ_BYTES = 256 * 1024;
 
 const { values } = readOptions({

@@ -1,6 +1,6 @@
 /**
- * How long the conversation stands still when something happens to the leader: from the event to the
- * first newly final message at a peer that stays, with messages sent all the time.
+ * Failover time: from a fault of the leader to the first newly final message at a surviving peer, under continuous
+ * sending.
  */
 import type { Cluster } from '../e2e/processes/cluster.ts';
 import type { PeerProcess } from '../e2e/processes/peer-process.ts';
@@ -10,10 +10,10 @@ import { type Spread, spreadOf } from './measure.ts';
 /** What happens to the leader. */
 export type Fault =
   | { readonly kind: 'killed' | 'paused' | 'leaves' }
-  /** Nothing gets from it to the others or back any more, and nobody is told. */
+  /** A silent partition of the leader, in both directions. */
   | { readonly kind: 'cut off'; readonly network: FaultyNetwork };
 
-/** Keeps a message on its way at all times, so that the first final one after an event is seen. */
+/** Keeps a message in flight at all times, so that the first final one after a fault is observed. */
 function keepSending(peer: PeerProcess): () => void {
   let n = 0;
   const timer = setInterval(() => peer.send({ cmd: 'send', text: 'tick', ref: `tick-${n++}` }), 4);
@@ -43,7 +43,7 @@ function othersThan(cluster: Cluster, leader: number): readonly number[] {
 }
 
 async function mend(cluster: Cluster, leader: number, fault: Fault): Promise<void> {
-  // A leader that lost the lead waits longer each time; a new process starts afresh.
+  // A leader backs off longer each time it loses the leadership; a new process resets that backoff.
   if (fault.kind === 'paused') cluster.peer(leader).signal('SIGCONT');
   if (fault.kind === 'cut off') fault.network.heal();
   await cluster.peer(leader).kill();
@@ -66,7 +66,7 @@ export async function failover(
     const begun = performance.now();
     const number = witness.final.at(-1)?.epoch[0] ?? 0;
     strike(cluster, leader, options.fault);
-    // Entries of the old epoch that were under way do not count: the next leader's do.
+    // Ignore in-flight entries of the old epoch; only the next leader's count.
     await witness.until('a final message of the next leader', () => {
       const last = witness.final.at(-1);
       return last !== undefined && last.kind === 'message' && last.epoch[0] > number;

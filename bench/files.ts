@@ -1,6 +1,6 @@
 /**
- * How fast a file goes from peer to peer over loopback, hashed and on disk, beside a bare TLS stream; and what people feel
- * while a file fills their line.
+ * File transfer throughput between peers over loopback, including hashing and disk writes, compared with a bare TLS
+ * stream; and message latency while a download saturates a slow connection.
  */
 import { spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
@@ -16,21 +16,21 @@ import { projectNode } from '../scripts/lib/paths.mjs';
 import { latencyAlone, type Spread } from './measure.ts';
 
 const MEGABYTE = 1_000_000;
-/** Takes longer than the texts beside it on a line of 2 Mbit/s. */
+/** Large enough to outlast the concurrent messages at 2 Mbit/s. */
 const NARROW_MEGABYTES = 100;
-/** A gigabyte may take this long on a busy machine, milliseconds. */
+/** Timeout: a gigabyte may take this long on a busy machine. */
 const TRANSFER_MS = 600_000;
 
-/** One turn of both: megabytes a second, and what the peers needed for the file beside what they had. */
+/** One round of measurements: megabytes per second, and the peers' additional memory for the transfer. */
 interface Turn {
   readonly file: number;
   readonly stream: number;
-  /** The same stream, hashed and written to a file, with no protocol at all. */
+  /** The bare stream with hashing and a file write, but no protocol. */
   readonly kept: number;
   readonly memoryMb: number;
 }
 
-/** Fetches a file from peer to peer and sends as much over TLS alone, in turns. */
+/** Alternates between a peer-to-peer download and a bare TLS stream of the same size. */
 export async function compareWithStream(
   cluster: Cluster,
   { megabytes, runs }: { readonly megabytes: number; readonly runs: number },
@@ -55,7 +55,7 @@ export async function compareWithStream(
   return turns;
 }
 
-/** Sends a file of random bytes from a peer; answers its message. */
+/** Sends a file of random bytes and returns its message id. */
 async function sendFile(from: PeerProcess, megabytes: number): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   try {
@@ -71,7 +71,7 @@ async function sendFile(from: PeerProcess, megabytes: number): Promise<string> {
   }
 }
 
-/** Fetches the file of a message; answers how long that took, seconds. */
+/** Downloads a message's file and returns the duration in seconds. */
 async function fetchFile(peer: PeerProcess, message: string): Promise<number> {
   await peer.until('the message', () => peer.final.some((entry) => entry.message === message));
   const digest = peer.final.find((entry) => entry.message === message)?.file?.digest;
@@ -85,7 +85,7 @@ async function fetchFile(peer: PeerProcess, message: string): Promise<number> {
   return (performance.now() - begun) / 1_000;
 }
 
-/** How long as many bytes take over TLS alone, seconds. */
+/** Seconds to transfer the same amount over bare TLS. */
 async function bareStream(megabytes: number, take: (bytes: Buffer) => void): Promise<number> {
   const program = fileURLToPath(new URL('bare-stream.ts', import.meta.url));
   const sender = spawn(projectNode, [program, String(megabytes * MEGABYTE)], {
@@ -99,7 +99,7 @@ async function bareStream(megabytes: number, take: (bytes: Buffer) => void): Pro
   return (performance.now() - begun) / 1_000;
 }
 
-/** The same if the bytes are hashed and written to a file. */
+/** Like `bareStream`, but also hashes the bytes and writes them to a file. */
 async function keptStream(megabytes: number): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   const [file, hash] = [openSync(join(folder, 'kept'), 'w'), createHash('sha256')];
@@ -114,17 +114,20 @@ async function keptStream(megabytes: number): Promise<number> {
   }
 }
 
-/** How long texts take on a narrow line while a file fills it. */
+/** Message latency on a bandwidth-limited connection that a download saturates. */
 interface Narrow {
   readonly idle: Spread;
   readonly full: Spread;
-  /** Elections while the line was full. */
+  /** Elections while the connection was saturated. */
   readonly elections: number;
-  /** Bytes of the file that came in a second. */
+  /** Download throughput. */
   readonly bytesPerSecond: number;
 }
 
-/** Peer 1 of three sends texts over its line, then does the same while it fetches a file from the leader over it. */
+/**
+ * Peer 1 of three sends messages over a limited connection, first alone, then while downloading a file from the leader
+ * over it.
+ */
 export async function textsBesideFile(cluster: Cluster, texts: number): Promise<Narrow> {
   const [taker, leader] = [cluster.peer(1), cluster.peer(3)];
   const message = await sendFile(leader, NARROW_MEGABYTES);
@@ -140,7 +143,7 @@ export async function textsBesideFile(cluster: Cluster, texts: number): Promise<
   return { idle, full, elections, bytesPerSecond: (hereAt(taker) - from) / seconds };
 }
 
-/** Bytes of the last file that a peer has told of. */
+/** Bytes downloaded, according to the peer's last `file` event. */
 function hereAt(peer: PeerProcess): number {
   const told = peer.events.findLast((event) => event.event === 'file');
   return told?.event === 'file' ? told.here : 0;

@@ -1,7 +1,6 @@
 /**
- * The measurements: each takes a running group of headless peers and returns numbers. They drive the
- * peers through their JSON interface, as any program would; time is the driver's monotonic clock.
- * Nothing is asserted here: a bench that is slow is a figure, not a failure.
+ * Throughput and latency measurements on a running group of headless peers, driven through the JSON interface and timed
+ * by the driver's monotonic clock. Nothing is asserted: a slow result is a figure, not a failure.
  */
 import type { PeerProcess } from '../e2e/processes/peer-process.ts';
 
@@ -12,7 +11,7 @@ export interface Spread {
   readonly n: number;
 }
 
-/** Sorts and picks; the sample is not empty. */
+/** The sample must not be empty. */
 export function spreadOf(sample: readonly number[]): Spread {
   const sorted = [...sample].sort((a, b) => a - b);
   const at = (share: number): number =>
@@ -47,7 +46,7 @@ export function countFinals(peer: PeerProcess, onCount: (finals: number) => void
   });
 }
 
-/** Throws a peer's output away; it still has to write it. */
+/** Discards a peer's output; the peer still pays for writing it. */
 export function drain(peer: PeerProcess): void {
   peer.child.stdout?.removeAllListeners('data').resume();
 }
@@ -102,7 +101,7 @@ export async function latencyAlone(sender: PeerProcess, count: number): Promise<
   return spreadOf(sample);
 }
 
-/** The same at `rate` messages a second, sent by the clock and not by the answers. */
+/** Latency under open-loop load: `rate` messages per second, regardless of replies. */
 export async function latencyAt(
   sender: PeerProcess,
   options: { readonly rate: number; readonly seconds: number },

@@ -39,8 +39,8 @@ const only = values.only === undefined ? null : oneOf('only', values.only, parts
 const beside = values.beside?.split(',').map((name) => oneOf('beside', name, OTHER_NAMES));
 
 /**
- * Messages before the latency of a running group is measured. Until then the compilers of four programs
- * share the cores with them, which is what the row about the start shows.
+ * Warm-up messages before steady-state latency is measured. Until then the JIT compilers of four processes compete for
+ * the cores, which the row about the start shows.
  */
 const WARM_UP = 10_000;
 
@@ -161,7 +161,7 @@ async function measureCatchUp(): Promise<void> {
   });
 }
 
-/** A file over loopback, in turns with a bare TLS stream: the ratio counts, whatever else the machine does. */
+/** Alternates a file transfer with a bare TLS stream, so that their ratio is independent of background load. */
 async function measureFiles(): Promise<void> {
   await withGroup(async (cluster) => {
     const turns = await compareWithStream(cluster, { megabytes, runs });
@@ -187,7 +187,7 @@ async function measureFiles(): Promise<void> {
   });
 }
 
-/** Needs a network that can be narrowed. */
+/** Needs a network whose bandwidth can be limited. */
 async function measureNarrowLine(): Promise<void> {
   const network = await NamespaceNetwork.open([1, 2, 3]);
   try {

@@ -1,6 +1,6 @@
 /**
- * `npx node bench/topics.ts`: what it costs to open a topic and to scroll in it, beside the same for the whole conversation, in
- * turns. It builds the view itself, without a log. Options: --messages N, --topics N.
+ * `npx node bench/topics.ts`: time to open and scroll a topic, measured alternately with the whole conversation. It
+ * builds the view database directly, without a log. Options: --messages N, --topics N.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { spreadOf } from './measure.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
-/** Rows that a window gets when it opens something. */
+/** Rows that a window loads when it opens a conversation or topic. */
 const SCREENS = 200;
 const BATCH = 1_000;
 
@@ -31,7 +31,7 @@ const topics = Array.from({ length: wholeNumber('topics', values.topics) }, (_, 
   i.toString(16).padStart(16, '0'),
 );
 
-/** The topics take turns, so the rows of one lie as far apart as they can. */
+/** Assigns topics round-robin, so that each topic's rows are as far apart as possible. */
 function build(folder: string): void {
   const view = ViewDatabase.open(folder, GROUP);
   const identity = createIdentity();
@@ -71,7 +71,9 @@ function build(folder: string): void {
   view.close();
 }
 
-/** Milliseconds of the second look. The first one checks signatures, which people's messages have one each, in a topic or not. */
+/**
+ * Milliseconds of the second query. The first also verifies signatures, which costs the same with or without a topic.
+ */
 function timed(folder: string, look: (view: ViewDatabase) => unknown): number {
   let took = 0;
   for (let turn = 0; turn < 2; turn++) {

@@ -1,6 +1,6 @@
 /**
- * `npx node bench/views.ts`: how long people wait for a long conversation. Makes a folder with a history (once, if --data
- * names one), builds its view, opens it again, and looks for things. Options: --messages N, --data FOLDER.
+ * `npx node bench/views.ts`: latencies of the view database for a long conversation. Generates a history (once, if
+ * --data names a folder), builds its view, reopens it, and searches it. Options: --messages N, --data FOLDER.
  */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { spreadOf } from './measure.ts';
 
-/** As one read of the log by a running peer. */
+/** The size of a running peer's log reads. */
 const READ_BYTES = 256 * 1024;
 
 const { values } = readOptions({
@@ -35,7 +35,7 @@ function ms(value: number): string {
   return `${value.toFixed(1)} ms`;
 }
 
-/** An open view, and when something first held of it, milliseconds after it was asked for. */
+/** An open view, and the milliseconds from opening until each milestone. */
 interface Opened {
   readonly view: View;
   readonly until: (holds: (change: ViewChange) => boolean) => Promise<number>;

@@ -1,7 +1,7 @@
 /**
- * What it costs a peer that its user looks into the protocol: `npx node bench/watched.ts [--pairs 15] [--messages 10000]`.
- * One peer runs in this process, as in the app, and two beside it. It sends with and without somebody who looks, in
- * turns, and its own processor time is compared. What would go to the window is packed as for another process.
+ * The CPU cost of tracing for the inspector: `npx node bench/watched.ts [--pairs 15] [--messages 10000]`. One peer runs
+ * in this process, as in the app, and two in other processes. It sends with tracing alternately on and off, and
+ * compares its own CPU time. Trace events are serialised as they would be for the window.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,7 +30,7 @@ const ID = 103;
 
 let onFinal = (_count: number): void => undefined;
 
-/** Sends with at most so many messages on their way; resolves with this process's processor time, ms per 1,000. */
+/** Sends with at most `inFlight` messages pending. Resolves with this process's CPU time in ms per 1,000 messages. */
 async function send(peer: Peer, total: number, inFlight: number): Promise<number> {
   const before = process.cpuUsage();
   let [sent, final] = [0, 0];
@@ -52,7 +52,7 @@ async function send(peer: Peer, total: number, inFlight: number): Promise<number
   return (system + user) / total;
 }
 
-/** Looks as a window does until the returned function is called. */
+/** Subscribes to trace events as an inspector window does, until the returned function is called. */
 function look(peer: Peer): () => void {
   const stop = (): void => peer.watch(null);
   const scene = {

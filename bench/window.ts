@@ -1,8 +1,9 @@
 /**
- * `npx node bench/window.ts` (after `npm run build`): what people wait for in the app. It measures the time from the
- * start to the newest message on screen, with and without a view of the log. It measures the time from Enter until
- * the message is on screen, and until it has its number. It measures the time from a typed word to the first hit, and
- * how smoothly a long conversation scrolls. Options: --messages N,N,…, --data FOLDER keeps the histories.
+ * `npx node bench/window.ts` (after `npm run build`): user-visible latencies of the app. It measures start-up until the
+ * newest message is on screen, with and without an existing view database; Enter until the message is shown and until
+ * it is final; typing until the first search hit; and frame times while a long conversation scrolls.
+ *
+ * Options: --messages N,N,…; --data FOLDER keeps the histories.
  */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,9 +19,9 @@ const STARTS = 5;
 const TEXTS = 100;
 const WORDS = 10;
 const SCROLL_MS = 5_000;
-/** A wheel that is flung, and one that is turned notch by notch. */
+/** Pixels per wheel event: a fling, and notch-by-notch scrolling. */
 const WHEEL_PIXELS = [400, 120];
-/** Longer than this a frame has lost others, milliseconds. */
+/** A longer frame time means dropped frames. */
 const FRAME_MS = 25;
 
 const { values } = readOptions({
@@ -67,7 +68,7 @@ async function measureWriting(): Promise<void> {
   await app.closeWindow();
 }
 
-/** Runs in the page: how long after the next Enter a text is on screen, and how long until it is final. */
+/** Runs in the renderer: time from the next Enter until the text is on screen, and until it is final. */
 async function watchFor(text: string): Promise<{ shownMs: number; finalMs: number }> {
   const enteredAt = await new Promise<number>((resolve) => {
     const listen = ({ key, timeStamp }: KeyboardEvent): void => {
@@ -142,7 +143,7 @@ async function measureSearch(app: App, name: string): Promise<void> {
   report(`${name} messages: typed → first hit on screen`, found);
 }
 
-/** Runs in the page: how long after the next change of a field the first hit is on screen. */
+/** Runs in the renderer: time from the next input event until the first hit is on screen. */
 async function watchForHit(): Promise<number> {
   const typedAt = await new Promise<number>((resolve) => {
     window.addEventListener('input', ({ timeStamp }) => resolve(timeStamp), { once: true });
@@ -153,7 +154,7 @@ async function watchForHit(): Promise<number> {
   }
 }
 
-/** Runs in the page: milliseconds between its frames. */
+/** Runs in the renderer: milliseconds between animation frames. */
 async function watchFrames(forMs: number): Promise<readonly number[]> {
   const gaps: number[] = [];
   const next = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve));

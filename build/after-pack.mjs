@@ -1,6 +1,6 @@
 /**
- * Runs when electron-builder has laid out the app: removes what a runtime that was made for
- * development brings along, its default app, which would start in place of ours.
+ * electron-builder's afterPack hook: removes the default app of a development runtime, which would start instead of
+ * ours.
  */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -14,35 +14,35 @@ const HEADER_BYTES = 32;
 const OFFSETS_BYTES = 16;
 const VERSION = 2;
 
-/** More children, or more bytes below, need a table. */
+/** A node with more children, or with more bytes below it, needs a table. */
 const LIST_CHILDREN_MAX = 15;
 const LIST_BYTES_MAX = 0xffff;
 const LIST_NODE = 0xf0;
 const TABLE_NODE = 0xc2;
-/** With an entry for the word that ends here, in front of the table. */
+/** A table node preceded by an entry for the word that ends here. */
 const TABLE_NODE_WITH_END = 0xc3;
 
 const LEAF_HAS_REST = 0x40;
 const LEAF_HAS_SETS = 0x20;
-/** In the place of the first set: all of them follow. */
+/** Written instead of the first flag set's index, to signal that all indexes follow. */
 const SETS_FOLLOW = 0x1fff;
 const SETS_END = 0xffff;
 const SETS_MAX = 32;
 
-/** Bytes of a word as a string, a character for each: so they sort and divide like bytes. */
+/** A word's UTF-8 bytes as a string with one character per byte, so that it sorts and slices bytewise. */
 type Bytes = string;
 
 interface Leaf {
   readonly kind: 'leaf';
   readonly rest: Bytes;
-  /** Numbers of its sets of flags. */
+  /** Indexes of the word's flag sets. */
   readonly sets: readonly number[];
   readonly size: number;
 }
 
 interface Branch {
   readonly kind: 'list' | 'table';
-  /** By the next byte; 0 where a word ends. */
+  /** Keyed by the next byte; 0 marks the end of a word. */
   readonly children: readonly (readonly [byte: number, node: Node])[];
   readonly size: number;
 }
@@ -51,7 +51,7 @@ type Node = Leaf | Branch;
 
 type Word = readonly [word: Bytes, sets: readonly number[]];
 
-/** The file for a dictionary: its rules (`.aff`) and its words (`.dic`), as texts. */
+/** Encodes a Hunspell dictionary, given the text of its `.aff` and `.dic` files. */
 export function encodeBdic(aff: string, dic: string): Uint8Array {
   const sets = new Map<string, number>();
   const numberOf = (flags: string): number => {
@@ -74,10 +74,10 @@ export function encodeBdic(aff: string, dic: string): Uint8Array {
   return file;
 }
 
-/** Sorted by their bytes; a word that stands there several times has the flags of all. */
+/** Returns the words in byte order, merging the flag sets of duplicates. */
 function wordsIn(dic: string, numberOf: (flags: string) => number): readonly Word[] {
   const words = new Map<Bytes, number[]>();
-  // The first line says how many there are.
+  // The first line holds the word count.
   for (const line of dic.split(/\r?\n/).slice(1)) {
     const [entry = ''] = line.split(/\t| [a-z]{2}:/);
     const [, word = '', flags = ''] = /^((?:\\\/|[^/])*)(?:\/(.*))?$/.exec(entry.trim()) ?? [];
@@ -105,7 +105,7 @@ function rulesIn(
       .split(/\s+/);
     const [command = '', ...args] = parts;
     if (command === 'PFX' || command === 'SFX') affixes.push(affix(parts, numberOf));
-    // The first one says how many there are.
+    // The first REP line holds the count.
     else if (command === 'REP') replacements.push(...(args.length < 2 ? [] : args.slice(0, 2)));
     else if (command !== '' && command !== 'SET') others.push(parts.join(' '));
   }
@@ -124,7 +124,7 @@ function rulesIn(
   return Buffer.concat([offsets, ...lists]);
 }
 
-/** `SFX F 0 nen/S in`: what follows the slash is a set of flags, by its number. */
+/** Encodes an affix rule such as `SFX F 0 nen/S in`, replacing the flag set after the slash with its index. */
 function affix(parts: readonly string[], numberOf: (flags: string) => number): string {
   return parts
     .map((part, index) => {
@@ -134,7 +134,7 @@ function affix(parts: readonly string[], numberOf: (flags: string) => number): s
     .join(' ');
 }
 
-/** The node for the words from one to another, which have so many bytes in common. */
+/** Builds the trie node for the words from `from` to `to`, which share their first `depth` bytes. */
 function nodeOf(words: readonly Word[], depth: number, from: number, to: number): Node {
   const [word, sets] = words[from] as Word;
   if (to - from === 1) return leafOf(word.slice(depth), sets);
@@ -143,7 +143,7 @@ function nodeOf(words: readonly Word[], depth: number, from: number, to: number)
     const byte = words[first]?.[0].charCodeAt(depth) ?? 0;
     let next = first + 1;
     while (next < to && words[next]?.[0].charCodeAt(depth) === byte) next += 1;
-    // Only the first one can end here.
+    // Only the first word can end here.
     const ends = Number.isNaN(byte);
     children.push(
       ends
@@ -167,12 +167,12 @@ function leafOf(rest: Bytes, sets: readonly number[]): Leaf {
   return { kind: 'leaf', rest, sets, size };
 }
 
-/** Those for which there is no room in a leaf's first bytes. */
+/** The flag sets that do not fit into a leaf's header. */
 function followingSets(sets: readonly number[]): readonly number[] {
   return (sets[0] ?? 0) < SETS_FOLLOW ? sets.slice(1) : sets;
 }
 
-/** A table has a place for each byte from the first to the last, and one more if a word ends there. */
+/** A table has one slot per byte from the first child to the last, plus one if a word ends here. */
 function tableOf(children: Branch['children']): {
   readonly first: number;
   readonly entries: number;

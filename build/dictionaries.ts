@@ -1,9 +1,9 @@
-/** Puts the dictionaries of the spell checker beside the program; main/app/window/spell-check.ts uses them. */
+/** Writes the spell checker's dictionaries next to the bundle; main/app/window/spell-check.ts uses them. */
 import type { Plugin } from 'vite';
 import { DICTIONARIES } from '../main/app/window/dictionaries.ts';
 import { encodeBdic } from './bdic.ts';
 
-/** Each with the package that it comes from. */
+/** The npm package that provides each dictionary. */
 const SOURCES = {
   'en-US': () => import('dictionary-en'),
   'en-GB': () => import('dictionary-en-gb'),

@@ -1,6 +1,6 @@
 /**
- * Builds dist/: the page, the preload script, the programs that run in Node and Electron's main
- * process, and the playground. A target whose sources did not change is left as it is, unless --force.
+ * Builds dist/: the renderer, the preload script, the programs for Node and Electron's main process, and the
+ * playground. A target whose sources are unchanged is skipped, unless --force is given.
  */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,8 +10,10 @@ import { capture } from './lib/processes.mjs';
 import { Complaint, runScript, say, step } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
-/** Builds what is stale; silent and quick when nothing is. The packages must be installed.
- * @param {readonly import('./lib/freshness.mjs').Target[]} wanted */
+/**
+ * Builds the stale targets; silent and quick if there are none. The npm packages must be installed.
+ * @param {readonly import('./lib/freshness.mjs').Target[]} wanted
+ */
 export async function buildIfStale(wanted = programs) {
   const stale = staleTargets(wanted);
   if (stale.length > 0) await bundle(stale);

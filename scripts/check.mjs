@@ -1,7 +1,7 @@
 /**
- * `npm run check`: types (for the pinned and for the oldest Electron), lint, format, dead code, at
- * the same time and in seconds. Only the source is type-checked; the other checks cover tests, too.
- * Prints what failed, and one line for each.
+ * `npm run check`: runs the type check (for the pinned and the oldest Electron), lint, format and dead code checks in
+ * parallel. Only the source is type-checked; the other checks also cover tests. Prints the failures, and one summary
+ * line per check.
  */
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,7 +13,7 @@ import { setUp } from './set-up.mjs';
 /** The TypeScript projects of the source. tsconfig.json lists the tests as well, for editors and the linter. */
 const source = 'shared main preload renderer teaching web/site scripts'.split(' ');
 
-/** What each check is called, and the program in node_modules that does it. */
+/** Each check's name, and the program in node_modules that runs it. */
 const checks = /** @type {const} */ ([
   ['types', 'typescript/bin/tsc', ['-b', ...source]],
   ['types, oldest Electron', 'typescript/bin/tsc', ['-p', 'main/tsconfig.electron-33.json']],

@@ -24,7 +24,7 @@ import { hasDisplay, setUp } from './set-up.mjs';
 const host = '127.0.0.1';
 const firstPort = 6001;
 const peersMax = 9;
-/** A leave takes at most three seconds. A peer that needs longer has hung. */
+/** A leave takes at most three seconds, so a peer that takes longer has hung. */
 const leaveMs = 5_000;
 const listenMs = 20_000;
 
@@ -58,7 +58,7 @@ function whatIsAskedFor() {
 }
 
 /**
- * The lab starts its peers by itself.
+ * The lab starts its own peers.
  * @param {string} folder
  */
 async function openLab(folder) {
@@ -69,7 +69,8 @@ async function openLab(folder) {
 }
 
 /**
- * The port and the folder of each peer. A folder used before keeps its ports, because the peers know each other by them.
+ * Chooses each peer's port and folder. A reused folder keeps its ports, because the peers have stored each other's
+ * addresses.
  * @param {number} count
  * @param {string} folder
  * @returns {Promise<readonly Plan[]>}
@@ -96,7 +97,7 @@ function readPorts(file) {
     const { ports } = JSON.parse(readFileSync(file, 'utf8'));
     if (Array.isArray(ports) && ports.every(isPort)) return ports;
   } catch {
-    // A file that is damaged is treated like one that holds something else.
+    // A corrupt file is treated like one with unexpected content.
   }
   throw new Complaint(`${file} is damaged. Remove it for new ports, or choose another --data.`);
 }
@@ -131,8 +132,8 @@ function peerArguments(plan) {
 }
 
 /**
- * Starts the first peer, waits until it listens, then the others, which join through it. From the
- * first on, a signal ends all that were started.
+ * Starts the first peer, waits until it listens, then starts the others, which join through it. A signal at any point
+ * ends all peers started so far.
  * @param {readonly Plan[]} plans
  * @param {(plan: Plan) => Child} startOne
  * @returns {Promise<readonly Child[]>}
@@ -151,8 +152,8 @@ async function startAll(plans, startOne) {
 }
 
 /**
- * Without the first peer nobody can join. If it has ended, that is the end. While it runs, perhaps in a window that
- * shows what is wrong, the others go on trying.
+ * Waits for the first peer, which the others need to join, and fails if it has exited. While it runs, perhaps with an
+ * error in its window, the others keep retrying.
  * @param {number} port
  * @param {Child} child
  * @param {AbortSignal} ending
@@ -210,11 +211,11 @@ async function runInTerminal(plans) {
       detached: !isWindows,
     });
     prefixLines(child, plan.id);
-    // A peer that has left no longer reads. The end of its process tells that it is gone.
+    // A peer that has left stops reading. Its exit is reported separately.
     child.stdin?.on('error', () => undefined);
     return child;
   });
-  // Opened only now, so that lines which were piped in early wait for their peer.
+  // Opened only now, so that lines piped in early stay buffered until their peer runs.
   const lines = createInterface({ input: process.stdin, terminal: false });
   lines.on('line', (line) => typeLine(children, line));
   lines.once('close', () => {
@@ -252,8 +253,8 @@ function typeLine(children, line) {
 }
 
 /**
- * The first signal asks every peer to leave; those that do not are ended. Each peer is a process
- * group of its own, so that a terminal's Ctrl-C reaches us alone and each gets one signal.
+ * The first signal asks every peer to leave; peers that do not are killed. Each peer has its own process group, so that
+ * Ctrl-C reaches only this script and each peer gets exactly one signal.
  * @param {readonly Child[]} children
  * @returns {AbortSignal} aborted once a signal has come
  */

@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: opens the app, rebuilds what changes, and opens it again after each build that
- * worked. Closing the window ends it.
+ * `npm run dev`: opens the app, rebuilds on changes, and restarts the app after each successful build. Closing the
+ * window ends the script.
  */
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
@@ -12,7 +12,7 @@ import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 import { Complaint } from './lib/terminal.mjs';
 
-/** Editors save in several writes; a build begins when they have been quiet this long. */
+/** Debounce interval: editors save a file in several writes. */
 const quietMs = 150;
 
 runScript(async () => {

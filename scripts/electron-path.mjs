@@ -1,6 +1,6 @@
 /**
- * Prints the Electron executable that `npm start` and the tests use, and nothing else on stdout.
- * It sets up what is missing first.
+ * Prints the path of the Electron executable that `npm start` and the tests use, and nothing else on stdout. Runs
+ * set-up first if needed.
  */
 import { setUp } from './set-up.mjs';
 import { Complaint, runScript } from './lib/terminal.mjs';

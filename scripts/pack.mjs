@@ -1,12 +1,16 @@
 /**
- * `npm run pack` packs the app for this platform: unpacked in release/, and as one portable archive.
- * `--dir` leaves the archive out. `--installers` makes everything that electron-builder.yml names for
- * this platform; for that, electron-builder downloads tools from GitHub. `--server` makes the headless peer
- * instead, as a package for npm.
- * LOCKSTEP_RELEASES is the address of the page of the newest release, whose files lie in `download/` below it. The app hears
- * of new versions there; without it, it asks nobody.
- * LOCKSTEP_SITE is the address of the site that `npm run site` builds. The app's invitations then lead there.
- * A package with the stand-in Electron gets a name that keeps people from releasing it.
+ * `npm run pack` packages the app for this platform: unpacked in release/, and as a portable archive.
+ *
+ * `--dir` skips the archive.
+ * `--installers` builds every target in electron-builder.yml for this platform, with tools that electron-builder
+ * downloads from GitHub.
+ * `--server` builds the headless peer instead, as an npm package.
+ *
+ * LOCKSTEP_RELEASES is the URL of the latest release's page, with its files under `download/`. The app checks there for
+ * updates; without it, the app makes no update check. LOCKSTEP_SITE is the URL of the site that `npm run site` builds;
+ * the app's invite links then point there.
+ *
+ * A package built with the stand-in Electron gets a name that warns against releasing it.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,7 +37,7 @@ runScript(async () => {
     return 0;
   }
   if (!isOnProjectNode()) {
-    // electron-builder wants a newer Node than a fresh machine may have.
+    // electron-builder needs a newer Node than a fresh machine may have.
     await setUp({ electron: true });
     return passThrough(projectNode, process.argv.slice(1));
   }
@@ -55,7 +59,7 @@ runScript(async () => {
   return 0;
 });
 
-/** electron-builder would download its own. */
+/** Finds a local 7-Zip; electron-builder would otherwise download one. */
 async function findSevenZip() {
   if (!findInPath('7za')) await installSystemPackages('pack a tar.gz', [['p7zip-full']]);
   return findInPath('7za');
@@ -90,14 +94,14 @@ async function pack(runtime) {
   });
 }
 
-/** Where the app asks for new versions, and what it then says of this one. */
+/** The update feed, and this version's metadata in it. */
 function releases() {
   const page = process.env['LOCKSTEP_RELEASES'];
   if (!page) return {};
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const releaseNotes = notesOf(version, readFileSync(join(root, 'CHANGELOG.md'), 'utf8'));
   return {
-    // GitHub's store answers one range at a time.
+    // GitHub's storage serves only one range per request.
     publish: /** @type {const} */ ({
       provider: 'generic',
       url: `${page}/download`,

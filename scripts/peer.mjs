@@ -1,6 +1,6 @@
 /**
- * `npm run peer -- …`: makes the headless peer ready and becomes it. Everything it says of its own
- * goes to stderr. Programs that drive a peer start `node dist/main/cli.js` themselves.
+ * `npm run peer -- …`: sets up and builds the headless peer, then execs it. The script's own output goes to stderr.
+ * Programs that drive a peer should start `node dist/main/cli.js` directly.
  */
 import { becomePeer } from './lib/headless.mjs';
 import { runScript } from './lib/terminal.mjs';

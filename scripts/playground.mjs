@@ -1,6 +1,6 @@
 /**
- * `npm run playground`: builds dist/playground, one page that any browser opens, offline, from a file or from a web
- * server, and says where it is.
+ * `npm run playground`: builds dist/playground and prints its path. It is a single page that any browser opens offline,
+ * from a file or a web server.
  */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';

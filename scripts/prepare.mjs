@@ -1,6 +1,6 @@
 /**
- * npm runs this when it makes a package of the repository, for everybody who installs the headless peer from a git
- * address. It makes release/server, which has the command `lockstep`.
+ * npm's `prepare` hook, run when the headless peer is installed from a git URL. It builds release/server, which
+ * provides the `lockstep` command.
  */
 import { buildIfStale } from './build.mjs';
 import { makeServerFolder } from './lib/pack-server.mjs';
@@ -9,7 +9,7 @@ import { installForServer, serverCanBeBuilt } from './set-up/dependencies.mjs';
 
 runScript(async () => {
   const { _PACOTE_NO_PREPARE_: clone, npm_package_resolved: made } = process.env;
-  // npm also runs it after each `npm install` of somebody who works here, and then makes no package.
+  // npm also runs this hook after a developer's `npm install`, when no package is being made.
   if (made === undefined) return;
   if (clone !== undefined && made === 'null') {
     throw new Complaint(

@@ -1,6 +1,6 @@
 /**
- * Prints what CHANGELOG.md says of a version, for the page of its release: `node scripts/release-notes.mjs v1.2.0`. It
- * refuses a tag that is not the version in package.json, and a version of which the changelog says nothing.
+ * Prints a version's section of CHANGELOG.md for its release page: `node scripts/release-notes.mjs v1.2.0`. Fails if
+ * the tag differs from the version in package.json, or if the changelog has no section for it.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

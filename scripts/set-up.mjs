@@ -1,9 +1,10 @@
 /**
- * Makes a fresh clone ready: packages, Electron, the compiled SQLite addon, system libraries. Every
- * script that people start calls this first; run by itself it prepares everything.
- * It runs on plain Node ≥ 20.19 and imports nothing from node_modules before they are there. What
- * is present is found by looking, not by a stamp, so it is repeatable and may be interrupted; with
- * nothing missing it takes a fraction of a second and says nothing.
+ * Prepares a fresh clone: npm packages, Electron, the compiled SQLite addon and system libraries. Every user-facing
+ * script calls this first; run directly, it prepares everything.
+ *
+ * It runs on plain Node ≥ 20.19 and imports nothing from node_modules before that is installed. It inspects what is
+ * present instead of using a stamp file, so it is idempotent and safe to interrupt. With nothing missing it is silent
+ * and takes a fraction of a second.
  */
 import { pathToFileURL } from 'node:url';
 import { withLock } from './lib/lock.mjs';
@@ -21,7 +22,7 @@ import {
 } from './set-up/system-libraries.mjs';
 
 /**
- * Where the repository brings no Node along, that of the machine also runs its tools.
+ * Where the repository has no bundled Node, the system's Node must also be able to run the tools.
  * @type {readonly [number, number]}
  */
 const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
@@ -33,8 +34,10 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [sleep] what a test needs to play a computer that sleeps, where it can be installed
  */
 
-/** Sees to it that what is wanted is there. Throws a Complaint that says what to do.
- * @param {Wanted} wanted */
+/**
+ * Installs whatever is wanted and missing. Throws a Complaint that tells the user what to do.
+ * @param {Wanted} wanted
+ */
 export async function setUp(wanted) {
   requireNode();
   if (!(await isReady(wanted))) await withLock('set-up', () => install(wanted));
@@ -67,8 +70,10 @@ async function isReady(wanted) {
   return !(await addonIsMissing(runtime?.kind === 'stand-in'));
 }
 
-/** Each step looks again: the holder of the lock before us may have done it.
- * @param {Wanted} wanted */
+/**
+ * Each step checks again, because the previous holder of the lock may have done it.
+ * @param {Wanted} wanted
+ */
 async function install(wanted) {
   if (!dependenciesArePresent()) await installDependencies();
   const runtime = wanted.electron ? (findElectron() ?? (await installElectron())) : null;
@@ -86,7 +91,7 @@ async function install(wanted) {
   if (await addonIsMissing(runtime?.kind === 'stand-in')) await installAddon();
 }
 
-/** Whether windows can be shown as things stand. */
+/** Whether a display is available for windows. */
 export function hasDisplay() {
   if (process.platform !== 'linux') return true;
   return Boolean(process.env['DISPLAY'] || process.env['WAYLAND_DISPLAY']);

@@ -1,7 +1,7 @@
 /**
- * `npm run site` builds dist/site: what Lockstep is, the page for invitations, and the playground.
- * LOCKSTEP_SITE is the address that it will have. `npm run pack` takes the same, and then the app's invitations lead there.
- * LOCKSTEP_RELEASES is the page of the newest release, as for `npm run pack`; without it, nothing is offered for download.
+ * `npm run site` builds dist/site: the landing page, the invite page and the playground. LOCKSTEP_SITE is the site's
+ * public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
+ * latest release's page, as for `npm run pack`; without it, the site offers no downloads.
  */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';
@@ -13,7 +13,7 @@ import { setUp } from './set-up.mjs';
 
 runScript(async () => {
   await setUp({});
-  // Vite wants a newer Node than a fresh machine may have.
+  // Vite needs a newer Node than a fresh machine may have.
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale(['playground']);
   const { buildSite } = await import('./lib/build-site.mjs');

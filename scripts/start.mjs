@@ -1,6 +1,6 @@
 /**
- * `npm start`: makes everything ready, builds what is stale, opens the app. Arguments go on to it.
- * Without a display it starts the terminal peer instead, and says so.
+ * `npm start`: runs set-up, builds stale targets, and opens the app with the given arguments. Without a display it
+ * prints a notice and starts the headless peer instead.
  */
 import { becomePeer } from './lib/headless.mjs';
 import { openCommand, sayIfUnsandboxed } from './lib/open-app.mjs';
@@ -23,7 +23,10 @@ runScript(async () => {
   return passThrough(command, all, { env });
 });
 
-/** A first peer needs an id; the app's form would propose one. @param {readonly string[]} args */
+/**
+ * Supplies the id that a first peer needs, which the app's form would otherwise propose.
+ * @param {readonly string[]} args
+ */
 function peerArguments(args) {
   const hasId = args.some((argument) => /^--(?:id|data|help)(?:=|$)/.test(argument));
   return hasId ? args : ['--id', '1', ...args];

@@ -1,7 +1,6 @@
 /**
- * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order. A
- * tier that fails does not keep the next one from running. Ends with each failure, how long each
- * tier took, and the line `N passed, N failed` over all of them.
+ * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers in order, continuing
+ * after a failed tier. Finally prints each failure, each tier's duration, and the total `N passed, N failed`.
  */
 import { targets } from './lib/freshness.mjs';
 import { readOptions } from './lib/options.mjs';

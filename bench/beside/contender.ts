@@ -1,4 +1,4 @@
-/** What the programs that are compared have in common: three replicas on loopback, and a client in this process. */
+/** The common harness for the compared systems: three replicas on loopback, and a client in this process. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,14 +14,14 @@ export type Send = (text: string) => Promise<void>;
 export interface Trio {
   readonly atLeader: Send;
   readonly atFollower: Send;
-  /** Of all three so far, milliseconds. */
+  /** Total CPU time of the three replicas so far. */
   readonly processorMs: () => number;
   readonly killLeader: () => void;
   readonly close: () => Promise<void>;
 }
 
 export interface Contender {
-  /** The head of its column. */
+  /** The column heading. */
   readonly title: string;
   readonly start: () => Promise<Trio>;
 }
@@ -34,7 +34,7 @@ export interface Ports {
 
 const START_MS = 60_000;
 
-/** Three processes of another program, with a folder for their data. */
+/** Three server processes of another system, with a folder for their data. */
 export class Servers {
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-beside-'));
   readonly #children: ChildProcess[] = [];
@@ -59,7 +59,7 @@ export class Servers {
     this.#exits.push(new Promise((resolve) => child.once('close', resolve)));
   }
 
-  /** Asks again and again until the servers have an answer. If they never do, they are ended. */
+  /** Polls until the servers answer, and stops them if they never do. */
   async until<T>(ask: () => Promise<T>): Promise<T> {
     const end = performance.now() + START_MS;
     for (;;) {

@@ -19,7 +19,7 @@ export async function startLockstep(): Promise<Trio> {
   };
 }
 
-/** The texts of this peer begin with `mark`. They become final in the order in which they were sent. */
+/** This peer's texts begin with `mark`, and become final in send order. */
 function sender(peer: PeerProcess, mark: string): Send {
   const waiting: (() => void)[] = [];
   const own = `"text":"${mark}`;
@@ -28,7 +28,7 @@ function sender(peer: PeerProcess, mark: string): Send {
   createInterface(must(peer.child.stdout, 'the peer has an output')).on('line', (line) => {
     if (line.startsWith('{"event":"final"') && line.includes(own)) waiting.shift()?.();
   });
-  // All messages of one tick leave in one write.
+  // Batch each tick's messages into one write.
   const flush = (): void => {
     peer.sendRaw(lines);
     lines = '';

@@ -53,14 +53,14 @@ function publisher(client: Client): Send {
   };
 }
 
-/** As much of the protocol as requests need. Every answer is one line of JSON. */
+/** A minimal NATS client for request and reply. Every reply is one line of JSON. */
 class Client {
   readonly #socket: Socket;
   readonly #inbox: string;
   readonly #waiting = new Map<string, (answer: string) => void>();
   #count = 0;
   #rest = '';
-  /** The subject of the answer whose text is the next line. */
+  /** The subject of the reply whose payload is the next line. */
   #subject: string | null = null;
 
   static async open(port: number): Promise<Client> {
@@ -85,7 +85,7 @@ class Client {
   request(subject: string, text: string): Promise<string> {
     this.#count += 1;
     const answerTo = `${this.#inbox}.${this.#count}`;
-    // All requests of one tick leave in one write.
+    // Batch each tick's requests into one write.
     this.#socket.cork();
     process.nextTick(() => this.#socket.uncork());
     this.#socket.write(`PUB ${subject} ${answerTo} ${text.length}\r\n${text}\r\n`);

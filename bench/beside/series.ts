@@ -27,10 +27,10 @@ export const OTHER_NAMES = Object.keys(OTHERS) as readonly Other[];
 
 const IN_FLIGHT = 1_000;
 const ALONE = 1_000;
-/** A turn that takes longer has lost an answer, milliseconds. */
+/** Timeout of one round; a longer one has lost a reply. */
 const TURN_MS = 10 * 60_000;
 
-/** What one turn has measured, by the names of the rows. */
+/** One round's results, by row name. */
 type Figures = ReadonlyMap<string, readonly number[]>;
 
 /** Runs the series and returns the table. */
@@ -65,7 +65,7 @@ export async function compareWith(
     .join('');
 }
 
-/** Ends the bench if the program is missing. */
+/** Exits if the program is not installed. */
 function installed(name: Other): Contender {
   const { debian, program, promise, start } = OTHERS[name];
   // Debian keeps servers in /usr/sbin, which only root has in its PATH.
@@ -115,7 +115,7 @@ async function oneAtATime(send: Send): Promise<readonly number[]> {
   return [p50, p99];
 }
 
-/** Messages a second. */
+/** Returns the throughput in messages per second. */
 async function flood(send: Send, messages: number): Promise<number> {
   const begun = performance.now();
   let sent = 0;
@@ -126,7 +126,10 @@ async function flood(send: Send, messages: number): Promise<number> {
   return messages / ((performance.now() - begun) / 1_000);
 }
 
-/** Milliseconds until a message is final that was sent after the leader's death. Others may be lost, so it sends many. */
+/**
+ * Milliseconds until a message sent after the leader's death is final. It keeps sending, because some messages may be
+ * lost.
+ */
 async function failover({ atFollower, killLeader }: Trio): Promise<number> {
   const answered: number[] = [];
   killLeader();

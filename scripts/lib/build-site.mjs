@@ -1,6 +1,6 @@
 /**
- * Makes the site as a folder of files that any web server can have. Each page is one file with its style and script inside,
- * and its rules for the browser allow these two and pictures of the same site, and nothing else.
+ * Builds the site as static files. Each page inlines its style and script, and its content security policy allows only
+ * those two and same-origin images.
  */
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,10 @@ const source = join(root, 'web', 'site');
 
 /** @typedef {{ readonly site: string | null, readonly releases: string | null }} Addresses */
 
-/** @param {string} folder where it goes; what is there is replaced @param {Addresses} addresses */
+/**
+ * @param {string} folder the output folder; its contents are replaced
+ * @param {Addresses} addresses
+ */
 export async function buildSite(folder, { releases, site }) {
   const { script, style } = await buildBrowserPart();
   const policy = [
@@ -45,10 +48,10 @@ async function buildBrowserPart() {
     logLevel: 'warn',
     build: {
       write: false,
-      // Whoever looks at it may have an older browser than the app brings along.
+      // Visitors may have an older browser than the app's Chromium.
       target: ['chrome109', 'firefox125', 'safari15.6'],
       modulePreload: false,
-      // Else the script would bring the style along.
+      // Otherwise the script would inject the styles.
       cssCodeSplit: false,
       rolldownOptions: {
         input: join(source, 'browser', 'index.ts'),
@@ -64,7 +67,10 @@ async function buildBrowserPart() {
   return { script, style: String(style.source).trim() };
 }
 
-/** Names a text in a content security policy. @param {string} text */
+/**
+ * The hash source for an inline script or style in a content security policy.
+ * @param {string} text
+ */
 function hashOf(text) {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 }

@@ -1,6 +1,6 @@
 /**
- * Does the bundling that scripts/build.mjs decided on: the targets that the command line names. Runs on the repository's own Node, which
- * reads Vite's configuration as TypeScript; one build of this user at a time.
+ * Bundles the targets named on the command line, for scripts/build.mjs. Runs on the repository's own Node, which can
+ * load Vite's TypeScript configuration. A per-user lock serialises builds.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,13 +12,13 @@ import { withLock } from './lock.mjs';
 import { root } from './paths.mjs';
 import { runScript, say, secondsSince } from './terminal.mjs';
 
-// A terminal may have another value. Then the page would get the slow React that is for development.
+// The shell may set another value, which would put React's slow development build into the renderer.
 process.env['NODE_ENV'] = 'production';
 
 runScript(() =>
   withLock('build', async () => {
     const wanted = targets.filter((target) => process.argv.includes(target));
-    // Looked at again under the lock: another run may have built meanwhile.
+    // Checked again under the lock: another run may have built meanwhile.
     for (const target of process.argv.includes('--force') ? wanted : staleTargets(wanted)) {
       const begin = performance.now();
       const builtFrom = fingerprint(target);

@@ -1,5 +1,5 @@
 /**
- * A display for tests where the machine has none: an Xvfb of our own on a free number, ended by its
+ * Provides a display for tests on a machine without one: a private Xvfb on a free display number, stopped by its
  * process id.
  */
 import { spawn } from 'node:child_process';
@@ -9,7 +9,7 @@ import { Complaint } from './terminal.mjs';
 const startLimitMs = 15_000;
 
 /**
- * The environment that windows need, and how to give it back.
+ * Returns the environment that windows need, and a function that releases the display.
  * @returns {Promise<{ env: NodeJS.ProcessEnv, close: () => Promise<void> }>}
  */
 export async function openDisplay() {
@@ -29,9 +29,11 @@ export async function openDisplay() {
   return { env: { DISPLAY: `:${number}` }, close };
 }
 
-/** Xvfb writes the number it took once it accepts connections.
+/**
+ * Xvfb prints its display number once it accepts connections.
  * @param {import('node:child_process').ChildProcess} server
- * @returns {Promise<string>} */
+ * @returns {Promise<string>}
+ */
 function displayNumber(server) {
   return new Promise((settle, fail) => {
     const timer = setTimeout(() => {

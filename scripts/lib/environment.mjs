@@ -1,17 +1,19 @@
 /**
- * Editors are made with Electron, Node and GTK, too. In their terminals they leave variables that are meant for their
- * own programs, and with which another app does not start.
+ * Cleans the environment for the app. Editors built on Electron, Node or GTK leak variables into their integrated
+ * terminals that keep other apps from starting.
  */
 
-/** Turns every Electron into a plain Node; gives Node options that Electron refuses or a debugger that waits. */
+/**
+ * Variables that turn Electron into plain Node, or pass it Node options that it rejects or that wait for a debugger.
+ */
 const forNode = /^(?:ELECTRON_RUN_AS_NODE|ELECTRON_FORCE_IS_PACKAGED|NODE_OPTIONS)$/;
 
-/** Where an editor that was installed as a snap has its libraries, which fit no other program. */
+/** Library paths of an editor installed as a snap, which are incompatible with other programs. */
 const forLibraries = /^(?:GTK|GDK|GIO|GSETTINGS)_|^LOCPATH$/;
 
 /**
- * The environment in which the app is started. What it must not get is undefined, so that it is gone also where this is
- * laid over another environment.
+ * The environment to start the app with. Unwanted variables are set to undefined, so that they are also removed when
+ * the result is spread over another environment.
  * @param {NodeJS.ProcessEnv} inherited
  * @returns {NodeJS.ProcessEnv}
  */

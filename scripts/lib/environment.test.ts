@@ -1,9 +1,9 @@
-/** The app starts in the terminal of an editor, too. */
+/** The app must also start from an editor's integrated terminal. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { environmentOfApp } from './environment.mjs';
 
-test('what an editor has left for its own programs does not reach the app', () => {
+test('variables leaked by an editor do not reach the app', () => {
   const kept = {
     PATH: process.env['PATH'],
     GTK_THEME: 'Adwaita:dark',

@@ -1,13 +1,13 @@
 /**
- * Tells whether dist/ was built from the sources as they are now. Each target carries the fingerprint of its inputs.
- * It is written last, so an interrupted build counts as none.
+ * Detects stale build targets. Each target in dist/ stores a hash of its inputs, written last, so that an interrupted
+ * build counts as stale.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { root } from './paths.mjs';
 
-/** The folders each target is made of. */
+/** The source folders of each target. */
 const inputsOf = {
   main: ['main', 'shared'],
   server: ['main', 'shared'],
@@ -15,7 +15,7 @@ const inputsOf = {
   renderer: ['renderer', 'teaching', 'shared'],
   playground: ['teaching', 'renderer', 'shared'],
 };
-/** What every target depends on. */
+/** Inputs of every target. */
 const common = [
   'vite.config.ts',
   'package-lock.json',
@@ -31,11 +31,17 @@ const foldersLeftOut = new Set(['node_modules', 'testing', 'testdata']);
 
 export const targets = /** @type {readonly Target[]} */ (Object.keys(inputsOf));
 
-/** What the app and the headless peer are made of. @type {readonly Target[]} */
+/**
+ * The targets that the app and the headless peer need.
+ * @type {readonly Target[]}
+ */
 export const programs = ['main', 'preload', 'renderer'];
 
-/** Those whose sources are not what they were built from.
- * @param {readonly Target[]} wanted @returns {readonly Target[]} */
+/**
+ * The targets whose sources have changed since they were built.
+ * @param {readonly Target[]} wanted
+ * @returns {readonly Target[]}
+ */
 export function staleTargets(wanted) {
   return wanted.filter((target) => stampOf(target) !== fingerprint(target));
 }
@@ -60,7 +66,7 @@ function stampOf(target) {
   try {
     return readFileSync(join(root, 'dist', target, stampName), 'utf8');
   } catch {
-    // Never built, or cut off before the end: stale either way.
+    // Never built, or interrupted: stale either way.
     return null;
   }
 }

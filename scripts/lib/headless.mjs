@@ -1,12 +1,10 @@
-/**
- * Starting the built headless peer on the repository's own Node.
- */
+/** Starts the built headless peer on the repository's own Node. */
 import { cliBundle, projectNode } from './paths.mjs';
 import { passThrough } from './processes.mjs';
 
 /**
- * Becomes the peer where the system can (its stdin, signals and exit code are then its own), else
- * runs it as a child.
+ * Execs the peer where the OS allows it, so that it owns stdin, signals and the exit code; otherwise runs it as a
+ * child.
  * @param {readonly string[]} args
  * @returns {Promise<number>} its exit code, if this process outlives it
  */
@@ -16,7 +14,7 @@ export async function becomePeer(args) {
     process
   ).execve;
   if (execve && process.platform !== 'win32') {
-    // Node calls it experimental; that is no news for the person at the terminal.
+    // Suppress Node's warning that execve is experimental.
     process.removeAllListeners('warning');
     execve.call(process, projectNode, command);
   }

@@ -1,6 +1,6 @@
 /**
- * The list of everything by others that is in a program, with the text of each licence. Vite names the packages that it
- * has bundled, in a file of each target; the rest is named here.
+ * Generates a program's third-party notices, with the text of each licence. Vite lists the bundled packages in a file
+ * per target; this file adds the rest.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,10 @@ import { nodeModules, root } from './paths.mjs';
 
 /** @typedef {{ readonly name: string, readonly version?: string, readonly identifier?: string, readonly text?: string }} Part */
 
-/** A part of each program that is no page: what the addons are made of. @returns {readonly Part[]} */
+/**
+ * The native addons' components, which ship with the app and the headless peer.
+ * @returns {readonly Part[]}
+ */
 function addons() {
   return [
     ofPackage('better-sqlite3'),
@@ -19,7 +22,10 @@ function addons() {
   ];
 }
 
-/** For the spell checker, each in another form than its authors gave it. @returns {readonly Part[]} */
+/**
+ * The spell checker's dictionaries, which ship converted from their original format.
+ * @returns {readonly Part[]}
+ */
 function dictionaries() {
   const german = ofPackage('dictionary-de');
   const source = `Its source: https://www.npmjs.com/package/dictionary-de/v/${german.version}`;
@@ -30,7 +36,10 @@ function dictionaries() {
   ];
 }
 
-/** Vite does not list what a worker bundles. The LGPL asks for the source, and for the GPL beside it. @returns {Part} */
+/**
+ * Vite does not list what a worker bundles. The LGPL requires a pointer to the source, and the text of the GPL.
+ * @returns {Part}
+ */
 function heicDecoder() {
   const decoder = ofPackage('libheif-js');
   const source = [
@@ -41,7 +50,7 @@ function heicDecoder() {
   return { ...decoder, text: `${source}\n\n${decoder.text}\n\n${ownText('GPL-3')}` };
 }
 
-/** What is in the desktop app. */
+/** The notices of the desktop app. */
 export function licencesOfApp() {
   const runtime =
     'For Electron and Chromium, on which Lockstep runs, see LICENSE.electron.txt and LICENSES.chromium.html beside it.';
@@ -49,13 +58,13 @@ export function licencesOfApp() {
   return `${runtime}\n\n${licenceList([...bundled, ...addons(), ...dictionaries(), heicDecoder()])}`;
 }
 
-/** What is in the headless peer for servers. */
+/** The notices of the server package. */
 export function licencesOfServer() {
   return licenceList([...bundledIn('server'), ...addons()]);
 }
 
 /**
- * The list as text. Parts with the same licence share its text.
+ * Formats the notices. Components with the same licence share one copy of its text.
  * @param {readonly Part[]} parts
  */
 export function licenceList(parts) {
@@ -89,7 +98,10 @@ function ofPackage(name) {
   return { name, version, identifier: license, text: readFileSync(join(folder, file), 'utf8') };
 }
 
-/** The text of a licence that its package lacks. @param {string} name */
+/**
+ * Our copy of a licence text that its package does not include.
+ * @param {string} name
+ */
 function ownText(name) {
   const file = join(root, 'build', 'licences', `${name.replace('/', '-')}.txt`);
   try {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { licenceList } from './licences.mjs';
 
-test('parts with the same licence share its text', () => {
+test('components with the same licence share its text', () => {
   const text = 'Do what you like.';
   const list = licenceList([
     { name: 'two', version: '2.0.0', identifier: '(MIT OR Apache-2.0)', text },
@@ -13,6 +13,6 @@ test('parts with the same licence share its text', () => {
   expect(list).toContain('Ask me.');
 });
 
-test('a package without the text of its licence ends the build', () => {
+test('a package without its licence text fails the build', () => {
   expect(() => licenceList([{ name: '@some/package' }])).toThrow('some-package.txt');
 });

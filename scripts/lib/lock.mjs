@@ -1,11 +1,12 @@
 /**
- * One set-up or build at a time for this user. The lock is a folder of numbered files. The file with the highest
- * number names the process that has the lock, or nothing if no process has it. To take the lock, a process makes the
- * file with the next number, which only one process can. A number is never used again, so two processes that found the
- * same holder gone cannot both get in.
- * While a process has the lock, or waits for it, it listens at a socket of its own. The system closes that however the
- * process ends, so an interrupted run never blocks the next one. The number of the process would not tell: after a
- * restart of the computer another program may have it.
+ * A per-user, cross-process lock that serialises set-up and builds. The lock is a folder of numbered files; the file
+ * with the highest number names the holder, or is empty if the lock is free. A process acquires the lock by exclusively
+ * creating the file with the next number. Numbers are never reused, so two processes that both find the holder dead
+ * cannot both acquire it.
+ *
+ * While a process holds or awaits the lock, it listens on its own socket as proof of life. The OS closes that socket
+ * however the process ends, so an interrupted run never blocks the next one. A process id would not do, because it may
+ * be reused after a reboot.
  */
 import {
   existsSync,
@@ -26,7 +27,7 @@ import { cacheFolder, isWindows } from './paths.mjs';
 import { say } from './terminal.mjs';
 
 const pollMs = 200;
-/** Bytes of a folder in which a socket still gets a path that every system takes. */
+/** Longest folder path, in bytes, that keeps a socket path within every OS's limit. */
 const socketFolderMax = 70;
 
 /** @typedef {{ pid: number, socket: string }} Holder */
@@ -65,7 +66,7 @@ export async function withLock(name, work) {
   }
 }
 
-/** Opens a socket that tells others that this process lives. */
+/** Opens the socket that proves this process is alive. */
 async function openSocket() {
   const name = `lockstep-${randomBytes(8).toString('hex')}`;
   const folder = Buffer.byteLength(tmpdir()) > socketFolderMax ? '/tmp' : tmpdir();
@@ -88,7 +89,7 @@ async function tryTake(folder, self) {
   if (!make(folder, turn, self)) return null;
   const turns = turnsIn(folder);
   if (lastOf(turns) !== turn) {
-    // Long ago `last` was the highest: others have had this turn, and gone on.
+    // `last` was outdated: other processes have already used this number and later ones.
     rmSync(join(folder, String(turn)));
     return null;
   }
@@ -108,7 +109,7 @@ function lastOf(turns) {
 }
 
 /**
- * Linked to its name with its content: nobody sees it without.
+ * Creates the file by a hard link, so that it appears atomically with its content.
  * @param {string} folder
  * @param {number} turn
  * @param {Holder} self
@@ -128,7 +129,7 @@ function make(folder, turn, self) {
 }
 
 /**
- * The process that has this turn, if it lives.
+ * The process that holds this turn, if it is alive.
  * @param {string} folder
  * @param {number} [turn]
  * @returns {Promise<Holder | null>}
@@ -138,7 +139,7 @@ async function holderOf(folder, turn = lastOf(turnsIn(folder))) {
     const holder = JSON.parse(readFileSync(join(folder, String(turn)), 'utf8'));
     return (await isOpen(holder.socket)) ? holder : null;
   } catch {
-    // Nobody has it, or a later holder has removed it, which the next look finds.
+    // The lock is free, or a later holder has removed the file, which the next poll detects.
     return null;
   }
 }
@@ -151,7 +152,7 @@ function isOpen(socket) {
       settle(true);
     });
     visit.once('error', (/** @type {NodeJS.ErrnoException} */ { code }) =>
-      // Anything else comes from a holder that is busy, or belongs to another user.
+      // Any other error means that the holder is busy or belongs to another user.
       settle(code !== 'ENOENT' && code !== 'ECONNREFUSED'),
     );
   });

@@ -1,4 +1,4 @@
-/** One run at a time, whoever else comes, goes or has died meanwhile. */
+/** The lock gives mutual exclusion, even when holders fail or die. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ afterEach(() => {
 let inside = 0;
 let most = 0;
 
-/** Work that notices company. */
+/** A critical section that detects concurrent entry. */
 async function work(): Promise<void> {
   inside += 1;
   most = Math.max(most, inside);
@@ -35,24 +35,24 @@ beforeEach(() => {
   most = 0;
 });
 
-test('several runs come one after the other', async () => {
+test('concurrent runs are serialised', async () => {
   await Promise.all([1, 2, 3].map(() => withLock('test', work)));
   expect(most).toBe(1);
 });
 
-test('a run that fails gives the lock back', async () => {
+test('a run that fails releases the lock', async () => {
   await expect(withLock('test', () => Promise.reject(new Error('failed')))).rejects.toThrow();
   await withLock('test', work);
   expect(most).toBe(1);
 });
 
-// Another program, here this one, has the process number of the killed run by now.
+// The killed run's process id has been reused, here by this process.
 const killed = { pid: process.pid, socket: join(tmpdir(), 'lockstep-nobody-listens') };
 
 test.each([
   ['a run that was killed', JSON.stringify(killed)],
   ['an older version that was killed', String(process.pid)],
-])('%s blocks nobody, and of those who find it gone one gets in at a time', async (_who, left) => {
+])('%s does not block, and the waiting runs still enter one at a time', async (_who, left) => {
   const folder = join(cache, 'locks', 'test');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, '7'), left);

@@ -1,6 +1,6 @@
 /**
- * How this repository's app is started with Electron: the executable, and the switches that the
- * machine requires. Both belong to development; a packaged app starts by its own file.
+ * Builds the command that starts the app in development: the Electron executable and the switches that this machine
+ * needs. A packaged app has its own executable.
  */
 import { readFileSync } from 'node:fs';
 import { findElectron } from '../set-up/electron-runtime.mjs';
@@ -9,7 +9,7 @@ import { root } from './paths.mjs';
 import { Complaint, say } from './terminal.mjs';
 
 /**
- * The command that opens the app with these arguments of its own.
+ * The command that opens the app with these arguments.
  * @param {readonly string[]} appArguments
  * @returns {{ command: string, args: readonly string[], env: NodeJS.ProcessEnv }}
  */
@@ -23,7 +23,7 @@ export function openCommand(appArguments) {
   };
 }
 
-/** Says once why the sandbox is off, where it has to be. */
+/** Prints once why the sandbox is disabled, on machines where it has to be. */
 export function sayIfUnsandboxed() {
   const reason = reasonAgainstSandbox();
   if (reason) say(`Chromium's sandbox is off: ${reason}`);

@@ -1,6 +1,6 @@
 /**
- * The options of the repository's own tools, read strictly: what is unknown or out of range ends the
- * tool with code 2 and a line that names it, before it has started, measured or overwritten anything.
+ * Strict option parsing for the repository's tools. An unknown or out-of-range option prints a line that names it and
+ * exits with code 2, before the tool has done anything.
  */
 import { parseArgs } from 'node:util';
 import { say } from './terminal.mjs';
@@ -8,7 +8,7 @@ import { say } from './terminal.mjs';
 const EXIT_BAD_OPTION = 2;
 
 /**
- * What parseArgs makes of the command line.
+ * Runs `parseArgs` on the command line, and exits on an error.
  * @template {import('node:util').ParseArgsConfig} T
  * @param {T} config
  * @returns {ReturnType<typeof parseArgs<T>>}

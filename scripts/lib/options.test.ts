@@ -1,4 +1,4 @@
-/** The options of the tools: what is wrong with one is said in a line that names it, and ends the tool. */
+/** An invalid option prints a line that names it, and ends the tool. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { oneOf, positiveNumber, readOptions, wholeNumber } from './options.mjs';
 import { withoutComment } from './terminal.mjs';
@@ -18,7 +18,7 @@ beforeEach(() => {
 
 afterEach(() => vi.restoreAllMocks());
 
-test('what is right is taken', () => {
+test('accepts valid options', () => {
   const options = { runs: { type: 'string', default: '3' } } as const;
   expect(readOptions({ args: ['--runs=5'], options }).values).toEqual({ runs: '5' });
   expect(wholeNumber('runs', '5')).toBe(5);
@@ -37,12 +37,12 @@ test.each<[string, () => unknown]>([
   ['--minutes', () => positiveNumber('minutes', '-1')],
   ['--minutes', () => positiveNumber('minutes', '')],
   ['load, latency', () => oneOf('only', 'laod', ['load', 'latency'])],
-])('what is wrong with %s is said', (named, read) => {
+])('reports an invalid %s', (named, read) => {
   expect(read).toThrow('ended with 2');
   expect(said).toContain(named);
 });
 
-test('a command is read without the comment that stands behind it in the docs', () => {
+test('strips a trailing shell comment copied from the docs', () => {
   const typed = 'node scripts/cluster.mjs --peers 5     # or more'.split(/ +/);
   expect(withoutComment(typed)).toEqual(['node', 'scripts/cluster.mjs', '--peers', '5']);
 });

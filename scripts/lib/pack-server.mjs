@@ -1,6 +1,6 @@
 /**
- * The headless peer as a package that `npm install` takes, for machines that are always on. The program is bundled; npm
- * fetches the three addons that it needs, each with binaries for all systems.
+ * Packs the headless peer as an npm package for servers. The program is bundled; npm fetches its three native addons,
+ * each with binaries for all platforms.
  */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { root } from './paths.mjs';
 import { runNpm } from './processes.mjs';
 import { Complaint } from './terminal.mjs';
 
-/** Pages of docs/ to which the README of the package leads. */
+/** The pages of docs/ that the package's README links to. */
 const PAGES = ['using.md', 'reference.md', 'limits.md'];
 
 /** Makes the package and returns its path. */
@@ -22,7 +22,7 @@ export async function packServer() {
   return join(release, stdout.trim());
 }
 
-/** Puts together what is in the package, from dist/server; returns its folder. */
+/** Assembles the package's contents from dist/server and returns their folder. */
 export function makeServerFolder() {
   const folder = join(root, 'release', 'server');
   rmSync(folder, { recursive: true, force: true });
@@ -52,7 +52,7 @@ function description() {
     engines,
     optionalDependencies,
   } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  // A newer Node, in case that of a machine is older than the database's addon can use: for each system the newest there is.
+  // A fallback Node, in case the system's is too old for the SQLite addon: the newest available for each platform.
   const newerNodes = Object.entries(optionalDependencies).map(([name, version]) => {
     return [name, version.split('.')[0]];
   });

@@ -1,4 +1,4 @@
-/** Where the tools are. */
+/** Locating the repository's tools. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), 'lockstep-paths-'));
 
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('the node of the repository is known where its packages are a link to another folder', () => {
+test("recognises the repository's Node when node_modules is a symlink", () => {
   const copy = join(folder, 'scripts', 'lib', 'paths.mjs');
   cpSync(join(root, 'scripts', 'lib', 'paths.mjs'), copy);
   symlinkSync(nodeModules, join(folder, 'node_modules'));

@@ -1,6 +1,6 @@
 /**
- * Starting other programs: with their output kept until it is needed, or passed through. Every
- * wait has an end, and what is stopped is stopped by the id of a process that we started.
+ * Runs child processes, with their output captured or passed through. Waits are bounded, and only processes started
+ * here are ever signalled, by id.
  */
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
@@ -8,10 +8,10 @@ import { dirname, delimiter } from 'node:path';
 import { isWindows, machineNode, root } from './paths.mjs';
 import { Complaint } from './terminal.mjs';
 
-// Each running program listens for the signals that end us, and set-up asks dozens of small ones at once.
+// Each child adds listeners for termination signals, and set-up runs dozens of small programs at once.
 process.setMaxListeners(100);
 
-/** How long a group that was asked to end may take before it is made to. */
+/** Grace period before a process group that was asked to end is killed. */
 const graceMs = 5_000;
 
 /**
@@ -22,8 +22,8 @@ const graceMs = 5_000;
  */
 
 /**
- * Runs a program to its end and returns what it printed, both streams in one. When we are told to
- * stop meanwhile, it and everything it started stop first.
+ * Runs a program to completion and returns its output, with both streams interleaved. If this script is signalled
+ * meanwhile, the program and its descendants are stopped first.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {RunOptions} [options]
@@ -72,7 +72,7 @@ export function capture(command, args, options = {}) {
 }
 
 /**
- * Runs a program on this terminal for as long as it likes; its exit code, or 128 and the signal.
+ * Runs a program on this terminal without a timeout. Returns its exit code, or 128 plus the signal number.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {Pick<RunOptions, 'cwd' | 'env'>} [options]
@@ -85,7 +85,7 @@ export function passThrough(command, args, options = {}) {
       env: { ...process.env, ...options.env },
       stdio: 'inherit',
     });
-    // A terminal sends Ctrl-C to the whole group: the program decides, we wait for it.
+    // A terminal sends Ctrl-C to the whole process group: let the child handle it, and wait.
     const ignore = () => undefined;
     const forward = () => void child.kill('SIGTERM');
     process.on('SIGINT', ignore);
@@ -106,8 +106,8 @@ export function passThrough(command, args, options = {}) {
 }
 
 /**
- * Runs a program and everything it starts as one group, which ends with it: when the time is up, and
- * when we are asked to stop. Its exit code, 124 when the time was up.
+ * Runs a program in its own process group, which is ended when the program exits, on timeout, and when this script is
+ * signalled. Returns the exit code, or 124 on timeout.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {RunOptions & { limitMs: number }} options
@@ -133,7 +133,7 @@ export function runGroup(command, args, options) {
       clearTimeout(timer);
       clearTimeout(lastResort);
       process.off('SIGINT', stop).off('SIGTERM', stop);
-      // What a test left behind must not outlive it.
+      // Kill any process that a test left behind.
       endGroup(child, 'SIGKILL');
     };
     child.once('error', (error) => {
@@ -154,13 +154,13 @@ function endGroup(child, signal) {
     if (isWindows) child.kill(signal);
     else process.kill(-child.pid, signal);
   } catch (error) {
-    // ESRCH: everybody in the group is gone already.
+    // ESRCH: the whole group has already exited.
     if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'ESRCH') throw error;
   }
 }
 
 /**
- * Runs npm with the Node of this machine, since the repository's own may be about to be replaced.
+ * Runs npm on the system's Node, because the repository's may be about to be replaced.
  * @param {readonly string[]} args
  * @param {RunOptions} [options]
  */
@@ -170,7 +170,7 @@ export function runNpm(args, options = {}) {
   // The first folder in PATH decides which Node a package's install script runs on.
   const env = {
     ...options.env,
-    // Somebody may install this repository itself with --global: its packages still belong into it.
+    // Even if this repository is being installed with --global, its dependencies must be installed locally.
     npm_config_global: 'false',
     PATH: `${dirname(node)}${delimiter}${process.env['PATH'] ?? ''}`,
   };
@@ -180,7 +180,7 @@ export function runNpm(args, options = {}) {
   return capture('npm', args, { ...options, env });
 }
 
-/** The last lines of a program's output, for an error that shows its reason. */
+/** The last lines of a program's output, for an error message. */
 export function tail(/** @type {string} */ output, lines = 15) {
   return output.trimEnd().split('\n').slice(-lines).join('\n');
 }

@@ -1,4 +1,4 @@
-/** Finds what a changelog says of one version. */
+/** Extracts one version's section from a changelog. */
 
 /**
  * The text under the heading of a version, up to that of the next one; empty where there is none.

@@ -18,7 +18,7 @@ const changelog = `# Changelog
 - Smaller ones
 `;
 
-test('a version has what stands under its heading, up to the next version', () => {
+test("a version's notes run from its heading to the next version", () => {
   expect(notesOf('1.1.0', changelog)).toBe('### Files\n\n- Larger ones');
   expect(notesOf('1.1.0-beta', changelog)).toBe('- Smaller ones');
 });

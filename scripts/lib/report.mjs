@@ -1,4 +1,4 @@
-/** What a run of Vitest left in its report: the counts, and each failure with its first lines. */
+/** Reads Vitest's JSON report: the counts, and the first lines of each failure. */
 
 /** @typedef {{ passed: number, failed: number, skipped: number, failures: readonly string[] }} Report */
 
@@ -14,7 +14,7 @@ export function readReport(text) {
   for (const file of report.testResults) {
     const failed = file.assertionResults.filter(isFailed);
     for (const test of failed) failures.push(describe(test.fullName, test.failureMessages[0]));
-    // A file that can't even be loaded has no failed test, but a message of its own.
+    // A file that fails to load has no failed test, only its own error message.
     if (failed.length === 0 && isFailed(file)) failures.push(describe(file.name, file.message));
   }
   return {

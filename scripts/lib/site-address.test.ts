@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { siteAddress } from './site-address.mjs';
 
-test('a site has an address to which a page and a secret can be added', () => {
+test("the site's URL must allow a page and a secret fragment to be appended", () => {
   expect(['', 'https://A.example', 'https://a.example/chat/'].map(siteAddress)).toEqual([
     null,
     'https://a.example',

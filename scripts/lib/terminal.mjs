@@ -1,13 +1,13 @@
 /**
- * What the scripts say to the person at the terminal. Everything goes to stderr, so that stdout
- * stays free for what a script was asked for (a path, a peer's JSON lines).
- * A failure that a person can mend is a Complaint: one sentence that says what to do, no stack.
+ * Console output of the scripts. Everything goes to stderr, so that stdout holds only a script's result (a path, a
+ * peer's JSON lines). A failure that the user can fix is a Complaint: one sentence that says what to do, without a
+ * stack trace.
  */
 import { isWindows } from './paths.mjs';
 
 const progressEveryMs = 15_000;
 
-/** An expected failure; its message is a sentence with the way out. */
+/** An expected failure whose message tells the user how to fix it. */
 export class Complaint extends Error {}
 
 /** @param {string} line */
@@ -21,7 +21,7 @@ export function secondsSince(sinceMs) {
 }
 
 /**
- * Runs one slow step, says that it began, that it still goes on, and how long it took.
+ * Runs a slow step, and prints its start, periodic progress and its duration.
  * @template T
  * @param {string} title
  * @param {() => Promise<T>} work
@@ -44,7 +44,7 @@ export async function step(title, work) {
 }
 
 /**
- * The words of a command without a comment like those in the docs. cmd on Windows knows no comments and hands them over.
+ * Strips a trailing `# comment`, as copied from the docs, which cmd on Windows passes on as arguments.
  * @param {readonly string[]} words
  */
 export function withoutComment(words) {
@@ -52,11 +52,11 @@ export function withoutComment(words) {
   return at === -1 ? [...words] : words.slice(0, at);
 }
 
-// Before anybody reads them.
+// Must run before any script reads its arguments.
 if (isWindows) process.argv = withoutComment(process.argv);
 
 /**
- * Runs a script's body; ends the process with 1 and a sentence when it fails.
+ * Runs a script's body; on failure, prints the error and exits with code 1.
  * @param {() => Promise<number | void>} body its result is the exit code
  */
 export function runScript(body) {

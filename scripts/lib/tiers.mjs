@@ -1,6 +1,6 @@
 /**
- * The tiers of the test suite, in the order they run: what each starts and how long it may take. A
- * tier tells how many tests passed and failed; one that cannot tell counts as one.
+ * The tiers of the test suite in running order, with their commands and timeouts. Each tier reports how many tests
+ * passed and failed; a tier without counts is counted as one test.
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import { readReport } from './report.mjs';
 /** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*`, `short` all others. */
 
 const minuteMs = 60_000;
-/** The same commit gives the same result. `npm run sim` and `npm run fuzz` draw fresh seeds. */
+/** A fixed seed makes a commit's result reproducible. `npm run sim` and `npm run fuzz` use fresh seeds. */
 const SEED = '--seed=1';
 
 /** @type {Readonly<Record<TierName, (suite: Suite, args: readonly string[]) => Promise<Outcome>>>} */
@@ -80,7 +80,7 @@ async function runVitest(suite, args) {
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const empty = suite === 'long' ? ['--passWithNoTests'] : [];
     const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...empty, ...args], {
-      // Hundreds of peers and workers start from the same files: each is compiled once.
+      // Hundreds of peers and workers load the same files, so share a compile cache.
       env: { ...toolsFirst(), NODE_COMPILE_CACHE: join(folder, 'compiled'), LOCKSTEP_SUITE: suite },
       limitMs: 18 * minuteMs,
     });

@@ -1,6 +1,6 @@
 /**
- * The npm packages of this repository: whether node_modules is what package-lock.json asks for, and
- * npm when it is not. No package's install script runs: they would compile or download what set-up handles itself.
+ * Checks node_modules against package-lock.json, and runs npm if they differ. Install scripts are disabled, because
+ * they would compile or download what set-up handles itself.
  */
 import {
   copyFileSync,
@@ -18,7 +18,7 @@ import { Complaint, step } from '../lib/terminal.mjs';
 
 /** @typedef {{ version?: string, optional?: boolean, devOptional?: boolean, link?: boolean }} Locked */
 
-/** Whether every package of the lock file lies there in its version, and the Node among them is complete. */
+/** Whether every locked package is installed in its locked version, and the bundled Node is complete. */
 export function dependenciesArePresent() {
   return packagesArePresent() && existsSync(projectNode);
 }
@@ -41,24 +41,22 @@ function packagesOf(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8')).packages ?? null;
   } catch {
-    // Missing or cut off by an interruption: both mean that npm has to run.
+    // The file is missing or truncated; either way npm has to run.
     return null;
   }
 }
 
 export async function installDependencies() {
   await step('Installing packages with npm (about a minute the first time)', async () => {
-    // `npm ci` deletes all packages first, also under programs that run from them. Where an installation was finished, npm
-    // only changes what is other now.
+    // `npm ci` first deletes all packages, even those that running programs use. After a completed installation, `npm
+    // install` changes only what differs.
     const isFinished = packagesOf(join(nodeModules, '.package-lock.json')) !== null;
     await install(root, isFinished ? 'install' : 'ci');
     requireNodeIn(root);
   });
 }
 
-/**
- * Development packages of which the headless peer is made. All others are for the app, its tests and its installers.
- */
+/** The devDependencies needed to build the headless peer. All others are for the app, its tests and its installers. */
 export const packagesOfServer = [
   'markdown-it',
   '@scure/bip39',
@@ -70,14 +68,14 @@ export const packagesOfServer = [
   'vitest',
 ];
 
-/** Whether the headless peer can be built, be it with no other packages than it needs. */
+/** Whether the packages needed to build the headless peer are installed. */
 export function serverCanBeBuilt() {
   const isThere = (/** @type {string} */ name) =>
     existsSync(join(nodeModules, name, 'package.json'));
   return packagesOfServer.every(isThere) && existsSync(projectNode);
 }
 
-/** Makes it so. Where there are no packages at all, it takes a fraction of them, in the versions of the lock file. */
+/** Installs them. If no packages are installed yet, it installs only that subset, in the locked versions. */
 export async function installForServer() {
   if (existsSync(nodeModules)) return installDependencies();
   const folder = join(root, 'release', 'packages');
@@ -99,18 +97,18 @@ export async function installForServer() {
   });
 }
 
-/** The alias of an older Electron, there for its type definitions, would download its binary. */
+/** An older Electron is installed under an alias for its type definitions only; skip its binary. */
 const env = { ELECTRON_SKIP_BINARY_DOWNLOAD: '1' };
 
 /**
- * How long a slow registry may take, milliseconds. npm itself waits five minutes for a package, and then leaves out without a
- * word the one with Node.
+ * Timeout for a slow registry. By default npm waits five minutes per package, and then silently omits the optional Node
+ * package.
  */
 const limitMs = 1_800_000;
 
 /** @param {string} folder @param {'ci' | 'install'} command */
 async function install(folder, command) {
-  // What npm is told here goes before what a terminal or a person's settings say, such as NODE_ENV=production.
+  // These flags override the environment and the user's npm settings, such as NODE_ENV=production.
   const options = [
     ...['--include=dev', '--include=optional', '--ignore-scripts', '--prefer-offline'],
     `--fetch-timeout=${limitMs}`,
@@ -124,7 +122,10 @@ async function install(folder, command) {
   }
 }
 
-/** The package with Node is optional to npm, because each is for one kind of machine. @param {string} folder */
+/**
+ * Fails if the Node package is missing. npm treats it as optional, because there is one per platform.
+ * @param {string} folder
+ */
 function requireNodeIn(folder) {
   if (nodePackage === null || existsSync(join(folder, relative(root, projectNode)))) return;
   throw new Complaint(

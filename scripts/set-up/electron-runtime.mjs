@@ -16,7 +16,7 @@ import {
   installStandIn,
 } from './stand-in/electron.mjs';
 
-/** Long enough for a slow proxy, short enough that an offline machine does not wait in vain. */
+/** Long enough for a slow proxy, short enough to fail quickly when offline. */
 const probeMs = 6_000;
 const packageFolder = join(nodeModules, 'electron');
 const executableInDist = {
@@ -34,7 +34,10 @@ const inDist =
  * @property {string} version
  */
 
-/** The runtime to use, or null when none is on this disk. @returns {ElectronRuntime | null} */
+/**
+ * The runtime to use; null if none is installed.
+ * @returns {ElectronRuntime | null}
+ */
 export function findElectron() {
   const override = process.env['ELECTRON_OVERRIDE_DIST_PATH'];
   if (override) {
@@ -62,7 +65,7 @@ export function findElectron() {
   };
 }
 
-/** The version of Electron that releases are made of. */
+/** The Electron version that releases use. */
 export function pinnedVersion() {
   return String(JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8')).version);
 }
@@ -72,12 +75,15 @@ function versionIn(dist) {
   try {
     return readFileSync(join(dist, 'version'), 'utf8').trim().replace(/^v/, '');
   } catch {
-    // A build of one's own may lack the file; its owner knows what it is.
+    // A custom build may lack the version file.
     return 'unknown';
   }
 }
 
-/** Gets an Electron onto this disk. @returns {Promise<ElectronRuntime>} */
+/**
+ * Installs the official runtime, or the stand-in if that cannot be downloaded.
+ * @returns {Promise<ElectronRuntime>}
+ */
 export async function installElectron() {
   const reason = await downloadOfficial();
   if (reason !== null) {

@@ -1,8 +1,8 @@
 /**
- * better-sqlite3's compiled half. Its prebuilt binary serves Node 22.14 and newer and the pinned
- * Electron; in Node 20 and in the stand-in Electron it crashes. Where either may load it, one binary
- * that serves all of them is compiled, once for this user, and put where the package looks first.
- * Packaging for release leaves it out.
+ * Compiles better-sqlite3's native addon where needed. The prebuilt binary works on Node 22.14 and newer and on the
+ * pinned Electron, but crashes on Node 20 and on the stand-in Electron. Where either of those may load it, set-up
+ * compiles one binary that works on all of them, caches it per user, and puts it where the package looks first. Release
+ * packages exclude it.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -15,18 +15,17 @@ import { canInstallPackages, installSystemPackages, missingCompiler } from './sy
 
 const packageFolder = join(nodeModules, 'better-sqlite3');
 const placed = join(packageFolder, 'build', 'Release', 'better_sqlite3.node');
-/** The version of Node-API that the prebuilt binary speaks. */
+/** The Node-API version that the prebuilt binary needs. */
 const nodeApi = 10;
-/** Node-API symbols are looked up at run time with these, so that one binary fits every host. */
+/** These flags resolve Node-API symbols at run time, so that one binary works in every host. */
 const compilerFlags =
   '-UNAPI_VERSION -DNAPI_VERSION=2147483647 -DNAPI_EXPERIMENTAL ' +
   '-DNODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT';
 const compileLimitMs = 600_000;
 
 /**
- * Whether a compiled binary has to be put in place. The stand-in Electron cannot do without it. An
- * old Node of the machine needs it only if somebody starts dist/main/cli.js without npm, so for that
- * it is made where a compiler is at hand.
+ * Whether a compiled binary must be installed. The stand-in Electron always needs one. An old system Node needs it only
+ * to run dist/main/cli.js without npm, so in that case it is built only if a compiler is available.
  * @param {boolean} standInElectron
  */
 export async function addonIsMissing(standInElectron) {
@@ -36,7 +35,7 @@ export async function addonIsMissing(standInElectron) {
   return missingCompiler().length === 0 || canInstallPackages();
 }
 
-/** Whether the Node of this machine can load the prebuilt binary. */
+/** Whether the system's Node can load the prebuilt binary. */
 export async function machineNodeSuitsAddon() {
   const { stdout } = await capture(machineNode(), ['-p', 'process.versions.napi']);
   return Number(stdout) >= nodeApi;
@@ -66,10 +65,10 @@ function cacheKey() {
 
 /** @param {string} target */
 async function compile(target) {
-  // Inside node_modules, so that the sources find the headers package they ask for.
+  // Build inside node_modules, so that the sources can resolve their headers package.
   const work = join(nodeModules, '.compiling-better-sqlite3');
   try {
-    // What an interrupted run left there; the lock on set-up keeps a second one out.
+    // Remove the leftovers of an interrupted run; the set-up lock excludes a concurrent one.
     await rm(work, { recursive: true, force: true });
     await cp(packageFolder, work, { recursive: true });
     const nodeGyp = join(nodeModules, 'node-gyp', 'bin', 'node-gyp.js');
@@ -94,7 +93,7 @@ async function compile(target) {
   }
 }
 
-/** Node's C headers: those of the machine, else those that the package with Node has. */
+/** Node's C headers: the system's, or else those in the bundled Node package. */
 function headersFolder() {
   const prefix = join(dirname(machineNode()), '..');
   const hasHeaders = existsSync(join(prefix, 'include', 'node', 'node_api.h'));

@@ -1,7 +1,6 @@
 /**
- * Programs and shared libraries of the operating system: which are missing, and how to get them.
- * Root on Debian and Ubuntu has them installed; everybody else is told the exact command.
- * Nothing is ever removed or upgraded.
+ * Finds and installs missing system programs and shared libraries. As root on Debian or Ubuntu it installs them;
+ * otherwise it prints the exact command. It never removes or upgrades anything.
  */
 import { existsSync } from 'node:fs';
 import { findInPath } from '../lib/paths.mjs';
@@ -23,7 +22,7 @@ const packagesOfLibrary = /** @type {const} */ ([
   [/^libXtst/, ['libxtst6']],
   [/^libcups/, ['libcups2t64', 'libcups2']],
 ]);
-/** Installed together with whatever is missing: opened at run time, so the linker never names them. */
+/** Installed along with any missing library: Electron loads these with dlopen, so the linker never lists them. */
 const always = [
   ['libxss1'],
   ['libxtst6'],
@@ -32,12 +31,12 @@ const always = [
   ['libgbm1'],
   ['libnotify4'],
 ];
-/** Where systems keep shared libraries. */
+/** Standard folders for shared libraries. */
 const libraryFolders = ['x86_64-linux-gnu', 'aarch64-linux-gnu', '.', '../lib64'];
 
 /**
- * The packages of libraries that an executable misses; each a list of names to try. Empty when
- * nothing is missing or this is not Linux.
+ * The packages that provide an executable's missing libraries, each as a list of alternative names. Empty if nothing is
+ * missing or the OS is not Linux.
  * @param {string} executable
  * @returns {Promise<readonly (readonly string[])[]>}
  */
@@ -57,8 +56,9 @@ export function missingDisplayServer() {
 }
 
 /**
- * What the tests need to play a desktop: the program that holds a lock before a sleep, a bus with programs of their own
- * on it, and what Electron sends notifications with. Without them some tests are skipped. @returns {readonly (readonly string[])[]}
+ * What the tests need to simulate a desktop: the sleep inhibitor, a private D-Bus, and Electron's notification library.
+ * Without them some tests are skipped.
+ * @returns {readonly (readonly string[])[]}
  */
 export function missingDesktop() {
   if (process.platform !== 'linux') return [];
@@ -84,7 +84,7 @@ export function missingCompiler() {
 }
 
 /**
- * Installs packages, or says the command that does.
+ * Installs packages, or prints the command that does.
  * @param {string} reason what they are for, as the end of "… needed to"
  * @param {readonly (readonly string[])[]} wanted each a list of names, of which one is enough
  */
@@ -114,13 +114,15 @@ function hasApt() {
   return existsSync('/etc/debian_version') && findInPath('apt-get') !== null;
 }
 
-/** Whether set-up may install system packages itself: root, on Debian or a system made from it. */
+/** Whether set-up may install system packages itself: as root, on Debian or a derivative. */
 export function canInstallPackages() {
   return hasApt() && process.getuid?.() === 0;
 }
 
-/** Distributions rename packages (…t64); the first name with a candidate is the one here.
- * @param {readonly string[]} names */
+/**
+ * Distributions rename packages (…t64), so this picks the first name that apt has a candidate for.
+ * @param {readonly string[]} names
+ */
 async function availableName(names) {
   for (const name of names) {
     const { stdout } = await capture('apt-cache', ['policy', name]);

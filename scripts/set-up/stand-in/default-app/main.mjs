@@ -1,7 +1,7 @@
 /**
- * What Electron runs when it is given an app folder: the stand-in runtime carries no default app,
- * so this takes its place. It must be an ES module that awaits the app's main: Electron becomes
- * ready only after that, and what the app does before readiness (schemes, switches) still counts.
+ * Replaces Electron's default app, which the stand-in runtime lacks, and loads the app folder given on the command
+ * line. It must be an ES module that awaits the app's main: that delays `ready`, so the app can still register schemes
+ * and switches.
  */
 import { app } from 'electron';
 import { readFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ if (given === undefined) {
 const folder = resolve(given);
 const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 Object.defineProperty(process, 'defaultApp', { value: true, enumerable: true });
-// Electron's own default app uses these two, which are in no public type.
+// Electron's own default app calls these two undocumented methods.
 const undocumented =
   /** @type {typeof app & { setVersion(v: string): void, setAppPath(p: string): void }} */ (app);
 undocumented.setVersion(manifest.version);
