@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { createLogger } from '../main/platform/logger.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
-import { removeView, VIEW_FILE } from '../main/peer/view/view-database.ts';
+import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
 import type { ViewChange } from '../main/peer/view/view-messages.ts';
 import { type View, Views } from '../main/peer/view/views.ts';
 import { NOTHING_DECIDED } from '../shared/view/fold.ts';

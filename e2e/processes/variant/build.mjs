@@ -21,7 +21,7 @@ await build({
       enforce: 'pre',
       resolveId(source, importer = '') {
         const isDatabase =
-          source.endsWith('/database.ts') && importer.endsWith('/storage-worker.ts');
+          source.endsWith('/database.ts') && importer.endsWith('/storage-server.ts');
         return isDatabase ? slowDisk : null;
       },
     },

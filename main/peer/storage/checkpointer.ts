@@ -4,7 +4,7 @@
  * log sees 0, and any other checkpoint, as SQLite makes one on closing, stores that 0. SQLite's automatic checkpoints must
  * be off.
  */
-import type { Database, Statement } from 'better-sqlite3';
+import type { SqlDatabase, SqlStatement } from '#platform/sql';
 
 /**
  * Pages of the WAL after which it is copied into the database, 16 MiB. Fewer copies cost less in
@@ -16,12 +16,12 @@ export const CHECKPOINT_PAGES = 4_096;
 export class Checkpointer {
   /** {@link beforeWrite} lets the log grow meanwhile. */
   isPaused = false;
-  readonly #db: Database;
-  readonly #setNeedsWal: Statement;
-  readonly #walPages: Statement;
+  readonly #db: SqlDatabase;
+  readonly #setNeedsWal: SqlStatement;
+  readonly #walPages: SqlStatement;
   #hasRun = false;
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     this.#db = db;
     this.#setNeedsWal = db.prepare('UPDATE state SET needs_wal = ?');
     this.#walPages = db.prepare('PRAGMA wal_checkpoint(NOOP)');

@@ -1,13 +1,8 @@
 /**
- * One data folder's SQLite database, synchronously: opening and checking it, applying batches of packed
- * writes in one transaction each, reading. Runs on the storage thread only. WAL with synchronous=FULL:
- * a commit that returned survives a power cut. The exclusive lock of the database file is what keeps a
- * second process out; the system takes it back however this one ends.
+ * The log's SQLite database in one data folder: migration, integrity checks and recovery at opening, then batches of packed
+ * writes, one transaction each, and reads. All calls are synchronous; the storage server makes them.
  */
-import SqliteDatabase from 'better-sqlite3';
-import type { Database, Statement } from 'better-sqlite3';
-import { chmodSync, closeSync, openSync } from 'node:fs';
-import { join } from 'node:path';
+import { type LogFile, sql, type SqlDatabase } from '#platform/sql';
 import { assert } from '../../../shared/assert.ts';
 import type { NodeError, Seq } from '../../../shared/model.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -16,18 +11,11 @@ import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { DELETION } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import { addonError } from '../../platform/sqlite/addon-error.ts';
+import { bytesOfHex } from '../bytes.ts';
 import { Checkpointer } from './checkpointer.ts';
 import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
 import { Eraser } from './eraser.ts';
-import {
-  JOURNAL_BYTES,
-  readJournal,
-  removeJournal,
-  writesIn,
-} from '../../platform/sqlite/legacy-journal.ts';
-import { type LogRow, MESSAGE, storedId, wholeRow } from './log-row.ts';
+import { type LogRow, MESSAGE, wholeRow } from './log-row.ts';
 import type {
   EntryRange,
   FolderMetadata,
@@ -37,12 +25,10 @@ import type {
 } from './log-store.ts';
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
-import { knowsLocks, withoutLocks } from '../../platform/sqlite/file-locks.ts';
-import { DATABASE_FILE, diskError, OpenFiles, vanished } from '../../platform/sqlite/data-files.ts';
 import { sealOf, type StateRow } from './state-row.ts';
-import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './statements.ts';
+import { type LogStatements, prepareLogStatements } from './log-statements.ts';
+import { corrupt, readingError, storageError } from './storage-errors.ts';
 import { loadStored, type PackedStored } from './stored-state.ts';
-import { walBeside, walDamage } from '../../platform/sqlite/wal-check.ts';
 import {
   bodyAt,
   crcOfKnown,
@@ -54,22 +40,7 @@ import {
   unpackMessage,
   unpackOps,
 } from './write-codec.ts';
-import { IS_ACT, IS_ADDITION, IS_FILE } from './migrations/0006-indexes.ts';
-
-/** Page cache, KiB: writes touch the ends of three trees only. */
-const CACHE_KIB = 2_048;
-
-/**
- * How long to wait for the lock, milliseconds: a process that was killed holds it until the system has
- * cleaned up after it.
- */
-export const LOCK_WAIT_MS = 1_500;
-
-/** Looks at a write-ahead log that seems damaged, and the pause between them, milliseconds. */
-const WAL_LOOKS = 3;
-const WAL_LOOK_MS = 50;
-
-const LOG_COLUMNS = 'seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 /**
  * The core keeps only the newest ids in memory. So an old message that a leader orders once more is noticed here. It is
@@ -83,29 +54,12 @@ const REPEATED: NodeError = {
   fatal: true,
 };
 
-interface Statements {
-  readonly begin: Statement;
-  readonly commit: Statement;
-  readonly rollback: Statement;
-  readonly insertEntries: PackedInsert<EntryPlace>;
-  readonly cut: Statement;
-  readonly saveState: Statement;
-  readonly know: Statement;
-  readonly hasId: Statement;
-  readonly readOne: Statement;
-  readonly readFrom: Statement;
-  readonly readVoters: Statement;
-  readonly readActs: Statement;
-  readonly readFiles: Statement;
-  readonly readEdits: Statement;
-}
-
 /** An open database. */
 export class LogDatabase {
-  readonly #db: Database;
+  readonly #db: SqlDatabase;
   readonly #folder: string;
-  readonly #files: OpenFiles;
-  readonly #run: Statements;
+  readonly #checkFiles: () => NodeError | null;
+  readonly #run: LogStatements;
   readonly #checkpointer: Checkpointer;
   readonly #pending: PendingTable;
   /** Keys of the peers that are known, hex. */
@@ -118,11 +72,12 @@ export class LogDatabase {
   #eraser: Eraser | null = null;
   #hasTraces = false;
 
-  private constructor(db: Database, folder: string) {
+  private constructor(file: LogFile, folder: string) {
+    const { db } = file;
     this.#db = db;
     this.#folder = folder;
-    this.#files = new OpenFiles(folder);
-    this.#run = prepare(db);
+    this.#checkFiles = file.watch();
+    this.#run = prepareLogStatements(db);
     this.#checkpointer = new Checkpointer(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
     this.#lastSeq = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
@@ -146,34 +101,22 @@ export class LogDatabase {
       },
       lastOwn: (id) => {
         // A copy, so that the memory of the packed write can be freed.
-        this.#state.last_own = Buffer.from(id);
+        this.#state.last_own = new Uint8Array(id);
       },
       know: (peer) => this.#know(peer),
     };
   }
 
   /**
-   * Opens the database of a folder, making both if they are new, and checks what must be right before
-   * anything is built on it. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK, INCOMPLETE.
-   * `walBefore`: what lay beside the database, if the caller has opened and closed it since.
+   * Opens or creates the database of a folder, migrates it, and runs the checks that must pass before the peer relies on it.
+   * Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK, INCOMPLETE.
    */
-  static open(
-    folder: string,
-    walBefore?: ReturnType<typeof walBeside>,
-  ): Result<LogDatabase, NodeError> {
-    const missing = addonError();
-    if (missing !== null) return err(missing);
-    let db: Database | null = null;
+  static open(folder: string, opening = sql.openLog(folder)): Result<LogDatabase, NodeError> {
+    if (!opening.ok) return opening;
+    const file = opening.value;
+    const { db } = file;
     try {
-      makePrivateFolder(folder);
-      const file = join(folder, DATABASE_FILE);
-      const torn = lastingWalDamage(file);
-      if (torn !== null) return err(corrupt(folder, torn));
-      const wal = walBefore ?? walBeside(file);
-      keepPrivate(file);
-      db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS });
-      configure(db);
-      const otherVersion = objectionTo(schemaVersion(db), folder);
+      const otherVersion = versionError(schemaVersion(db), folder);
       if (otherVersion !== null) {
         db.close();
         return err(otherVersion);
@@ -184,12 +127,14 @@ export class LogDatabase {
       migrate(db);
       const damage = checkState(db) ?? checkRows(db) ?? checkRecent(db) ?? checkPages(db);
       const opened =
-        damage === null ? new LogDatabase(db, folder).#recover(wal) : err(corrupt(folder, damage));
+        damage === null
+          ? new LogDatabase(file, folder).#recover(file)
+          : err(corrupt(folder, damage));
       if (!opened.ok) db.close();
       return opened;
     } catch (error) {
-      db?.close();
-      return err(openingError(error, folder));
+      db.close();
+      return err(file.openingError(error));
     }
   }
 
@@ -197,25 +142,26 @@ export class LogDatabase {
    * Replays the journal of an older layout, and marks the folder as stale if a file with acknowledged writes is missing.
    * One transaction does both and clears the journal's key, so after a crash the journal is replayed whole or not again.
    */
-  #recover(wal: ReturnType<typeof walBeside>): Result<LogDatabase, NodeError> {
+  #recover(file: LogFile): Result<LogDatabase, NodeError> {
     const { journal_key: key, needs_wal } = this.#state;
-    const journal = key === null ? null : readJournal(this.#folder);
-    const writes = key === null || journal === null ? ok([]) : writesIn(journal, key);
-    if (!writes.ok) return err(corrupt(this.#folder, writes.error));
+    const journal =
+      key === null ? ok({ writes: [], isTruncated: false }) : file.readLegacyJournal(key);
+    if (!journal.ok) return err(corrupt(this.#folder, journal.error));
+    const { isTruncated, writes } = journal.value;
     let stale: Staleness | null = null;
-    if (needs_wal !== 0 && wal !== 'written') stale = 'no-wal';
+    if (needs_wal !== 0 && file.wal !== 'written') stale = 'no-wal';
     // A peer that closed its database has left no write-ahead log, and nothing in the journal alone.
-    if (journal !== null && journal.length < JOURNAL_BYTES && wal !== 'none') stale = 'no-journal';
+    if (isTruncated && file.wal !== 'none') stale = 'no-journal';
     if (key !== null || needs_wal !== 0) {
       const failure = this.#commit(() => {
-        for (const packed of writes.value) this.apply(packed);
+        for (const packed of writes) this.apply(packed);
         this.#db.exec('UPDATE state SET journal_key = NULL, needs_wal = 0');
         this.#state.journal_key = null;
         if (stale !== null) this.markStale(stale);
       });
       if (failure !== null) return err(failure);
     }
-    removeJournal(this.#folder);
+    file.removeLegacyJournal();
     return ok(this);
   }
 
@@ -240,7 +186,7 @@ export class LogDatabase {
   }
 
   /** The background check reads through this, with a statement of its own. */
-  get handle(): Database {
+  get handle(): SqlDatabase {
     return this.#db;
   }
 
@@ -272,7 +218,7 @@ export class LogDatabase {
       const { last_own, mark, promised_leader, promised_number } = this.#state;
       saveState.run(mark, promised_number, promised_leader, last_own, this.#seal());
       commit.run();
-      return this.#files.areThere() ? null : vanished(this.#folder);
+      return this.#checkFiles();
     } catch (error) {
       if (this.#db.inTransaction) rollback.run();
       if ((error as { code?: unknown }).code === 'SQLITE_CONSTRAINT_UNIQUE') return REPEATED;
@@ -281,7 +227,7 @@ export class LogDatabase {
   }
 
   /** Applies packed operations; inside {@link transaction} only. */
-  apply(packed: Buffer): void {
+  apply(packed: Uint8Array): void {
     unpackOps(packed, this.#sink);
   }
 
@@ -295,10 +241,10 @@ export class LogDatabase {
   saveFacts(facts: FolderMetadata): void {
     const state = this.#state;
     state.self_id = facts.selfId;
-    state.identity_seed = Buffer.from(facts.privateKey);
+    state.identity_seed = new Uint8Array(facts.privateKey);
     // The seal covers the facts as the database gives them back.
-    state.name = Buffer.from(facts.name).toString();
-    state.host = Buffer.from(facts.host).toString();
+    state.name = decodeUtf8(encodeUtf8(facts.name));
+    state.host = decodeUtf8(encodeUtf8(facts.host));
     state.port = facts.port;
     state.anywhere = Number(facts.anywhere);
     state.created_at = facts.createdAt;
@@ -326,9 +272,9 @@ export class LogDatabase {
   saveGroup(group: StoredGroup, keep: Seq | null = null): void {
     const state = this.#state;
     state.mark = keep ?? state.mark;
-    state.group_id = Buffer.from(group.id);
-    state.group_roots = Buffer.from(group.roots);
-    state.credentials = Buffer.from(group.credentials);
+    state.group_id = new Uint8Array(group.id);
+    state.group_roots = new Uint8Array(group.roots);
+    state.credentials = new Uint8Array(group.credentials);
     this.#db
       .prepare('UPDATE state SET mark = ?, group_id = ?, group_roots = ?, credentials = ?')
       .run(state.mark, state.group_id, state.group_roots, state.credentials);
@@ -336,7 +282,7 @@ export class LogDatabase {
   }
 
   /** Those of the packed ids that are in the log, packed. */
-  findIds(packed: Buffer): Uint8Array {
+  findIds(packed: Uint8Array): Uint8Array {
     const w = this.#writer;
     w.reset();
     for (let at = 0; at < packed.length; at += UUID_BYTES) {
@@ -369,7 +315,7 @@ export class LogDatabase {
       if (only === 'voters') return readVoters.iterate(from, to);
       if (only === 'files') return readFiles.iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
-      return readEdits.iterate(Buffer.from(only.editsBy, 'hex'), from, to);
+      return readEdits.iterate(bytesOfHex(only.editsBy), from, to);
     };
     return rowsBy() as IterableIterator<LogRow>;
   }
@@ -398,7 +344,7 @@ export class LogDatabase {
     this.#db.close();
   }
 
-  #append(packed: Buffer, entries: readonly EntryPlace[]): void {
+  #append(packed: Uint8Array, entries: readonly EntryPlace[]): void {
     for (const entry of entries) {
       this.#lastSeq++;
       assert(entry[4] === this.#lastSeq, 'stored entries have no gap');
@@ -408,12 +354,12 @@ export class LogDatabase {
     for (const entry of entries) if (entry[7] === MESSAGE) this.#deleteIfAsked(packed, entry);
   }
 
-  #addPending(packed: Buffer, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+  #addPending(packed: Uint8Array, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
     this.#pending.add(packed, messages, at);
     for (const message of messages) this.#deleteIfAsked(packed, message);
   }
 
-  #deleteIfAsked(packed: Buffer, place: MessagePlace | EntryPlace): void {
+  #deleteIfAsked(packed: Uint8Array, place: MessagePlace | EntryPlace): void {
     if (place[3] === 0 || packed[bodyAt(place)] !== DELETION) return;
     if (this.#eraser?.carryOut(unpackMessage(packed, place)) === true) this.#hasTraces = true;
   }
@@ -424,7 +370,7 @@ export class LogDatabase {
     this.#lastSeq = Math.min(this.#lastSeq, after);
   }
 
-  #seal(): Buffer {
+  #seal(): Uint8Array {
     return sealOf(this.#state, { pending: this.#pending.size, known: this.#known.size });
   }
 
@@ -432,7 +378,7 @@ export class LogDatabase {
     const { member, bound, promised, nonce } = peer;
     this.#known.add(member.key);
     this.#run.know.run(
-      Buffer.from(member.key, 'hex'),
+      bytesOfHex(member.key),
       member.id,
       member.name,
       member.address,
@@ -445,101 +391,8 @@ export class LogDatabase {
   }
 }
 
-/**
- * The damage that several looks agree on. Another process may be writing to this folder while we read: then each look
- * finds something wrong at another place.
- */
-export function lastingWalDamage(file: string): string | null {
-  const damage = walDamage(file);
-  for (let look = 1; damage !== null && look < WAL_LOOKS; look++) {
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAL_LOOK_MS);
-    if (walDamage(file) !== damage) return null;
-  }
-  return damage;
-}
-
-/** The database holds the keys of peer and group: nobody else may read it, whatever folder it lies in. */
-function keepPrivate(file: string): void {
-  closeSync(openSync(file, 'a', 0o600));
-  chmodSync(file, 0o600);
-}
-
-/** Takes the lock, and makes every commit durable. */
-export function configure(db: Database): void {
-  // Before the first access: the WAL index then lives in memory, and the lock is taken for good.
-  db.pragma('locking_mode = EXCLUSIVE');
-  db.pragma('journal_mode = WAL');
-  db.pragma('synchronous = FULL');
-  // A plain fsync on macOS stops at the drive's cache.
-  db.pragma('fullfsync = ON');
-  db.pragma('checkpoint_fullfsync = ON');
-  // checkpointer.ts makes the checkpoints.
-  db.pragma('wal_autocheckpoint = 0');
-  db.pragma(`cache_size = -${CACHE_KIB}`);
-  db.pragma('trusted_schema = OFF');
-  // What is deleted is gone from the file, too.
-  db.pragma('secure_delete = ON');
-}
-
-function prepare(db: Database): Statements {
-  const [seq, kind] = ['column5', 'column8'];
-  const columns = {
-    ...{ ...PACKED, seq, epoch_number: 'column6', epoch_leader: 'column7', kind },
-    ...{ id: storedId({ id: PACKED.id, kind, seq }), hash: PACKED_HASH },
-  };
-  return {
-    begin: db.prepare('BEGIN IMMEDIATE'),
-    commit: db.prepare('COMMIT'),
-    rollback: db.prepare('ROLLBACK'),
-    insertEntries: new PackedInsert(db, { table: 'log', width: 8, columns }),
-    cut: db.prepare('DELETE FROM log WHERE seq > ?'),
-    saveState: db.prepare(
-      'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',
-    ),
-    know: db.prepare(
-      `INSERT INTO known (key, id, name, address, bound, promised_number, promised_leader, nonce, crc)
-       VALUES ${placeholders(9, 1)}
-       ON CONFLICT (key) DO UPDATE SET id = excluded.id, name = excluded.name,
-         address = excluded.address, bound = excluded.bound,
-         promised_number = excluded.promised_number,
-         promised_leader = excluded.promised_leader, nonce = excluded.nonce,
-         crc = excluded.crc`,
-    ),
-    hasId: db.prepare('SELECT 1 FROM log WHERE id = ?').pluck(),
-    readOne: db
-      .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE id = ? AND kind = 0 AND seq BETWEEN ? AND ?`)
-      .raw(),
-    readFrom: db
-      .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE seq BETWEEN ? AND ? ORDER BY seq`)
-      .raw(),
-    readVoters: db
-      .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE kind = 1 AND seq BETWEEN ? AND ? ORDER BY seq`)
-      .raw(),
-    readActs: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_acts
-         WHERE ${IS_ACT} AND seq BETWEEN ? AND ?
-         ORDER BY seq`,
-      )
-      .raw(),
-    readFiles: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_files
-         WHERE ${IS_FILE} AND seq BETWEEN ? AND ? ORDER BY seq`,
-      )
-      .raw(),
-    readEdits: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_edits
-         WHERE ${IS_ADDITION} AND author = ? AND seq BETWEEN ? AND ?
-         ORDER BY seq`,
-      )
-      .raw(),
-  };
-}
-
 /** Why this program cannot use a database with that layout number; null if it can. */
-function objectionTo(version: number, folder: string): NodeError | null {
+function versionError(version: number, folder: string): NodeError | null {
   const isOlder = version > 0 && version <= UNRELEASED;
   if (!isOlder && version <= SCHEMA_VERSION) return null;
   const message = isOlder
@@ -547,68 +400,4 @@ function objectionTo(version: number, folder: string): NodeError | null {
       'cannot read. Join the group again in a new folder.'
     : `The data in ${folder} was written by a newer Lockstep. Update Lockstep to open it.`;
   return { code: 'VERSION', message, fatal: true };
-}
-
-/** The error for damaged data, with what a person can do about it. */
-export function corrupt(folder: string, detail: string): NodeError {
-  return {
-    code: 'CORRUPT',
-    message:
-      `The data in ${folder} is damaged (${detail}). Keep the folder, because somebody may be able to repair it, and ` +
-      'join the group again in a new one, with a new id: the other peers have the whole history.',
-    fatal: true,
-  };
-}
-
-/** What the system says of a path where this user can keep nothing, whatever the state of the disk. */
-const WRONG_PLACE =
-  /^(ENOENT|ENOTDIR|EACCES|EPERM|EROFS|ELOOP|ENAMETOOLONG|EISDIR|SQLITE_(CANTOPEN|READONLY)\w*)$/;
-
-/** What SQLite says when it does not get a lock, whatever the reason. */
-const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
-
-/** {@link readingError}, or that the folder is no place for data. */
-export function openingError(error: unknown, folder: string): NodeError {
-  const code = codeOf(error) ?? '';
-  if (NOT_LOCKED.test(code) && !knowsLocks(folder)) return withoutLocks(folder);
-  if (!WRONG_PLACE.test(code)) return readingError(error, folder);
-  return {
-    code: 'BAD_OPTION',
-    message:
-      `The data folder ${folder} cannot be used (${(error as Error).message}). ` +
-      'Name another one with --data, or change its permissions.',
-    fatal: true,
-  };
-}
-
-/**
- * The error for an exception while what is stored is checked or loaded. One of our own is damage, too: a
- * statement that does not fit the tables, or a value that no column may have.
- */
-export function readingError(error: unknown, folder: string): NodeError {
-  if (codeOf(error) !== null) return storageError(error, folder);
-  return corrupt(folder, `it cannot be read: ${(error as Error).message}`);
-}
-
-/** What the system or SQLite says of file and disk; null for an exception that our own code made. */
-function codeOf(error: unknown): string | null {
-  const { code } = error as { code?: unknown };
-  if (typeof code !== 'string' || code === '') return null;
-  return /^(ERR_|SQLITE_(CONSTRAINT|MISUSE|RANGE|ERROR$|MISMATCH))/.test(code) ? null : code;
-}
-
-/** What an exception of SQLite or the file system means for a person; anything else is our bug. */
-export function storageError(error: unknown, folder: string): NodeError {
-  const code = codeOf(error);
-  const { message } = error as Error;
-  if (code === null) throw error;
-  if (/^SQLITE_(BUSY|LOCKED|PROTOCOL)/.test(code)) {
-    return {
-      code: 'DATA_IN_USE',
-      message: `Another process uses the data in ${folder}. Only one peer may run on a data folder.`,
-      fatal: true,
-    };
-  }
-  if (/^SQLITE_(CORRUPT|NOTADB|FORMAT)/.test(code)) return corrupt(folder, message);
-  return diskError(folder, `${code}: ${message}`);
 }

@@ -4,7 +4,7 @@
  * what it deletes, so nothing comes back. It counts only if the author has signed it: otherwise any member could erase
  * what others have written.
  */
-import type { Database, Statement } from 'better-sqlite3';
+import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { erase } from '../../../shared/record/erasure.ts';
@@ -18,10 +18,10 @@ import { messageOfRow, type MessageRow } from './stored-state.ts';
 export class Eraser {
   readonly #signatures: Signatures;
   readonly #pending: PendingTable;
-  readonly #find: Statement;
-  readonly #replaceBody: Statement;
+  readonly #find: SqlStatement;
+  readonly #replaceBody: SqlStatement;
 
-  constructor(db: Database, group: Uint8Array, pending: PendingTable) {
+  constructor(db: SqlDatabase, group: Uint8Array, pending: PendingTable) {
     this.#signatures = new Signatures(group);
     this.#pending = pending;
     this.#find = db
@@ -37,7 +37,7 @@ export class Eraser {
   carryOut(deletion: Message): boolean {
     const id = deletedBy(deletion.body);
     if (id === null || !this.#signatures.isProven(deletion)) return false;
-    const key = Buffer.alloc(UUID_BYTES);
+    const key = new Uint8Array(UUID_BYTES);
     writeUuid(id, key, 0);
     const found = this.#find.get(key) as MessageRow | undefined;
     const erased = found === undefined ? null : erase(sha256, messageOfRow(found), deletion);

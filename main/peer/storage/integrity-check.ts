@@ -3,7 +3,7 @@
  * opening, and the rest of the chain in the background. It reads only, and says what is wrong in words;
  * a value of a type that no column may have can also make an exception (database.ts, `readingError`).
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import { must } from '../../../shared/assert.ts';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
@@ -15,6 +15,8 @@ import { isUntouched, type RowCounts, sealOf, type StateRow } from './state-row.
 import { loadKnown, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
 import { IS_ACT, IS_ADDITION } from './migrations/0006-indexes.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { hexOf } from '../bytes.ts';
 
 /** Entries at the end of the log whose chain is checked before anything is built on it. */
 export const CHECKED_AT_OPENING = 1_000;
@@ -31,14 +33,14 @@ interface EndRow {
  * What is wrong with how SQLite's pages are laid out; null if nothing is known to be. From a page that is wrong
  * about its free space everything can still be read, but the next entry would overwrite others.
  */
-export function checkPages(db: Database): string | null {
+export function checkPages(db: SqlDatabase): string | null {
   if ((db.pragma('page_count', { simple: true }) as number) > CHECKED_PAGES_MAX) return null;
   const found = db.pragma('quick_check(1)', { simple: true }) as string;
   return found === 'ok' ? null : found;
 }
 
 /** What is wrong with the small facts; null if nothing is. */
-export function checkState(db: Database): string | null {
+export function checkState(db: SqlDatabase): string | null {
   const state = db.prepare('SELECT * FROM state').get() as StateRow | undefined;
   if (state === undefined) return 'the state is missing';
   const counts = db
@@ -46,7 +48,8 @@ export function checkState(db: Database): string | null {
       'SELECT (SELECT count(*) FROM pending) AS pending, (SELECT count(*) FROM known) AS known',
     )
     .get() as RowCounts;
-  const holds = state.seal?.equals(sealOf(state, counts)) ?? isUntouched(state);
+  const holds =
+    state.seal === null ? isUntouched(state) : bytesEqual(state.seal, sealOf(state, counts));
   if (!holds) return 'the state does not hold';
   const { first, last } = db
     .prepare('SELECT (SELECT min(seq) FROM log) AS first, (SELECT max(seq) FROM log) AS last')
@@ -72,17 +75,17 @@ export function checkState(db: Database): string | null {
 
 /** The roots are those of the group under whose id the history began. */
 function isGroup({ credentials, group_id: id, group_roots: roots }: StateRow): boolean {
-  const decoded = roots instanceof Buffer ? decodeRoots(roots) : null;
-  if (decoded === null || !(credentials instanceof Buffer)) return false;
-  return id?.equals(groupOf(decoded).origin) === true;
+  const decoded = roots instanceof Uint8Array ? decodeRoots(roots) : null;
+  if (decoded === null || !(credentials instanceof Uint8Array)) return false;
+  return id !== null && bytesEqual(id, groupOf(decoded).origin);
 }
 
 /** What is wrong with the messages that wait and the peers that are known; null if nothing is. */
-export function checkRows(db: Database): string | null {
+export function checkRows(db: SqlDatabase): string | null {
   return checkPending(db) ?? checkKnown(db);
 }
 
-function checkPending(db: Database): string | null {
+function checkPending(db: SqlDatabase): string | null {
   const rows = db.prepare('SELECT ord, crc FROM pending').raw().all() as [number, number][];
   for (const [i, message] of loadPending(db).entries()) {
     const [ord, crc] = rows[i] ?? [0, 0];
@@ -94,7 +97,7 @@ function checkPending(db: Database): string | null {
   return null;
 }
 
-function checkKnown(db: Database): string | null {
+function checkKnown(db: SqlDatabase): string | null {
   const crcs = db.prepare('SELECT crc FROM known ORDER BY key').pluck().all();
   for (const [i, peer] of loadKnown(db).entries()) {
     if (crcs[i] !== crcOfKnown(peer)) {
@@ -105,7 +108,7 @@ function checkKnown(db: Database): string | null {
 }
 
 /** What is wrong with the end of the log; null if nothing is. */
-export function checkRecent(db: Database): string | null {
+export function checkRecent(db: SqlDatabase): string | null {
   const last = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
   const from = Math.max(1, last - CHECKED_AT_OPENING + 1);
   return last === 0 ? null : checkChain(db, from, last);
@@ -115,7 +118,7 @@ export function checkRecent(db: Database): string | null {
  * What is wrong between two seqs; null if nothing is. Seqs must be contiguous, epochs must not fall,
  * lists must be readable, and every hash must follow from the one before.
  */
-export function checkChain(db: Database, from: number, to: number): string | null {
+export function checkChain(db: SqlDatabase, from: number, to: number): string | null {
   const before = placeBefore(db, from);
   if (before === null) return `entry ${from - 1} is missing`;
   let { hash, number, leader } = before;
@@ -145,7 +148,7 @@ export function checkChain(db: Database, from: number, to: number): string | nul
  * become final again, without the newest list the wrong peers would vote, a lost act would not count, and a lost edit
  * or preview would stay when its message is deleted.
  */
-function checkIndexes(db: Database, from: number, to: number): string | null {
+function checkIndexes(db: SqlDatabase, from: number, to: number): string | null {
   const lost = db
     .prepare(
       `SELECT seq FROM log AS entry WHERE seq BETWEEN ? AND ? AND (
@@ -166,17 +169,17 @@ function checkIndexes(db: Database, from: number, to: number): string | null {
 }
 
 function placeBefore(
-  db: Database,
+  db: SqlDatabase,
   seq: number,
 ): { hash: Uint8Array; number: number; leader: number } | null {
   if (seq === 1) {
-    const group = db.prepare('SELECT group_id FROM state').pluck().get() as Buffer | null;
+    const group = db.prepare('SELECT group_id FROM state').pluck().get() as Uint8Array | null;
     return group === null ? null : { hash: groupHash(sha256, group), number: 0, leader: 0 };
   }
   const row = db
     .prepare('SELECT hash, epoch_number, epoch_leader FROM log WHERE seq = ?')
     .raw()
-    .get(seq - 1) as [Buffer, number, number] | undefined;
+    .get(seq - 1) as [Uint8Array, number, number] | undefined;
   return row === undefined ? null : { hash: row[0], number: row[1], leader: row[2] };
 }
 
@@ -186,16 +189,16 @@ function followsFrom(previous: Uint8Array, row: LogRow): boolean {
   const kind = must(ENTRY_KINDS[kindCode], 'a whole row has a kind');
   const id = must(readUuid(idBytes, 0), 'a whole row has an id');
   const after = afterBytes === null ? null : readUuid(afterBytes, 0);
-  const author = authorBytes.toString('hex');
+  const author = hexOf(authorBytes);
   const unhashed = { seq, epoch: { number, leader }, kind, id, author, after, sentAt, body };
-  return hash.equals(chainHash(previous, unhashed));
+  return bytesEqual(hash, chainHash(previous, unhashed));
 }
 
 /** Entries looked at in one go, a few milliseconds of work. */
 const CHECKED_IN_A_STEP = 256;
 
 interface CheckedLog {
-  readonly handle: Database;
+  readonly handle: SqlDatabase;
   /** Highest seq in it now. */
   readonly lastSeq: number;
 }

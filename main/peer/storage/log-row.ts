@@ -15,12 +15,12 @@ export type LogRow = [
   epochNumber: number,
   epochLeader: number,
   kind: number,
-  id: Buffer,
-  author: Buffer,
-  after: Buffer | null,
+  id: Uint8Array,
+  author: Uint8Array,
+  after: Uint8Array | null,
   sentAt: number,
-  body: Buffer,
-  hash: Buffer,
+  body: Uint8Array,
+  hash: Uint8Array,
 ];
 
 /** Kinds by the number that is stored. */
@@ -39,14 +39,14 @@ export function isWhole(row: LogRow): boolean {
     isCount(leader, ID_MAX) &&
     isCount(kind, ENTRY_KINDS.length - 1) &&
     isUuid(kind === 0 ? id : idIn(id)) &&
-    Buffer.isBuffer(author) &&
+    author instanceof Uint8Array &&
     author.length === KEY_BYTES &&
     (after === null || isUuid(after)) &&
     isCount(sentAt) &&
-    Buffer.isBuffer(body) &&
+    body instanceof Uint8Array &&
     body.length <= BODY_BYTES_MAX &&
     (ENTRY_KINDS[kind] !== 'voters' || decodeVoters(body).ok) &&
-    Buffer.isBuffer(hash) &&
+    hash instanceof Uint8Array &&
     hash.length === HASH_BYTES
   );
 }
@@ -64,7 +64,7 @@ export function storedId({
 }
 
 /** The id itself in that column. */
-export function idIn(column: Buffer): Buffer {
+export function idIn(column: Uint8Array): Uint8Array {
   return column.subarray(0, UUID_BYTES);
 }
 
@@ -73,7 +73,7 @@ function isCount(value: unknown, max = Number.MAX_SAFE_INTEGER): boolean {
 }
 
 function isUuid(value: unknown): boolean {
-  return Buffer.isBuffer(value) && value.length === UUID_BYTES && readUuid(value, 0) !== null;
+  return value instanceof Uint8Array && value.length === UUID_BYTES && readUuid(value, 0) !== null;
 }
 
 /** The row if it {@link isWhole}; throws {@link unreadable} otherwise. */

@@ -3,9 +3,8 @@
  * in memory: messages come and go a thousand at a time, mostly first in first out, so that an index
  * on disk would cost more than the rows, and a whole run of them goes with one DELETE.
  */
-import type { Database, Statement } from 'better-sqlite3';
-import { crc32 } from 'node:zlib';
-import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import type { SqlDatabase, SqlStatement } from '#platform/sql';
+import { runtime } from '#platform/runtime';
 import { PACKED, PackedInsert } from './statements.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { messageOfRow, type MessageRow } from './stored-state.ts';
@@ -18,13 +17,13 @@ type PendingPlace = [...message: MessagePlace, ord: number, crc: number];
 export class PendingTable {
   readonly #places = new Map<string, number>();
   readonly #insert: PackedInsert<PendingPlace>;
-  readonly #removeRange: Statement;
-  readonly #find: Statement;
-  readonly #replaceBody: Statement;
+  readonly #removeRange: SqlStatement;
+  readonly #find: SqlStatement;
+  readonly #replaceBody: SqlStatement;
   #first = 1;
   #next = 1;
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     const columns = { ...PACKED, ord: 'column5', crc: 'column6' };
     this.#insert = new PackedInsert(db, { table: 'pending', width: 6, columns });
     this.#removeRange = db.prepare('DELETE FROM pending WHERE ord BETWEEN ? AND ?');
@@ -34,7 +33,7 @@ export class PendingTable {
     this.#replaceBody = db.prepare('UPDATE pending SET body = ?, crc = ? WHERE ord = ?');
     const rows = db.prepare('SELECT ord, id FROM pending ORDER BY ord').raw().all() as [
       number,
-      Buffer,
+      Uint8Array,
     ][];
     for (const [ord, id] of rows) this.#places.set(keyOf(id), ord);
     this.#first = rows[0]?.[0] ?? 1;
@@ -50,7 +49,7 @@ export class PendingTable {
    * Adds messages before or behind all others, giving the rows their places; known ids stay where they
    * are. Their places stay empty: only the order of places matters.
    */
-  add(packed: Buffer, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
+  add(packed: Uint8Array, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
     if (at === 'front') this.#first -= messages.length;
     let ord = at === 'front' ? this.#first : this.#next;
     if (at === 'back') this.#next += messages.length;
@@ -59,7 +58,7 @@ export class PendingTable {
       const key = keyOf(packed, message[0]);
       if (!this.#places.has(key)) {
         this.#places.set(key, ord);
-        const crc = crc32(packed.subarray(message[0], endOf(message)));
+        const crc = runtime.crc32(packed.subarray(message[0], endOf(message)));
         fresh.push([message[0], message[1], message[2], message[3], ord, crc]);
       }
       ord += 1;
@@ -68,7 +67,7 @@ export class PendingTable {
   }
 
   /** Gives a message another body, if it is held and `change` makes one. */
-  replaceBody(id: Buffer, change: (message: Message) => Uint8Array | null): void {
+  replaceBody(id: Uint8Array, change: (message: Message) => Uint8Array | null): void {
     const ord = this.#places.get(keyOf(id));
     if (ord === undefined) return;
     const message = messageOfRow(this.#find.get(ord) as MessageRow);
@@ -77,7 +76,7 @@ export class PendingTable {
   }
 
   /** Removes the messages of these entries, as far as they are held. */
-  remove(packed: Buffer, entries: readonly EntryPlace[]): void {
+  remove(packed: Uint8Array, entries: readonly EntryPlace[]): void {
     let from = 0;
     let to = -1;
     for (const entry of entries) {
@@ -96,7 +95,20 @@ export class PendingTable {
   }
 }
 
-/** One character for each byte: compared and hashed faster than the bytes. */
-function keyOf(bytes: Buffer, at = 0): string {
-  return bytes.toString('latin1', at, at + UUID_BYTES);
+/** A 16-byte message id as a map key of eight UTF-16 code units. */
+function keyOf(bytes: Uint8Array, at = 0): string {
+  return String.fromCharCode(
+    u16(bytes, at),
+    u16(bytes, at + 2),
+    u16(bytes, at + 4),
+    u16(bytes, at + 6),
+    u16(bytes, at + 8),
+    u16(bytes, at + 10),
+    u16(bytes, at + 12),
+    u16(bytes, at + 14),
+  );
+}
+
+function u16(bytes: Uint8Array, at: number): number {
+  return ((bytes[at] as number) << 8) | (bytes[at + 1] as number);
 }

@@ -2,8 +2,8 @@
  * The main thread's side of the SQLite store. It packs writes, and sends them and all questions to the storage thread in
  * one FIFO queue. A write that nothing waits for stays in memory until an urgent one comes.
  */
-import { once } from 'node:events';
-import { resolve as resolvePath } from 'node:path';
+import type { Timer } from '#platform/runtime';
+import { type StoragePort, workers } from '#platform/workers';
 import { assert } from '../../../shared/assert.ts';
 import type { NodeError, Seq } from '../../../shared/model.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -21,8 +21,7 @@ import type {
   StoreOptions,
 } from './log-store.ts';
 import { type PackedStored, unpackStored } from './stored-state.ts';
-import type { Reply, Request } from './storage-server.ts';
-import { diskOf, type Line, openLine } from '../../platform/workers/storage-threads.ts';
+import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
 /** How long a write that nothing waits for may stay in memory, milliseconds. */
@@ -41,7 +40,7 @@ const openStores = new Map<string, SqliteLogStore>();
 
 /** Pins the database file of a folder, after any earlier pin is released; null unless this process has the folder open. */
 export async function pinDatabase(folder: string): Promise<Pin | null> {
-  return (await openStores.get(resolvePath(folder))?.pin()) ?? null;
+  return (await openStores.get(workers.absolutePath(folder))?.pin()) ?? null;
 }
 
 /** Opens a data folder. Codes: BAD_OPTION, DATA_IN_USE, CORRUPT, VERSION, DISK. */
@@ -49,36 +48,41 @@ export async function openSqliteLogStore(
   options: StoreOptions,
 ): Promise<Result<LogStore, NodeError>> {
   const { folder, tail, handlers } = options;
-  const line = openLine(folder, tail, await diskOf(folder));
-  const [reply] = (await once(line.port, 'message')) as [Reply];
-  if (reply.kind === 'refused') return line.closed.then(() => err(reply.error));
+  const port = await workers.startStorage(folder, tail);
+  const reply = await new Promise<StorageReply>((resolve) => {
+    port.listen(resolve);
+  });
+  if (reply.kind === 'refused') return port.closed.then(() => err(reply.error));
   assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
-  const [path, store] = [resolvePath(folder), new SqliteLogStore(line, reply.stored, handlers)];
+  const [path, store] = [
+    workers.absolutePath(folder),
+    new SqliteLogStore(port, reply.stored, handlers),
+  ];
   openStores.set(path, store);
-  void line.closed.then(() => openStores.get(path) === store && openStores.delete(path));
+  void port.closed.then(() => openStores.get(path) === store && openStores.delete(path));
   return ok(store);
 }
 
 class SqliteLogStore implements LogStore {
   readonly stored: StoredState;
-  readonly #line: Line;
+  readonly #port: StoragePort;
   readonly #handlers: StoreHandlers;
   readonly #packer = new ByteWriter();
   readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
   #tokens = 0;
   /** Highest number among the packed writes; null without any. */
   #packedUpTo: number | null = null;
-  #lazyTimer: NodeJS.Timeout | null = null;
+  #lazyTimer: Timer | null = null;
   /** Resolves when the last pin is released. */
   #unpinned: Promise<void> = Promise.resolve();
   #ended = false;
   #closing: Promise<void> | null = null;
 
-  constructor(line: Line, stored: PackedStored, handlers: StoreHandlers) {
+  constructor(port: StoragePort, stored: PackedStored, handlers: StoreHandlers) {
     this.stored = unpackStored(stored);
-    this.#line = line;
+    this.#port = port;
     this.#handlers = handlers;
-    line.port.on('message', (reply: Reply) => this.#onReply(reply));
+    port.listen((reply) => this.#onReply(reply));
   }
 
   async saveMetadata(facts: FolderMetadata): Promise<void> {
@@ -113,8 +117,8 @@ class SqliteLogStore implements LogStore {
     if (this.#ended || this.#closing !== null) return;
     for (const op of ops) packOp(this.#packer, op);
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
-    if (urgent) this.#handOver();
-    else this.#lazyTimer ??= setTimeout(() => this.#handOver(), LAZY_MS);
+    if (urgent) this.#flush();
+    else this.#lazyTimer ??= setTimeout(() => this.#flush(), LAZY_MS);
   }
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
@@ -162,20 +166,20 @@ class SqliteLogStore implements LogStore {
 
   async abandon(): Promise<void> {
     this.#end();
-    this.#line.cut();
+    this.#port.terminate();
     await this.close();
   }
 
   async #close(): Promise<void> {
-    this.#handOver();
+    this.#flush();
     this.#post({ kind: 'close' });
-    await this.#line.closed;
+    await this.#port.closed;
     this.#end();
   }
 
-  #ask(request: (token: number) => Request): Promise<Uint8Array> {
+  #ask(request: (token: number) => StorageRequest): Promise<Uint8Array> {
     if (this.#ended || this.#closing !== null) return Promise.resolve(NOTHING);
-    this.#handOver();
+    this.#flush();
     this.#tokens += 1;
     const token = this.#tokens;
     return new Promise((resolve) => {
@@ -184,7 +188,7 @@ class SqliteLogStore implements LogStore {
     });
   }
 
-  #handOver(): void {
+  #flush(): void {
     if (this.#lazyTimer !== null) clearTimeout(this.#lazyTimer);
     this.#lazyTimer = null;
     if (this.#ended || this.#packedUpTo === null) return;
@@ -194,12 +198,12 @@ class SqliteLogStore implements LogStore {
     this.#packedUpTo = null;
   }
 
-  #post(request: Request, owned?: Uint8Array): void {
+  #post(request: StorageRequest, owned?: Uint8Array): void {
     const transfer = owned === undefined ? [] : [owned.buffer as ArrayBuffer];
-    this.#line.port.postMessage(request, transfer);
+    this.#port.post(request, transfer);
   }
 
-  #onReply(reply: Reply): void {
+  #onReply(reply: StorageReply): void {
     switch (reply.kind) {
       case 'persisted':
         if (!this.#ended) this.#handlers.persisted(reply.upTo);

@@ -5,18 +5,20 @@
  */
 import { sha256 } from '../keys/identity.ts';
 import type { Staleness } from './log-store.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { hexOf } from '../bytes.ts';
 
 /** As SQLite gives it. */
 export interface StateRow {
   mark: number;
   promised_number: number;
   promised_leader: number;
-  last_own: Buffer | null;
-  group_id: Buffer | null;
-  group_roots: Buffer | null;
-  credentials: Buffer | null;
+  last_own: Uint8Array | null;
+  group_id: Uint8Array | null;
+  group_roots: Uint8Array | null;
+  credentials: Uint8Array | null;
   self_id: number | null;
-  identity_seed: Buffer | null;
+  identity_seed: Uint8Array | null;
   name: string | null;
   host: string | null;
   port: number | null;
@@ -28,7 +30,7 @@ export interface StateRow {
   /** Outside the seal: it differs between the database file and its write-ahead log (checkpointer.ts). */
   readonly needs_wal: number;
   /** Null until the first write. */
-  readonly seal: Buffer | null;
+  readonly seal: Uint8Array | null;
 }
 
 /** Rows of the tables in which each row has only a checksum of its own. */
@@ -38,8 +40,8 @@ export interface RowCounts {
 }
 
 /** The hash over everything but the seal itself and `needs_wal`. */
-export function sealOf(state: StateRow, { pending, known }: RowCounts): Buffer {
-  const hex = (bytes: Buffer | null): string | null => bytes?.toString('hex') ?? null;
+export function sealOf(state: StateRow, { pending, known }: RowCounts): Uint8Array {
+  const hex = (bytes: Uint8Array | null): string | null => (bytes === null ? null : hexOf(bytes));
   // Texts and numbers in a fixed order: JSON keeps them apart, and null from everything else.
   const content = [
     state.mark,
@@ -62,7 +64,7 @@ export function sealOf(state: StateRow, { pending, known }: RowCounts): Buffer {
     ...(state.journal_key === null ? [] : [state.journal_key]),
     ...(state.stale === null ? [] : [state.stale]),
   ];
-  return Buffer.from(sha256(Buffer.from(JSON.stringify(content))));
+  return sha256(encodeUtf8(JSON.stringify(content)));
 }
 
 /** Whether nothing was ever written: only then there is no seal. */

@@ -2,7 +2,7 @@
  * Inserts packed messages (write-codec.ts). SQLite cuts the columns out of the packed bytes itself, and gets only numbers for
  * each row: a buffer for each column would cost as much as storing it.
  */
-import type { Database, Statement } from 'better-sqlite3';
+import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
@@ -36,16 +36,16 @@ export function placeholders(columns: number, rows: number): string {
 
 /** A refused row leaves those before it in the table, so the caller must roll back its transaction. */
 export class PackedInsert<Place extends AnyPlace> {
-  readonly #one: Statement;
-  readonly #many: Statement;
+  readonly #one: SqlStatement;
+  readonly #many: SqlStatement;
 
   /** `columns`: how each is made of the `width` numbers of a place. */
   constructor(
-    db: Database,
+    db: SqlDatabase,
     into: { table: string; width: Place['length']; columns: Readonly<Record<string, string>> },
   ) {
     const { columns, table, width } = into;
-    const insert = (rows: number): Statement =>
+    const insert = (rows: number): SqlStatement =>
       db.prepare(
         `INSERT OR FAIL INTO ${table} (${Object.keys(columns).join()})
          SELECT ${Object.values(columns).join()} FROM (VALUES ${placeholders(width, rows)})`,
@@ -55,7 +55,7 @@ export class PackedInsert<Place extends AnyPlace> {
   }
 
   /** `places` are in the order in which they stand in `packed`. */
-  run(packed: Buffer, places: readonly Place[]): void {
+  run(packed: Uint8Array, places: readonly Place[]): void {
     for (let at = 0; at < places.length;) {
       const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
       const from = Math.max(0, (places[at] as Place)[0] - HASH_BYTES);

@@ -1,7 +1,8 @@
 /** What the storage thread says and does after a disk has refused once. */
 import { expect, test } from 'vitest';
 import type { NodeError } from '../../../shared/model.ts';
-import { type Reply, type Request, type ServedDatabase, StorageServer } from './storage-server.ts';
+import type { StorageReply, StorageRequest } from './storage-messages.ts';
+import { type ServedDatabase, StorageServer } from './storage-server.ts';
 import { facts, group } from './store.acceptance.ts';
 
 const full: NodeError = { code: 'DISK', message: 'full', fatal: true };
@@ -10,7 +11,7 @@ const packed = new Uint8Array(1);
 /** A server on a disk that refuses what it is told to, and what it did and said. */
 function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
   const done: string[] = [];
-  const said: Reply[] = [];
+  const said: StorageReply[] = [];
   let attempts = 0;
   const database: ServedDatabase = {
     handle: undefined as never,
@@ -35,7 +36,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
   return { server, done, said };
 }
 
-function write(upTo: number): Request {
+function write(upTo: number): StorageRequest {
   return { kind: 'write', upTo, packed };
 }
 

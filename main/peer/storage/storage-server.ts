@@ -4,40 +4,17 @@
  * nothing is called stored.
  */
 import { assertNever } from '../../../shared/assert.ts';
-import type { NodeError, Seq } from '../../../shared/model.ts';
-import { asBuffer } from '../../platform/buffer.ts';
+import type { NodeError } from '../../../shared/model.ts';
+import { runtime, type Timer } from '#platform/runtime';
+import type { WorkerPort } from '#platform/workers';
+import { LogDatabase } from './database.ts';
 import { BackgroundCheck } from './integrity-check.ts';
-import { corrupt, type LogDatabase, readingError, storageError } from './database.ts';
-import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
-import type { PackedStored } from './stored-state.ts';
+import type { TailLimits } from './log-store.ts';
+import { corrupt, readingError, storageError } from './storage-errors.ts';
+import type { StorageReply, StorageRequest } from './storage-messages.ts';
 
-/** Requests, in the one FIFO queue. `token` comes back with the answer. */
-export type Request =
-  | { readonly kind: 'write'; readonly upTo: number; readonly packed: Uint8Array }
-  | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderMetadata }
-  | {
-      readonly kind: 'save-group';
-      readonly token: number;
-      readonly group: StoredGroup;
-      /** Only entries up to here stay final; null for all that are. */
-      readonly keep: Seq | null;
-      /** Changes that belong to it, packed: a founder's first entry and its promise, for example. */
-      readonly ops: Uint8Array;
-    }
-  | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }
-  | { readonly kind: 'read-entries'; readonly token: number; readonly range: EntryRange }
-  /** Checkpoints, and then leaves the database file unchanged until `unpin`. */
-  | { readonly kind: 'pin'; readonly token: number }
-  | { readonly kind: 'unpin'; readonly token: number }
-  | { readonly kind: 'close' };
-
-/** Answers. */
-export type Reply =
-  | { readonly kind: 'opened'; readonly stored: PackedStored }
-  | { readonly kind: 'refused'; readonly error: NodeError }
-  | { readonly kind: 'persisted'; readonly upTo: number }
-  | { readonly kind: 'answered'; readonly token: number; readonly bytes: Uint8Array }
-  | { readonly kind: 'failed'; readonly error: NodeError };
+/** Bytes of writes after which a transaction is committed though more waits: bounds one fsync. */
+const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
 
 /** The background check begins when the conversation is on screen, milliseconds after opening. */
 const CHECK_AFTER_MS = 2_000;
@@ -54,6 +31,61 @@ const CHECK_REST_MS = 300_000;
 const TRACES_MS = 500;
 
 const NOTHING = new Uint8Array(0);
+
+/** Opens a folder and serves its requests until `close`. */
+export function serveStorage(
+  port: WorkerPort<StorageReply, StorageRequest> & { readonly close: () => void },
+  folder: string,
+  tail: TailLimits,
+): void {
+  const reply = (message: StorageReply): void => port.post(message, transferListOf(message));
+  const opened = LogDatabase.open(folder);
+  const stored = opened.ok ? opened.value.load(tail) : opened;
+  if (!opened.ok || !stored.ok) {
+    if (opened.ok) opened.value.close();
+    reply({ kind: 'refused', error: stored.ok ? corrupt(folder, 'unreadable') : stored.error });
+    port.close();
+    return;
+  }
+  const server = new StorageServer(opened.value, folder, reply);
+  const queue: StorageRequest[] = [];
+  let isClosed = false;
+  const takeTurn = (): void => {
+    isClosed = server.run(takeBatch(queue)) === 'closed';
+    if (isClosed) port.close();
+    else if (queue.length > 0) runtime.setImmediate(takeTurn);
+  };
+  // No transaction runs in here: Node stays with one port for as long as messages come through it.
+  port.listen((request) => {
+    if (isClosed) return;
+    if (queue.length === 0) runtime.setImmediate(takeTurn);
+    queue.push(request);
+  });
+  reply({ kind: 'opened', stored: stored.value });
+  server.checkInBackground();
+}
+
+/** Takes the requests for one transaction out of the queue. */
+function takeBatch(queue: StorageRequest[]): readonly StorageRequest[] {
+  let bytes = 0;
+  let count = 0;
+  for (const request of queue) {
+    if (bytes >= TRANSACTION_BYTES_MAX) break;
+    bytes += sizeOf(request);
+    count += 1;
+  }
+  return queue.splice(0, count);
+}
+
+/** Bytes that were read go over without a copy. */
+function transferListOf(reply: StorageReply): ArrayBuffer[] {
+  const isLarge = reply.kind === 'answered' && reply.bytes.length > 0;
+  return isLarge ? [reply.bytes.buffer as ArrayBuffer] : [];
+}
+
+function sizeOf(request: StorageRequest): number {
+  return request.kind === 'write' ? request.packed.length : 0;
+}
 
 /** What it needs of a database. */
 export type ServedDatabase = Pick<
@@ -76,25 +108,25 @@ export type ServedDatabase = Pick<
 export class StorageServer {
   readonly #db: ServedDatabase;
   readonly #folder: string;
-  readonly #reply: (message: Reply) => void;
-  #checkTimer: NodeJS.Timeout | null = null;
-  #tracesTimer: NodeJS.Timeout | null = null;
+  readonly #reply: (message: StorageReply) => void;
+  #checkTimer: Timer | null = null;
+  #tracesTimer: Timer | null = null;
   #failed = false;
 
-  constructor(db: ServedDatabase, folder: string, reply: (message: Reply) => void) {
+  constructor(db: ServedDatabase, folder: string, reply: (message: StorageReply) => void) {
     this.#db = db;
     this.#folder = folder;
     this.#reply = reply;
   }
 
   /** Carries out a batch: its writes in one transaction, and answers once that is durable. */
-  run(batch: readonly Request[]): 'open' | 'closed' {
-    const answers: Extract<Reply, { kind: 'answered' }>[] = [];
+  run(batch: readonly StorageRequest[]): 'open' | 'closed' {
+    const answers: Extract<StorageReply, { kind: 'answered' }>[] = [];
     let upTo = 0;
     const work = (): void => {
       for (const request of batch) {
         if (request.kind === 'write') {
-          this.#db.apply(asBuffer(request.packed));
+          this.#db.apply(request.packed);
           // A peer that ends makes a write of its own, with the number 0.
           upTo = Math.max(upTo, request.upTo);
         } else if (request.kind !== 'close') {
@@ -159,17 +191,17 @@ export class StorageServer {
     }
   }
 
-  #answer(request: Exclude<Request, { kind: 'write' | 'close' }>): Uint8Array {
+  #answer(request: Exclude<StorageRequest, { kind: 'write' | 'close' }>): Uint8Array {
     switch (request.kind) {
       case 'save-facts':
         this.#db.saveFacts(request.facts);
         return NOTHING;
       case 'save-group':
         this.#db.saveGroup(request.group, request.keep);
-        this.#db.apply(asBuffer(request.ops));
+        this.#db.apply(request.ops);
         return NOTHING;
       case 'find-ids':
-        return this.#db.findIds(asBuffer(request.ids));
+        return this.#db.findIds(request.ids);
       case 'read-entries':
         return this.#db.readEntries(request.range);
       case 'pin':
@@ -200,11 +232,11 @@ export class StorageServer {
   }
 }
 
-function isWrite(request: Request): boolean {
+function isWrite(request: StorageRequest): boolean {
   return request.kind === 'write' || isIdentity(request);
 }
 
 /** The write names this peer, or its group. */
-function isIdentity({ kind }: Request): boolean {
+function isIdentity({ kind }: StorageRequest): boolean {
   return kind === 'save-facts' || kind === 'save-group';
 }

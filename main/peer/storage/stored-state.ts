@@ -2,7 +2,7 @@
  * Reads from an open database what a replica starts from (ready.ts, DurableState) and who the folder
  * belongs to. The log's end comes packed, because it crosses to the main thread.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import { must } from '../../../shared/assert.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
@@ -15,6 +15,7 @@ import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log
 import { type LogRow, unreadable, wholeRow } from './log-row.ts';
 import type { StateRow } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
+import { hexOf } from '../bytes.ts';
 
 /** {@link StoredState} with the tail as packed entries. */
 export type PackedStored = Omit<StoredState, 'durable'> & {
@@ -32,7 +33,7 @@ export function unpackStored({ metadata: facts, group, durable }: PackedStored):
 }
 
 /** Everything that a checked database holds. */
-export function loadStored(db: Database, limits: TailLimits): PackedStored {
+export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStored {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const facts = state.self_id === null ? null : factsOf(state, state.self_id);
   if (state.group_id === null) return { metadata: facts, group: null, durable: null };
@@ -73,7 +74,7 @@ function factsOf(state: StateRow, selfId: number): FolderMetadata {
 }
 
 /** Everything after the mark, and before it as much as is cheap to keep. */
-function firstOfTail(db: Database, mark: number, limits: TailLimits): number {
+function firstOfTail(db: SqlDatabase, mark: number, limits: TailLimits): number {
   let bytes = 0;
   let first = mark + 1;
   const sizes = db
@@ -88,7 +89,7 @@ function firstOfTail(db: Database, mark: number, limits: TailLimits): number {
   return first;
 }
 
-function packFrom(db: Database, first: number): Uint8Array {
+function packFrom(db: SqlDatabase, first: number): Uint8Array {
   const w = new ByteWriter();
   const rows = db
     .prepare(
@@ -102,7 +103,7 @@ function packFrom(db: Database, first: number): Uint8Array {
 }
 
 function placeBefore(
-  db: Database,
+  db: SqlDatabase,
   first: number,
   group: StoredGroup,
 ): { position: Position; hash: Uint8Array } {
@@ -113,15 +114,15 @@ function placeBefore(
   const [number, leader, hash] = db
     .prepare('SELECT epoch_number, epoch_leader, hash FROM log WHERE seq = ?')
     .raw()
-    .get(first - 1) as [number, number, Buffer];
+    .get(first - 1) as [number, number, Uint8Array];
   return { position: { epoch: { number, leader }, seq: first - 1 }, hash: plain(hash) };
 }
 
-function lastLists(db: Database): VoterList[] {
+function lastLists(db: SqlDatabase): VoterList[] {
   const rows = db
     .prepare('SELECT seq, body FROM log WHERE kind = 1 ORDER BY seq DESC LIMIT 2')
     .raw()
-    .all() as [number, Buffer][];
+    .all() as [number, Uint8Array][];
   return rows.reverse().map(([seq, body]) => {
     const voters = decodeVoters(body);
     if (!voters.ok) throw unreadable(`the list of voters at ${seq}: ${voters.error}`);
@@ -131,11 +132,11 @@ function lastLists(db: Database): VoterList[] {
 
 /** A message as the tables hold it. */
 export type MessageRow = readonly [
-  id: Buffer,
-  author: Buffer,
-  after: Buffer | null,
+  id: Uint8Array,
+  author: Uint8Array,
+  after: Uint8Array | null,
   sentAt: number,
-  body: Buffer,
+  body: Uint8Array,
 ];
 
 export function messageOfRow([id, author, after, sentAt, body]: MessageRow): Message {
@@ -149,7 +150,7 @@ export function messageOfRow([id, author, after, sentAt, body]: MessageRow): Mes
 }
 
 /** The messages that wait, in order. */
-export function loadPending(db: Database): Message[] {
+export function loadPending(db: SqlDatabase): Message[] {
   const rows = db
     .prepare('SELECT id, author, after, sent_at, body FROM pending ORDER BY ord')
     .raw()
@@ -158,10 +159,10 @@ export function loadPending(db: Database): Message[] {
 }
 
 /** What is known of other peers, by key. */
-export function loadKnown(db: Database): KnownPeer[] {
+export function loadKnown(db: SqlDatabase): KnownPeer[] {
   const rows = db.prepare('SELECT * FROM known ORDER BY key').all() as {
     readonly id: number;
-    readonly key: Buffer;
+    readonly key: Uint8Array;
     readonly name: string;
     readonly address: string;
     readonly bound: number;
@@ -178,16 +179,16 @@ export function loadKnown(db: Database): KnownPeer[] {
 }
 
 /** Buffers lose their class on the way to another thread; bytes that own their memory do not. */
-function plain(bytes: Buffer): Uint8Array {
+function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }
 
-function keyOf(bytes: Buffer): PeerKey {
+function keyOf(bytes: Uint8Array): PeerKey {
   if (bytes.length !== KEY_BYTES) throw unreadable('an identity key');
-  return bytes.toString('hex');
+  return hexOf(bytes);
 }
 
-function uuid(bytes: Buffer): string {
+function uuid(bytes: Uint8Array): string {
   const text = bytes.length === 16 ? readUuid(bytes, 0) : null;
   if (text === null) throw unreadable('a message id');
   return text;

@@ -5,7 +5,7 @@
  *
  * The journal of an older data folder (legacy-journal.ts) holds packed writes, so the layout of these operations must stay.
  */
-import { crc32 } from 'node:zlib';
+import { runtime } from '#platform/runtime';
 import { assertNever } from '../../../shared/assert.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -15,6 +15,7 @@ import type { Entry, Message, MessageId } from '../../../shared/protocol/types.t
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { ENTRY_KINDS, idIn, type LogRow } from './log-row.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 const OP = {
   cut: 1,
@@ -52,22 +53,22 @@ export function endOf(place: AnyPlace): number {
 }
 
 /** The message at a place. */
-export function unpackMessage(packed: Buffer, place: AnyPlace): Message {
+export function unpackMessage(packed: Uint8Array, place: AnyPlace): Message {
   return readContent(new ByteReader(packed.subarray(place[0], endOf(place))));
 }
 
 /** Receives unpacked operations in order. */
 export interface OpSink {
   readonly cut: (after: number) => void;
-  readonly append: (packed: Buffer, places: readonly EntryPlace[]) => void;
+  readonly append: (packed: Uint8Array, places: readonly EntryPlace[]) => void;
   readonly addPending: (
-    packed: Buffer,
+    packed: Uint8Array,
     places: readonly MessagePlace[],
     at: 'front' | 'back',
   ) => void;
   readonly promise: (number: number, leader: number) => void;
   readonly mark: (seq: number) => void;
-  readonly lastOwn: (id: Buffer) => void;
+  readonly lastOwn: (id: Uint8Array) => void;
   readonly know: (peer: KnownPeer) => void;
 }
 
@@ -101,10 +102,10 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
 }
 
 /** These operations in memory of their own. */
-export function packOps(ops: readonly WriteOp[]): Buffer {
+export function packOps(ops: readonly WriteOp[]): Uint8Array {
   const w = new ByteWriter();
   for (const op of ops) packOp(w, op);
-  return Buffer.from(w.take().buffer);
+  return w.take();
 }
 
 function packEntry(w: ByteWriter, entry: Entry): void {
@@ -130,25 +131,27 @@ function packContent(w: ByteWriter, message: Message): void {
 export function crcOfMessage(message: Message): number {
   const w = new ByteWriter();
   packContent(w, message);
-  return crc32(w.peek());
+  return runtime.crc32(w.peek());
 }
 
 /** What a row of `known` has as its CRC. */
 export function crcOfKnown({ member, bound, promised, nonce }: KnownPeer): number {
   const { id, key, name, address } = member;
   const { number, leader } = promised;
-  return crc32(JSON.stringify([id, key, name, address, bound, number, leader, nonce]));
+  return runtime.crc32(
+    encodeUtf8(JSON.stringify([id, key, name, address, bound, number, leader, nonce])),
+  );
 }
 
 /** Rare and small: the address book. */
 function packJson(w: ByteWriter, peer: KnownPeer): void {
-  const text = Buffer.from(JSON.stringify(peer));
+  const text = encodeUtf8(JSON.stringify(peer));
   w.u32(text.length);
   w.bytes(text);
 }
 
 /** Hands every packed operation to the sink, in order. */
-export function unpackOps(bytes: Buffer, sink: OpSink): void {
+export function unpackOps(bytes: Uint8Array, sink: OpSink): void {
   const cursor = new Cursor(bytes);
   while (cursor.at < bytes.length) unpackOp(cursor, sink);
 }
@@ -185,11 +188,13 @@ function unpackOp(c: Cursor, sink: OpSink): void {
 
 /** Reads without copies: what it gives refers to the packed bytes. */
 class Cursor {
-  readonly packed: Buffer;
+  readonly packed: Uint8Array;
   at = 0;
+  readonly #view: DataView;
 
-  constructor(bytes: Buffer) {
+  constructor(bytes: Uint8Array) {
     this.packed = bytes;
+    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
   u8(): number {
@@ -197,18 +202,18 @@ class Cursor {
   }
 
   u32(): number {
-    const value = this.packed.readUInt32BE(this.at);
+    const value = this.#view.getUint32(this.at);
     this.at += 4;
     return value;
   }
 
   u53(): number {
-    const value = this.packed.readUInt32BE(this.at) * 0x1_0000_0000;
+    const value = this.#view.getUint32(this.at) * 0x1_0000_0000;
     this.at += 8;
-    return value + this.packed.readUInt32BE(this.at - 4);
+    return value + this.#view.getUint32(this.at - 4);
   }
 
-  bytes(length: number): Buffer {
+  bytes(length: number): Uint8Array {
     this.at += length;
     return this.packed.subarray(this.at - length, this.at);
   }
@@ -242,7 +247,7 @@ class Cursor {
   }
 
   known(): KnownPeer {
-    return JSON.parse(this.bytes(this.u32()).toString()) as KnownPeer;
+    return JSON.parse(decodeUtf8(this.bytes(this.u32())) ?? '') as KnownPeer;
   }
 }
 

@@ -2,7 +2,7 @@
  * Holds edits, previews of links, and reactions that nobody has taken back. The rows stay as they were first written, because
  * a change may come before its message, and its author may delete an edit.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import type { Version } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
@@ -57,7 +57,7 @@ type ChangeRecord = [author: Uint8Array, emoji: string | null, body: Uint8Array 
 export class ChangesTable {
   readonly #run: ReturnType<typeof prepare>;
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
@@ -112,7 +112,7 @@ function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageC
   return said?.kind === 'edit' || said?.kind === 'link-preview' ? { ...said, author } : null;
 }
 
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   return {
     rewrite: db.prepare(
       'INSERT INTO changes (seq, id, message, author, sent_at, type, body) VALUES (?, ?, ?, ?, ?, ?, ?)',

@@ -2,7 +2,7 @@
  * Holds which messages admins have hidden, and who it was. A hiding may come before its message, so it is kept beside the
  * rows. Their texts stay in them: perhaps somebody shows them again.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
@@ -17,7 +17,7 @@ CREATE TABLE hidden (message BLOB PRIMARY KEY, by BLOB NOT NULL) STRICT, WITHOUT
 export class HiddenTable {
   readonly #run: ReturnType<typeof prepare>;
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
@@ -49,7 +49,7 @@ export class HiddenTable {
   }
 }
 
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   return {
     hide: db.prepare('INSERT OR IGNORE INTO hidden (message, by) VALUES (?, ?)'),
     show: db.prepare('DELETE FROM hidden WHERE message = ?'),

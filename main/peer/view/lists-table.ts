@@ -2,7 +2,7 @@
  * Holds the steps of all lists: picks, added options, closings, and who has left the group. A result is made of them whenever
  * somebody looks, because an author can delete an added option, and then it never counted.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
@@ -33,7 +33,7 @@ export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
 export class ListsTable {
   readonly #run: ReturnType<typeof prepare>;
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
@@ -82,7 +82,7 @@ export class ListsTable {
   }
 }
 
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   return {
     add: db.prepare(
       `INSERT INTO steps (seq, id, list, author, label, step)

@@ -11,7 +11,7 @@ import { temporaryFolder } from '../node/testing/peers.ts';
 import { Author, logOf } from '../storage/testing/conversation.ts';
 import { packEntries } from '../storage/write-codec.ts';
 import { Projector } from './projector.ts';
-import { VIEW_FILE } from './view-database.ts';
+import { VIEW_FILE } from './view-file.ts';
 
 const group = new Uint8Array(16).fill(3);
 const [ada, ben] = [new Author(group, createIdentity()), new Author(group, createIdentity())];

@@ -43,7 +43,7 @@ import { createIdentity } from '../keys/identity.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { packEntries } from '../storage/write-codec.ts';
 import { Projector } from './projector.ts';
-import { VIEW_FILE } from './view-database.ts';
+import { VIEW_FILE } from './view-file.ts';
 import type { ViewChange } from './view-messages.ts';
 import { cpuMsOf } from '../../../shared/testing/cpu-time.ts';
 

@@ -3,6 +3,7 @@
  * after the other: so it never holds more than one, and history and live traffic come the same way. A view that is far
  * behind first shows the newest messages alone, from memory, until it has read all that came before.
  */
+import { runtime } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
 import type { ListTurn, Unread } from '../../../shared/ipc/contract.ts';
 import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
@@ -11,12 +12,13 @@ import { viewAfter } from '../../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 import { TopicLens } from './topic-filter.ts';
-import { removeView, ViewDatabase } from './view-database.ts';
+import { ViewDatabase } from './view-database.ts';
+import { removeView } from './view-file.ts';
 import { WaitingDeletions } from './pending-deletions.ts';
 import type { Answers, LogPart, Question, UnreadQuestion, ViewChange } from './view-messages.ts';
 
 /** Rows told at once: a few screens. */
-const TOLD_MAX = 200;
+const EMITTED_ROWS_MAX = 200;
 
 /** A view that lacks more entries than this is far behind: reading them takes longer than people like to wait. */
 const FAR_BEHIND = 5_000;
@@ -67,15 +69,15 @@ export class Projector {
   /** The view that was told last. */
   #shown: ViewDatabase | null = null;
   /** Its rows up to here were told, or are too old for that. */
-  #told: Place = 0;
+  #emitted: Place = 0;
   /** Its messages up to here were told or counted. */
   #counted: Place = 0;
   /** Null while no topic is shown. */
-  #lens: TopicLens | null = null;
+  #topicFilter: TopicLens | null = null;
   readonly #deletions = new WaitingDeletions();
   #hasBegun = false;
   #hasRebuilt = false;
-  #turn: NodeJS.Immediate | null = null;
+  #isIndexingScheduled = false;
 
   constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
     this.#source = source;
@@ -90,7 +92,7 @@ export class Projector {
   final(upTo: Seq): void {
     if (this.#final === null) this.#finalBefore = upTo;
     this.#final = Math.max(this.#final ?? 0, upTo);
-    this.#attempt(() => this.#goOn());
+    this.#attempt(() => this.#advance());
   }
 
   /** Carries out signed deletions that are not final yet. */
@@ -99,9 +101,9 @@ export class Projector {
     this.#attempt(() => {
       for (const view of [this.#whole, this.#newest]) {
         const changed = view?.erase(deletions) ?? [];
-        if (view !== null && view === this.#shown && changed.length > 0) this.#tell(view, changed);
+        if (view !== null && view === this.#shown && changed.length > 0) this.#emit(view, changed);
       }
-      this.#goOn();
+      this.#advance();
     });
   }
 
@@ -127,7 +129,7 @@ export class Projector {
       const turns = view.seq > since ? view.turnsFor(this.#source.self, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, turns);
       // If the log has no more entries now, the next `final` asks again.
-      if (view.seq > before || view.seq >= (this.#final ?? 0)) this.#goOn();
+      if (view.seq > before || view.seq >= (this.#final ?? 0)) this.#advance();
     });
   }
 
@@ -136,9 +138,9 @@ export class Projector {
     this.#attempt(() => {
       const view = this.#newest ?? this.#whole;
       if (view === null) return;
-      answer = this.#look(view, question);
+      answer = this.#query(view, question);
       // To answer, the view may have looked up who signed a message. That has to be saved.
-      this.#goOn();
+      this.#advance();
     });
     return answer;
   }
@@ -155,12 +157,12 @@ export class Projector {
   #open(): void {
     this.#whole = ViewDatabase.open(this.#source.folder, this.#source.group);
     this.#hasBegun = false;
-    this.#tell(this.#whole, []);
-    this.#goOn();
+    this.#emit(this.#whole, []);
+    this.#advance();
   }
 
   /** Reads what is new; then indexes the words of it; then all of it goes to disk. */
-  #goOn(): void {
+  #advance(): void {
     const [final, whole] = [this.#final, this.#whole];
     if (final === null || whole === null || this.#reading !== null) return;
     const isFirst = !this.#hasBegun;
@@ -177,9 +179,11 @@ export class Projector {
       this.#reading = next;
       this.#handlers.wants(Math.max(1, next.seq));
     } else if (whole.index(INDEXED_AT_ONCE)) {
-      this.#turn ??= setImmediate(() => {
-        this.#turn = null;
-        this.#attempt(() => this.#goOn());
+      if (this.#isIndexingScheduled) return;
+      this.#isIndexingScheduled = true;
+      runtime.setImmediate(() => {
+        this.#isIndexingScheduled = false;
+        this.#attempt(() => this.#advance());
       });
     } else {
       whole.commit();
@@ -190,35 +194,35 @@ export class Projector {
   #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[]): void {
     const newest = this.#newest;
     if (newest === null) {
-      this.#tell(view, changed, turns);
+      this.#emit(view, changed, turns);
     } else if (view === newest) {
       newest.index(Infinity);
-      this.#tell(newest, changed, turns);
+      this.#emit(newest, changed, turns);
     } else if (view.seq >= newest.seq) {
       newest.close();
       this.#newest = null;
-      this.#tell(view, []);
+      this.#emit(view, []);
     }
   }
 
   /** While more is on its way, new rows are only counted. */
-  #tell(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[] = []): void {
+  #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[] = []): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
-    const told = isFresh ? 0 : this.#told;
+    const emitted = isFresh ? 0 : this.#emitted;
     const isBehind = this.#final !== null && seq < this.#final;
-    const from = isBehind ? places + 1 : Math.max(told, places - TOLD_MAX) + 1;
+    const from = isBehind ? places + 1 : Math.max(emitted, places - EMITTED_ROWS_MAX) + 1;
     const skipped = isFresh ? null : view.messagesBetween(this.#counted, from, this.#source.self);
-    this.#told = isBehind ? told : places;
+    this.#emitted = isBehind ? emitted : places;
     this.#counted = places;
     const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
-    const rows = [...old, ...view.rows(from, TOLD_MAX)];
-    const [newest, shown] = [view.newest(), this.#lens?.changeOf(view, changed) ?? null];
+    const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
+    const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
     this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
   }
 
-  #look(view: ViewDatabase, question: Question): Answers[Question['kind']] {
+  #query(view: ViewDatabase, question: Question): Answers[Question['kind']] {
     switch (question.kind) {
       case 'rows': {
         const { from, limit, topic } = question;
@@ -233,8 +237,9 @@ export class Projector {
       case 'unread-in':
         return view.unreadIn(question.topics, question);
       case 'show':
-        this.#lens = question.topic === null ? null : new TopicLens(question.topic, TOLD_MAX);
-        this.#tell(this.#shown ?? view, []);
+        this.#topicFilter =
+          question.topic === null ? null : new TopicLens(question.topic, EMITTED_ROWS_MAX);
+        this.#emit(this.#shown ?? view, []);
         return null;
       case 'lists':
         return view.openLists(question.limit);
@@ -289,8 +294,6 @@ export class Projector {
   }
 
   #end(): void {
-    if (this.#turn !== null) clearImmediate(this.#turn);
-    this.#turn = null;
     for (const view of [this.#newest, this.#whole]) view?.abandon();
     this.#newest = null;
     this.#whole = null;

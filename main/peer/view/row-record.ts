@@ -8,6 +8,7 @@ import { FILE, LIST, textIn } from '../../../shared/record/record.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
+import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 /** In the order of {@link COLUMNS}. */
 export type RowRecord = [
@@ -108,7 +109,8 @@ export function rowOf(record: RowRecord): Row {
 export function textOf(body: Uint8Array): string {
   // Nearly all bodies are plain texts, and there may be a million of them.
   const plain = textIn(body);
-  if (plain !== null) return Buffer.from(plain.buffer, plain.byteOffset, plain.length).toString();
+  const text = plain === null ? null : decodeUtf8(plain);
+  if (text !== null) return text;
   const said = payloadOf(body);
   return said.kind === 'text' || said.kind === 'edit' ? said.text : '';
 }
@@ -142,9 +144,9 @@ export function keyBytes(key: PeerKey): Uint8Array {
 }
 
 /** A leader whose program lies can give entries that are no messages any ids, so each has its number behind it. */
-function numberedId(id: Uint8Array, seq: number): Buffer {
-  const column = Buffer.alloc(id.length + 8);
+function numberedId(id: Uint8Array, seq: number): Uint8Array {
+  const column = new Uint8Array(id.length + 8);
   column.set(id);
-  column.writeBigUInt64BE(BigInt(seq), id.length);
+  new DataView(column.buffer).setBigUint64(id.length, BigInt(seq));
   return column;
 }

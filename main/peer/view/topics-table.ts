@@ -3,7 +3,7 @@
  * would change it for all rows behind. The table counts the rows of a topic in each block of places instead. So a row is found
  * by adding up blocks, and by counting within one.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type MessageChange, mayMove } from '../../../shared/view/changes.ts';
@@ -35,7 +35,7 @@ export class TopicsTable {
   /** How often rows have come into each topic, or left it, by a move. */
   readonly #shifts = new Map<TopicId, number>();
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
@@ -110,7 +110,7 @@ function blockOf(place: Place): number {
   return Math.floor(place / BLOCK);
 }
 
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   return {
     addMove: db.prepare('INSERT INTO moves (place, seq, id, author, topic) VALUES (?, ?, ?, ?, ?)'),
     removeMove: db.prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING place').pluck(),

@@ -2,7 +2,7 @@
  * Finds the messages that nobody has read: of a whole conversation, or of one topic. A message counts as read in a topic if it
  * was there when somebody read that topic. So a move may make one new again, and never hides one.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { HIDDEN, keyBytes } from './row-record.ts';
@@ -17,7 +17,7 @@ export class UnreadRows {
   readonly #placeOf: (seq: Seq) => Place;
 
   /** `placeOf` gives the first row from a number on. */
-  constructor(db: Database, placeOf: (seq: Seq) => Place) {
+  constructor(db: SqlDatabase, placeOf: (seq: Seq) => Place) {
     this.#run = prepare(db);
     this.#placeOf = placeOf;
   }
@@ -52,7 +52,7 @@ function othersIn(rows: string, condition: string): string {
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))`;
 }
 
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
   const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
   const isHeard = `(${REFERS} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;

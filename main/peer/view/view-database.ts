@@ -1,12 +1,9 @@
 /**
- * The rows of one conversation and an index of their words, in a database of their own. It holds nothing that the log
- * does not: a file that is missing, damaged, of another version or of another history is made anew. Runs on the view
- * thread only. Its owner calls `commit` when nothing is left to do; after a crash it goes on from the last one.
+ * The view: a projection of one group's log into the rows of its conversation, in a database of its own. It holds nothing that
+ * the log does not, so a missing, corrupt or outdated file is rebuilt. This class owns the fold's state, the transactions and
+ * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
-import SqliteDatabase from 'better-sqlite3';
-import type { Database } from 'better-sqlite3';
-import { closeSync, openSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { sql, type SqlDatabase } from '#platform/sql';
 import type {
   Found,
   ListTurn,
@@ -16,149 +13,45 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { hasAddress } from '../../../shared/record/link-preview.ts';
 import { isAct, isChange } from '../../../shared/record/record.ts';
-import { type Arrivals, finalArrival } from '../../../shared/view/late-arrival.ts';
+import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
 import {
-  type Deletion,
-  type MessageChange,
-  rowAfter,
-  rowHiddenBy,
-} from '../../../shared/view/changes.ts';
-import {
-  type Change,
   EMPTY_VIEW,
   foldEntries,
   NOTHING_DECIDED,
   type ViewState,
 } from '../../../shared/view/fold.ts';
 import {
-  leaverIn,
   type Place,
   type ProtocolRun,
   type Row,
   TOPIC_UNREAD_MAX,
 } from '../../../shared/view/row.ts';
-import {
-  findableIn,
-  findIn,
-  parseSearch,
-  plainWords,
-  thingIn,
-  topicsMeant,
-} from '../../../shared/view/search-text.ts';
+import { findableIn, findIn, parseSearch } from '../../../shared/view/search-text.ts';
 import { turnFor } from '../../../shared/view/seats.ts';
-import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
-import { hexOf } from '../bytes.ts';
-import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
+import { bytesOfHex, hexOf } from '../bytes.ts';
 import { Signatures } from '../record/verification.ts';
-import { CHANGES_LAYOUT, ChangesTable, LAST_BODIES } from './changes-table.ts';
-import { HIDDEN_LAYOUT, HiddenTable } from './hidden-table.ts';
-import { ADDED_LABELS, LISTS_LAYOUT, ListsTable } from './lists-table.ts';
-import {
-  COLUMNS,
-  ERASED,
-  HIDDEN,
-  idBytes,
-  idOf,
-  keyBytes,
-  previewOf,
-  recordOf,
-  type RowRecord,
-  rowOf,
-  textOf,
-  thingsOf,
-} from './row-record.ts';
-import { pointIn, queryFor } from './search-query.ts';
-import { TOPICS_LAYOUT, TopicsTable } from './topics-table.ts';
+import { ChangesTable } from './changes-table.ts';
+import { HiddenTable } from './hidden-table.ts';
+import { ListsTable } from './lists-table.ts';
+import { COLUMNS, HIDDEN, idBytes, idOf, keyBytes, type RowRecord, rowOf } from './row-record.ts';
+import { RowWriter, type Seen } from './row-writer.ts';
+import { SearchIndex } from './search-index.ts';
+import { pointIn } from './search-query.ts';
+import { TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
+import { createViewSchema, openViewFile, type StoredViewState } from './view-file.ts';
 import type { SearchQuestion, UnreadQuestion } from './view-messages.ts';
-import { VOCABULARY_LAYOUT, VocabularyTable } from './vocabulary-table.ts';
-
-/** Name of the database in its data folder. */
-export const VIEW_FILE = 'view.db';
-
-/** The version of the layout and of the fold. A view with another number is made anew. */
-const VERSION = 14;
-
-/** Page cache, KiB. */
-const CACHE_KIB = 8_192;
-
-/** If the write-ahead log has grown beyond this, it is cut after use, bytes. */
-const WAL_BYTES_KEPT = 16 * 1024 * 1024;
-
-/** Words that wait in memory before they go into the index, bytes: large pieces are merged less often. */
-const WORDS_BYTES = 16 * 1024 * 1024;
-
-/** A transaction ends after this many rows, even if more are coming. */
-const TRANSACTION_ROWS = 20_000;
-
-/** The view holds at most this many changed texts before it tells the index of words; each may have 64 KiB. */
-const REWORDED_MAX = 500;
 
 /** Marks of one text that a search tells: the list has room for a few lines of it. */
 const MARKS_MAX = 150;
 
-const DAY_MS = 24 * 3_600_000;
-
-const NO_PLACES: readonly Place[] = [];
-
-const LAYOUT = `
-CREATE TABLE rows (
-  place     INTEGER PRIMARY KEY,
-  seq       INTEGER NOT NULL UNIQUE,
-  id        BLOB    NOT NULL UNIQUE,
-  kind      INTEGER NOT NULL,
-  author    BLOB    NOT NULL,
-  sent_at   INTEGER NOT NULL,
-  after     BLOB,
-  body      BLOB,
-  is_signed INTEGER,
-  more      TEXT,
-  topic     TEXT,
-  final_at  INTEGER,
-  moved_at  INTEGER
-) STRICT;
-CREATE VIRTUAL TABLE words USING fts5 (
-  text, who, has, content = '', prefix = '1 2', tokenize = 'ascii'
-);
-INSERT INTO words (words, rank) VALUES ('secure-delete', 1), ('hashsize', ${WORDS_BYTES});
--- Places of the first and the last row that was written on a day, days since 1970. Rows stand in the order of their
--- numbers: a message may be final long after it was written.
-CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;
-CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NULL) STRICT;
-${CHANGES_LAYOUT}
-${HIDDEN_LAYOUT}
-${LISTS_LAYOUT}
-${TOPICS_LAYOUT}
-${VOCABULARY_LAYOUT}
-PRAGMA user_version = ${VERSION};
-`;
-
-/** The view's memory beside the rows. */
-interface StoredState {
-  /** Group id, hex. */
-  readonly group: string;
-  readonly view: ViewState;
-  /** Chain hash of the entry that was read last, hex; empty where it is not known. */
-  readonly hash: string;
-  /** The words of rows up to here are in the index. */
-  readonly indexed: Place;
-}
-
-/** The entries after `after` became final on this computer at this time, milliseconds since 1970. */
-export interface Seen {
-  readonly after: Seq;
-  readonly at: number;
-  /** The clocks of their authors. */
-  readonly clocks: Clocks;
-  /** Left out, no message counts as late. */
-  readonly arrivals?: Arrivals | undefined;
-}
+/** A transaction ends after this many rows, even if more are coming. */
+const TRANSACTION_ROWS = 20_000;
 
 /** An open view. */
 export class ViewDatabase {
-  readonly #db: Database;
+  readonly #db: SqlDatabase;
   readonly #run: ReturnType<typeof prepare>;
   readonly #signatures: Signatures;
   readonly #changes: ChangesTable;
@@ -166,15 +59,13 @@ export class ViewDatabase {
   readonly #lists: ListsTable;
   readonly #topics: TopicsTable;
   readonly #unread: UnreadRows;
-  readonly #vocabulary: VocabularyTable;
-  #state: StoredState;
+  readonly #search: SearchIndex;
+  readonly #writer: RowWriter;
+  #state: StoredViewState;
   /** Rows written in the open transaction. */
   #written = 0;
-  #hasErased = false;
-  /** Texts that have changed since the index heard of them, as it has them; by their ids, hex. */
-  readonly #reworded = new Map<string, TextRecord | undefined>();
 
-  private constructor(db: Database, state: StoredState) {
+  private constructor(db: SqlDatabase, state: StoredViewState) {
     this.#db = db;
     this.#run = prepare(db);
     this.#changes = new ChangesTable(db);
@@ -182,42 +73,33 @@ export class ViewDatabase {
     this.#lists = new ListsTable(db);
     this.#topics = new TopicsTable(db);
     this.#unread = new UnreadRows(db, (seq) => this.placeOf(seq));
-    this.#vocabulary = new VocabularyTable(db);
+    this.#search = new SearchIndex(db, () => this.#state.indexed);
+    this.#writer = new RowWriter(db, {
+      changes: this.#changes,
+      hidden: this.#hidden,
+      lists: this.#lists,
+      topics: this.#topics,
+      search: this.#search,
+    });
     this.#state = state;
-    this.#signatures = new Signatures(Buffer.from(state.group, 'hex'));
+    this.#signatures = new Signatures(bytesOfHex(state.group));
   }
 
-  /** Opens the view of a data folder, or makes it. Throws what SQLite or the system says if the disk refuses. */
+  /** Opens or creates the view of a data folder. Throws the errors of SQLite and the file system. */
   static open(folder: string, group: Uint8Array): ViewDatabase {
-    const name = hexOf(group);
-    const known = use(openFile(folder), (db) => {
-      configure(db);
-      const state = storedState(db);
-      if (state?.group === name) return new ViewDatabase(db, state);
-      db.close();
-      return null;
-    });
-    if (known !== null) return known;
-    removeView(folder);
-    return use(openFile(folder), (db) => {
-      configure(db);
-      return ViewDatabase.#make(db, name, EMPTY_VIEW);
-    });
+    return openViewFile(folder, hexOf(group), (db, state) => new ViewDatabase(db, state));
   }
 
-  /** A view in memory that goes on from a state. */
+  /** A view in memory that continues the fold from `state`. */
   static inMemory(group: Uint8Array, state: ViewState): ViewDatabase {
-    return ViewDatabase.#make(new SqliteDatabase(':memory:'), hexOf(group), state);
+    const db = sql.openTemporary('memory');
+    return new ViewDatabase(db, createViewSchema(db, hexOf(group), state));
   }
 
-  /** A view that nobody keeps. SQLite puts what has no room in its cache into a file without a name. */
+  /** A temporary view that may be larger than memory. */
   static passing(group: Uint8Array): ViewDatabase {
-    return ViewDatabase.#make(new SqliteDatabase(''), hexOf(group), EMPTY_VIEW);
-  }
-
-  static #make(db: Database, group: string, view: ViewState): ViewDatabase {
-    db.exec(LAYOUT);
-    return new ViewDatabase(db, { group, view, hash: '', indexed: 0 });
+    const db = sql.openTemporary('disk');
+    return new ViewDatabase(db, createViewSchema(db, hexOf(group), EMPTY_VIEW));
   }
 
   /** Number of the last entry that was read. */
@@ -255,20 +137,10 @@ export class ViewDatabase {
       !(isAct(message.body) || isChange(message.body)) || this.#signatures.isProven(message);
     const { changes, state } = foldEntries(view, news, isSigned, decided);
     this.#begin();
-    const changed = new Set<Place>();
-    for (const change of changes) {
-      const seq = change.kind === 'added' ? change.row.seq : change.seq;
-      const entry = news[seq - view.seq - 1] as Entry;
-      if (change.kind === 'added') {
-        for (const place of this.#add(change.row, entry, seen)) changed.add(place);
-      } else {
-        const place = this.#change(change, entry);
-        if (place !== null) changed.add(place);
-      }
-    }
+    const changed = this.#writer.apply(changes, (seq) => news[seq - view.seq - 1] as Entry, seen);
     this.#hidden.applyAfter(view.places);
-    this.#indexReworded();
-    this.#noteDays(changes);
+    this.#search.flush();
+    this.#search.addDays(changes);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#wrote(changes.length);
     return [...changed].filter((place) => place <= view.places);
@@ -277,10 +149,8 @@ export class ViewDatabase {
   /** Carries out deletions that are not final yet. Returns the places of the rows that have changed. */
   erase(deletions: readonly Deletion[]): readonly Place[] {
     this.#begin();
-    const places = deletions.flatMap(
-      ({ author, message }) => this.#erase(idBytes(message), keyBytes(author)) ?? [],
-    );
-    this.#indexReworded();
+    const places = this.#writer.erase(deletions);
+    this.#search.flush();
     return [...new Set(places)];
   }
 
@@ -290,9 +160,7 @@ export class ViewDatabase {
     const to = Math.min(indexed + limit, this.places);
     if (to === indexed) return false;
     this.#begin();
-    for (const row of this.#run.texts.all(indexed + 1, to) as TextRecord[]) {
-      this.#addWords(row);
-    }
+    this.#search.addRows(indexed + 1, to);
     this.#state = { ...this.#state, indexed: to };
     this.#wrote(to - indexed);
     return true;
@@ -304,9 +172,9 @@ export class ViewDatabase {
     this.#run.saveState.run(JSON.stringify(this.#state));
     this.#run.commit.run();
     this.#written = 0;
-    if (!this.#hasErased) return;
+    if (!this.#writer.hasErased) return;
     // Otherwise the text would stay in the write-ahead log until that part of it is written over.
-    this.#hasErased = false;
+    this.#writer.hasErased = false;
     this.#db.pragma('wal_checkpoint(TRUNCATE)');
   }
 
@@ -416,7 +284,10 @@ export class ViewDatabase {
     const { before, hiders = new Map(), limit, names = new Map(), topics = [], typed } = question;
     const point = pointIn(typed);
     if (point !== null) {
-      const place = point.kind === 'number' ? this.placeOf(point.seq) : this.#placeFrom(point.time);
+      const place =
+        point.kind === 'number'
+          ? this.placeOf(point.seq)
+          : (this.#search.placeFrom(point.time) ?? this.places + 1);
       const rows = before === null ? this.rows(place, 1) : [];
       return {
         hits: rows.map((row) => ({ row: rowHiddenBy(hiders, row), marks: [] })),
@@ -426,34 +297,18 @@ export class ViewDatabase {
     const wanted = parseSearch(typed);
     const known = Object.entries(this.#state.view.people);
     const people = new Map([...known.map(([key, { name }]) => [key, name] as const), ...names]);
-    const query = queryFor(wanted, people, (part, most) => this.#vocabulary.withPart(part, most));
-    const isComplete = this.#state.indexed === this.places;
-    if (query === null) return { hits: [], isComplete };
-    const { match, since, until } = query;
-    const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [Place, Place];
-    const meant = topicsMeant(wanted, topics);
-    const hidden = [...hiders.keys()].flatMap((id) => this.#placeOfMessage(idBytes(id)) ?? []);
-    const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
-    const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
-    const { withWords, written } = this.#run;
-    const found =
-      match === '' ? written.all(where, within) : withWords.all([match, ...where], within);
-    const hits = (found as RowRecord[]).map((record) => {
+    const hidden = [...hiders.keys()].flatMap(
+      (id) => this.#writer.placeOfMessage(idBytes(id)) ?? [],
+    );
+    const found = this.#search.find(wanted, { people, topics, hidden, before, limit });
+    const hits = found.map((record) => {
       const row = this.#read(record);
       return {
         row,
         marks: row.kind === 'text' ? findIn(findableIn(row), wanted).marks.slice(0, MARKS_MAX) : [],
       };
     });
-    return { hits, isComplete };
-  }
-
-  /** The first row that was written at this time or later; the place after the last row if there is none. */
-  #placeFrom(time: number): Place {
-    // Rows with a time in the future come from clocks that are ahead. They don't count.
-    const now = Date.now();
-    const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as Place | undefined;
-    return place ?? this.places + 1;
+    return { hits, isComplete: this.#state.indexed === this.places };
   }
 
   close(): void {
@@ -497,140 +352,6 @@ export class ViewDatabase {
     return row.re !== undefined && this.find([row.re])[0]?.author === self;
   }
 
-  /** Stores a new row. Gives the places of older rows that are others now. */
-  #add(row: Row, entry: Entry, seen: Seen): readonly Place[] {
-    const isNew = row.seq > seen.after;
-    const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
-    const mayBeLate = isNew && row.kind === 'text';
-    const arrivedAt = mayBeLate ? finalArrival(entry, seen.clocks, seen.arrivals) : undefined;
-    this.#run.add.run([...recordOf(row, entry, sentAt, arrivedAt), isNew ? seen.at : null]);
-    if (row.topic !== undefined && entry.after !== null)
-      this.#topics.add(row, row.topic, entry.after);
-    const leaver = leaverIn(row);
-    return leaver === null ? NO_PLACES : this.#lists.noteGone(leaver, row.seq);
-  }
-
-  /** Gives the place of the row that is another one now; null if there is none. */
-  #change(change: MessageChange, entry: Entry): Place | null {
-    const message = idBytes(change.message);
-    switch (change.kind) {
-      case 'deletion':
-        return this.#erase(message, keyBytes(change.author));
-      case 'move':
-        return this.#move(change, entry);
-      case 'hiding':
-        this.#noteReworded(message);
-        this.#hidden.note(change);
-        break;
-      case 'pick':
-      case 'option':
-      case 'closing':
-        if (change.kind === 'option') this.#noteReworded(message);
-        this.#lists.add(change, entry);
-        break;
-      case 'edit':
-      case 'link-preview':
-      case 'reaction':
-        // A deletion takes effect before it is final, so changes with lower numbers can still follow it.
-        if (this.#isErased(message)) return null;
-        if (change.kind !== 'reaction') this.#noteReworded(message);
-        this.#changes.add(change, entry);
-    }
-    return this.#placeOfMessage(message);
-  }
-
-  /** A move that comes before its message counts for nothing. */
-  #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
-    const record = this.#run.find.get(idBytes(move.message)) as RowRecord | undefined;
-    if (record === undefined || record[3] > ERASED) return null;
-    const row = rowOf(record);
-    this.#topics.move(row, move, entry);
-    return row.place;
-  }
-
-  /** Takes away a change; only one that this author has made. */
-  #eraseChange(id: Uint8Array, author: Uint8Array): Place | null {
-    for (const table of [this.#changes, this.#lists]) {
-      const message = table.messageOf(id, author);
-      if (message === null) continue;
-      this.#hasErased = true;
-      this.#noteReworded(message);
-      table.remove(id);
-      return this.#placeOfMessage(message);
-    }
-    return this.#topics.remove(id, author);
-  }
-
-  /** Takes away a message with all of its changes, or a change; only what its author may delete. */
-  #erase(id: Uint8Array, author: Uint8Array): Place | null {
-    const record = this.#run.find.get(id) as RowRecord | undefined;
-    if (record === undefined) return this.#eraseChange(id, author);
-    const [place, , , kind, by, , , , , more] = record;
-    if (kind >= ERASED || !author.every((byte, i) => byte === by[i])) return null;
-    this.#hasErased = true;
-    this.#noteReworded(id);
-    this.#changes.removeAllOf(id);
-    this.#lists.removeAllOf(id);
-    this.#hidden.remove(id);
-    this.#run.erase.run(ERASED, more, place);
-    return place;
-  }
-
-  #isErased(id: Uint8Array): boolean {
-    return (this.#run.find.get(id) as RowRecord | undefined)?.[3] === ERASED;
-  }
-
-  #placeOfMessage(id: Uint8Array): Place | null {
-    return (this.#run.find.get(id) as RowRecord | undefined)?.[0] ?? null;
-  }
-
-  /** A message is about to get other words, or none. */
-  #noteReworded(id: Uint8Array): void {
-    const name = hexOf(id);
-    if (this.#reworded.has(name)) return;
-    if (this.#reworded.size >= REWORDED_MAX) this.#indexReworded();
-    this.#reworded.set(name, this.#run.text.get(id) as TextRecord | undefined);
-  }
-
-  /**
-   * Tells the index which words are others now, once for all changes of a message: to take a long text out of the index
-   * costs more than a thousand short edits.
-   */
-  #indexReworded(): void {
-    const { removeWords, text } = this.#run;
-    for (const [name, before] of this.#reworded) {
-      const after = text.get(Buffer.from(name, 'hex')) as TextRecord | undefined;
-      // One that is not there, or is read later. Of a message that was hidden until now the index has no words.
-      const [place] = before ?? after ?? [Infinity];
-      if (place > this.#state.indexed) continue;
-      const words = before === undefined ? null : wordsToIndex(before);
-      if (words !== null) removeWords.run(words);
-      const now = after === undefined ? '' : this.#addWords(after);
-      if (words !== null) this.#vocabulary.remove(words[1], now);
-    }
-    this.#reworded.clear();
-  }
-
-  /** Returns the words. */
-  #addWords(record: TextRecord): string {
-    const row = wordsToIndex(record);
-    const [, words] = row;
-    this.#run.addWords.run(row);
-    this.#vocabulary.add(words);
-    return words;
-  }
-
-  #noteDays(changes: readonly Change[]): void {
-    const days = new Map<number, [first: Place, last: Place]>();
-    for (const change of changes) {
-      if (change.kind !== 'added') continue;
-      const { place, sentAt } = change.row;
-      const [first] = days.get(dayOf(sentAt)) ?? [place];
-      days.set(dayOf(sentAt), [first, place]);
-    }
-    for (const [day, places] of days) this.#run.noteDay.run(day, ...places);
-  }
-
   #begin(): void {
     if (!this.#db.inTransaction) this.#run.begin.run();
   }
@@ -641,121 +362,19 @@ export class ViewDatabase {
   }
 }
 
-/** Removes the view of a data folder, which must not be open. */
-export function removeView(folder: string): void {
-  for (const end of ['', '-wal', '-shm']) {
-    retryWhileBusySync(() => rmSync(join(folder, VIEW_FILE + end), { force: true }));
-  }
-}
-
-function openFile(folder: string): Database {
-  const file = join(folder, VIEW_FILE);
-  // Nobody else may read what is in it, whatever folder it lies in.
-  closeSync(openSync(file, 'a', 0o600));
-  return new SqliteDatabase(file);
-}
-
-/** Begins with an open database; if that fails it is closed, so that its file can be removed. */
-function use<T>(db: Database, begin: (db: Database) => T): T {
-  try {
-    return begin(db);
-  } catch (error) {
-    db.close();
-    throw error;
-  }
-}
-
-function configure(db: Database): void {
-  db.pragma('journal_mode = WAL');
-  // A power cut may take the newest work back, but damages nothing.
-  db.pragma('synchronous = NORMAL');
-  db.pragma(`journal_size_limit = ${WAL_BYTES_KEPT}`);
-  db.pragma(`cache_size = -${CACHE_KIB}`);
-  db.pragma('secure_delete = ON');
-  // A crash leaves the write-ahead log, and in it what was deleted just before.
-  db.pragma('wal_checkpoint(TRUNCATE)');
-}
-
-/** What an earlier run has left; null for a new file, and for one of another version. */
-function storedState(db: Database): StoredState | null {
-  if (db.pragma('user_version', { simple: true }) !== VERSION) return null;
-  const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
-  return value === undefined ? null : (JSON.parse(value) as StoredState);
-}
-
-/** A text in the table, and what its author has changed last. */
-type TextRecord = [
-  place: Place,
-  author: Uint8Array,
-  body: Uint8Array,
-  edit: Uint8Array | null,
-  preview: Uint8Array | null,
-  addedLabels: string | null,
-];
-
-/** The row of a text in the index. To remove a text from the index, SQLite needs the same row again. */
-function wordsToIndex(record: TextRecord): [Place, string, string, string] {
-  const [place, author, body, edit, preview, labels] = record;
-  const [things, linkPreview] = [thingsOf(body), preview === null ? undefined : previewOf(preview)];
-  const text = textOf(edit ?? body);
-  const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
-  const words = findableIn({ ...things, text, ...(isShown && { linkPreview }) });
-  const all = labels === null ? words : `${words}\n${labels}`;
-  return [place, plainWords(all), hexOf(author), thingIn(things) ?? ''];
-}
-
-/** Days since 1970. */
-function dayOf(time: number): number {
-  return Math.floor(time / DAY_MS);
-}
-
-/** Texts as they read now. */
-const TEXTS = `SELECT place, author, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
-
-/** Rows of the topics that a search names, or of all if it names none; without those whose hiding is not final yet. */
-const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
-  AND place NOT IN (SELECT value FROM json_each(@hidden))`;
-
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   const rowsWhere = (rest: string) => db.prepare(`SELECT ${COLUMNS} FROM rows WHERE ${rest}`).raw();
   return {
     begin: db.prepare('BEGIN IMMEDIATE'),
     commit: db.prepare('COMMIT'),
     saveState: db.prepare('REPLACE INTO state (only, value) VALUES (1, ?)'),
-    add: db.prepare(
-      `INSERT INTO rows (${COLUMNS}, final_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    ),
     read: rowsWhere('place BETWEEN ? AND ? ORDER BY place'),
     readAt: rowsWhere('place IN (SELECT value FROM json_each(?)) ORDER BY place'),
     find: rowsWhere('id = ?'),
     list: rowsWhere(`place = ? AND substr(body, 1, 1) = x'04'`),
     newest: rowsWhere('kind = 0 ORDER BY place DESC LIMIT 1'),
-    erase: db.prepare(
-      `UPDATE rows SET kind = ?, after = NULL, body = NULL, is_signed = NULL, more = ? WHERE place = ?`,
-    ),
-    noteDay: db.prepare(
-      `INSERT INTO days (day, first, last) VALUES (?, ?, ?)
-       ON CONFLICT (day) DO UPDATE SET last = excluded.last`,
-    ),
-    // Everything that was written between two days lies between these places, perhaps with more.
-    placesIn: db
-      .prepare(
-        `SELECT (SELECT min(first) FROM days WHERE day >= ?), (SELECT max(last) FROM days WHERE day <= ?)`,
-      )
-      .raw(),
-    written: rowsWhere(
-      `kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
-       ORDER BY place DESC LIMIT ?`,
-    ),
     noteSigned: db.prepare('UPDATE rows SET is_signed = ? WHERE place = ?'),
     placeOf: db.prepare('SELECT place FROM rows WHERE seq >= ? ORDER BY seq LIMIT 1').pluck(),
-    placeFrom: db
-      .prepare(
-        `SELECT place FROM rows
-         WHERE place >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND sent_at BETWEEN ? AND ?
-         ORDER BY place LIMIT 1`,
-      )
-      .pluck(),
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
@@ -763,26 +382,5 @@ function prepare(db: Database) {
       )
       .raw(),
     finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN}`).pluck(),
-    ...prepareIndex(db),
-  };
-}
-
-/** Statements about the index of words. */
-function prepareIndex(db: Database) {
-  return {
-    // The search goes from the index to the rows. The other way round it would read all rows.
-    withWords: db
-      .prepare(
-        `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid
-         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
-         ORDER BY words.rowid DESC LIMIT ?`,
-      )
-      .raw(),
-    texts: db.prepare(`${TEXTS} AND place BETWEEN ? AND ? ORDER BY place`).raw(),
-    text: db.prepare(`${TEXTS} AND id = ?`).raw(),
-    addWords: db.prepare('INSERT INTO words (rowid, text, who, has) VALUES (?, ?, ?, ?)'),
-    removeWords: db.prepare(
-      `INSERT INTO words (words, rowid, text, who, has) VALUES ('delete', ?, ?, ?, ?)`,
-    ),
   };
 }

@@ -2,7 +2,7 @@
  * The main thread's side of the views, which share one thread. It gives that thread the entries of the logs, and carries
  * questions and answers.
  */
-import { Worker } from 'node:worker_threads';
+import { type ViewPort, workers } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
 import type { NodeError, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
@@ -15,9 +15,6 @@ import type {
   ViewReply,
   ViewRequest,
 } from './view-messages.ts';
-
-/** Young generation of the thread's heap, MB: enough for the rows of one piece of a log. */
-const WORKER_YOUNG_MB = 8;
 
 /** The conversation that a view shows, and the functions that hear from it. */
 export interface ViewOptions {
@@ -40,7 +37,7 @@ export interface ViewOptions {
 /** All views of the app. */
 export class Views {
   readonly #log: Logger;
-  readonly #worker: Worker;
+  readonly #port: ViewPort;
   readonly #open = new Map<number, ViewOptions>();
   readonly #answers = new Map<number, (answer: never) => void>();
   /** Counts views and questions together, so that each has a number of its own. */
@@ -49,22 +46,8 @@ export class Views {
   /** Starts the thread at once: it gets ready while the logs are being opened. */
   constructor(log: Logger) {
     this.#log = log;
-    // The worker lies beside this module, as source in development and as a bundle in dist.
-    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-    this.#worker = new Worker(
-      new URL(
-        `${extension === 'ts' ? '../../platform/workers' : '.'}/view-worker.${extension}`,
-        import.meta.url,
-      ),
-      {
-        resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MB },
-      },
-    );
-    this.#worker.on('message', (reply: ViewReply) => this.#onReply(reply));
-    // A thread that ends by an exception met a bug of ours; the process ends with it.
-    this.#worker.on('error', (error) => {
-      throw error;
-    });
+    this.#port = workers.startViews();
+    this.#port.listen((reply) => this.#onReply(reply));
   }
 
   /** Opens the view of a group, or begins one. */
@@ -87,12 +70,12 @@ export class Views {
 
   /** Ends the thread. Close every view first: otherwise the next start reads again what it has read last. */
   async close(): Promise<void> {
-    await this.#worker.terminate();
+    await this.#port.terminate();
   }
 
   #post(request: ViewRequest): void {
     const owned = request.kind === 'part' ? [request.packed.buffer as ArrayBuffer] : [];
-    this.#worker.postMessage(request, owned);
+    this.#port.post(request, owned);
   }
 
   #ask<Answer>(request: (token: number) => ViewRequest): Promise<Answer> {

@@ -2,7 +2,7 @@
  * Holds every longer word of a view once, so that parts of words are found: this table tells which words have a part, and the
  * index of words tells in which texts they are.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 
 /**
  * An index (FTS5) in which each row is one word. In an ordinary table deleted words would stay on disk: when SQLite moves rows
@@ -27,7 +27,7 @@ export class VocabularyTable {
   /** All words, each between two line feeds; null until somebody looks for one. */
   #list: string | null = null;
 
-  constructor(db: Database) {
+  constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
@@ -69,7 +69,7 @@ export class VocabularyTable {
   }
 }
 
-function prepare(db: Database) {
+function prepare(db: SqlDatabase) {
   return {
     find: db.prepare('SELECT rowid FROM vocabulary WHERE vocabulary MATCH ?').pluck(),
     add: db.prepare('INSERT INTO vocabulary (word) VALUES (?)'),

@@ -9,14 +9,15 @@ import { join } from 'node:path';
 import type { NodeError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { addonError } from './addon-error.ts';
+import { LogDatabase } from '../../peer/storage/database.ts';
+import { corrupt } from '../../peer/storage/storage-errors.ts';
 import {
   configure,
-  corrupt,
   lastingWalDamage,
   LOCK_WAIT_MS,
-  LogDatabase,
   openingError,
-} from '../../peer/storage/database.ts';
+  openLogFile,
+} from './log-file.ts';
 import { JOURNAL_BYTES, JOURNAL_FILE, readJournal } from './legacy-journal.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import { DATABASE_FILE } from './data-files.ts';
@@ -41,7 +42,7 @@ export function copyClosedDatabase(folder: string, to: string): NodeError | null
     if (wal !== 'none' && lacksJournal(db, folder)) {
       // Closing removes the write-ahead log, which alone shows that the journal had something. So the mark is made now.
       db.close();
-      const marked = LogDatabase.open(folder, wal);
+      const marked = LogDatabase.open(folder, openLogFile(folder, wal));
       if (!marked.ok) return marked.error;
       marked.value.close();
       return copyClosedDatabase(folder, to);

@@ -2,9 +2,9 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeError } from '../../../shared/model.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 
-/** Name of the database in its data folder. */
-export const DATABASE_FILE = 'lockstep.db';
+export { DATABASE_FILE };
 
 /**
  * The files of an open database. Most systems let anybody delete or replace them; SQLite then goes on writing to files
@@ -51,10 +51,4 @@ export function vanished(folder: string): NodeError {
     fatal: true,
     isGone: true,
   };
-}
-
-/** The error for a write that the system has refused. */
-export function diskError(folder: string, reason: string): NodeError {
-  const message = `The disk refused to store data in ${folder} (${reason}).`;
-  return { code: 'DISK', message, fatal: true };
 }

@@ -10,9 +10,9 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { retryWhileBusySync } from '../fs/retry-busy.ts';
+import { JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 
-/** Name of the journal in its data folder. */
-export const JOURNAL_FILE = 'lockstep.journal';
+export { JOURNAL_FILE };
 
 /** A whole journal always has this size. */
 export const JOURNAL_BYTES = 256 * 1024;
@@ -35,13 +35,13 @@ export function removeJournal(folder: string): void {
  * The packed operations in a journal, or its damage in words. Each record is on disk before the next one begins. So a crash
  * can tear only the last one, and a bad record before another one is damage.
  */
-export function writesIn(journal: Buffer, key: number): Result<readonly Buffer[], string> {
+export function writesIn(journal: Buffer, key: number): Result<readonly Uint8Array[], string> {
   const mark = Buffer.alloc(KEY_BYTES);
   mark.writeDoubleBE(key);
-  const writes: Buffer[] = [];
+  const writes: Uint8Array[] = [];
   let at = 0;
   for (let next = packedAt(journal, at, mark); next !== null; next = packedAt(journal, at, mark)) {
-    writes.push(next);
+    writes.push(new Uint8Array(next));
     at += RECORD_HEAD_BYTES + next.length;
   }
   const goesOn = journal.includes(mark, at + 1);

@@ -7,6 +7,7 @@
  * same.
  */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import type { WalState } from '../../peer/platform/sql.ts';
 
 const HEADER_BYTES = 32;
 const FRAME_HEADER_BYTES = 24;
@@ -34,7 +35,7 @@ export function walDamage(databaseFile: string): string | null {
 }
 
 /** What lies beside a database file. A log without a whole header is `empty`. */
-export function walBeside(databaseFile: string): 'none' | 'empty' | 'written' {
+export function walBeside(databaseFile: string): WalState {
   const size = statSync(`${databaseFile}-wal`, { throwIfNoEntry: false })?.size;
   if (size === undefined) return 'none';
   return size < HEADER_BYTES ? 'empty' : 'written';

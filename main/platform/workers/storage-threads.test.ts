@@ -7,7 +7,7 @@ import { must } from '../../../shared/assert.ts';
 import { DATABASE_FILE } from '../sqlite/data-files.ts';
 import type { LogStore } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
-import { countThreads, diskOf, openLine, THREADS_A_DISK } from './storage-threads.ts';
+import { countThreads, diskOf, openStoragePort, THREADS_A_DISK } from './storage-threads.ts';
 import { facts, group, wideTail } from '../../peer/storage/store.acceptance.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-threads-'));
@@ -47,9 +47,10 @@ test('folders on one disk share a few threads, and none minds how another one en
   }
   await failing.close();
 
-  const elsewhere = openLine(join(root, 'elsewhere'), wideTail, (await diskOf(root)) + 1);
+  const elsewhere = openStoragePort(join(root, 'elsewhere'), wideTail, (await diskOf(root)) + 1);
   expect(countThreads()).toBe(THREADS_A_DISK + 1);
-  elsewhere.port.on('message', () => {}).postMessage({ kind: 'close' }, []);
+  elsewhere.listen(() => {});
+  elsewhere.post({ kind: 'close' });
   await elsewhere.closed;
 
   for (const [at, store] of healthy.entries()) {

@@ -4,25 +4,17 @@
  */
 import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import { MessageChannel, type Worker } from 'node:worker_threads';
 import type { TailLimits } from '../../peer/storage/log-store.ts';
 import type { Order } from './storage-worker.ts';
+import type { StoragePort } from '../../peer/platform/workers.ts';
+import { portOver, startWorker } from './worker-thread.ts';
 
 /** A thread takes 7 MB, and a tenth of a second of a processor to start. A few keep one busy group from delaying all others. */
 export const THREADS_A_DISK = 4;
 
 /** Young generation of a thread's heap, MB: it handles packed bytes and makes few objects. */
 const WORKER_YOUNG_MB = 16;
-
-/** One folder's connection to its thread. */
-export interface Line {
-  /** Takes the requests of storage-server.ts, and brings its replies. */
-  readonly port: MessagePort;
-  /** Resolves when the folder is closed. The thread has ended by then, unless it serves other folders. */
-  readonly closed: Promise<void>;
-  /** Ends the thread at once, unless it serves other folders. */
-  readonly cut: () => void;
-}
 
 interface Thread {
   readonly worker: Worker;
@@ -37,11 +29,11 @@ let spare: Worker | null = null;
 
 /** Starts the first thread, for a folder that is about to be opened. It gets ready while the caller does other work. */
 export function prepareThread(): void {
-  spare ??= startWorker();
+  spare ??= startWorker('storage-worker', WORKER_YOUNG_MB);
 }
 
 /** Lets a thread open a folder. `disk`: from {@link diskOf}. */
-export function openLine(folder: string, tail: TailLimits, disk: number): Line {
+export function openStoragePort(folder: string, tail: TailLimits, disk: number): StoragePort {
   const thread = threadFor(disk);
   thread.folders += 1;
   const { port1: port, port2 } = new MessageChannel();
@@ -50,12 +42,12 @@ export function openLine(folder: string, tail: TailLimits, disk: number): Line {
   const closed = new Promise<void>((resolve) => {
     port.once('close', () => resolve(release(thread)));
   });
-  const cut = (): void => {
+  const terminate = (): void => {
     if (thread.folders > 1) return;
     threads.delete(thread);
     void thread.worker.terminate();
   };
-  return { port, closed, cut };
+  return { ...portOver(port), closed, terminate };
 }
 
 /** The number of the disk on which a folder is, or will be made. */
@@ -80,7 +72,7 @@ function threadFor(disk: number): Thread {
 }
 
 function startThread(disk: number): Thread {
-  const worker = spare ?? startWorker();
+  const worker = spare ?? startWorker('storage-worker', WORKER_YOUNG_MB);
   spare = null;
   const exited = new Promise<void>((resolve) => {
     worker.once('exit', () => resolve());
@@ -88,20 +80,6 @@ function startThread(disk: number): Thread {
   const thread = { worker, disk, exited, folders: 0 };
   threads.add(thread);
   return thread;
-}
-
-function startWorker(): Worker {
-  // The worker lies beside this module, as source in development and as a bundle in dist.
-  const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const file = `./storage-worker.${extension}`;
-  const worker = new Worker(new URL(file, import.meta.url), {
-    resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MB },
-  });
-  // A thread that ends by an exception met a bug of ours; the process ends with it.
-  worker.once('error', (error) => {
-    throw error;
-  });
-  return worker;
 }
 
 /** A thread ends with its last folder. */

@@ -3,7 +3,7 @@
  * changes; each runs in one transaction with its number, so that a crash leaves the layout before or
  * after it. A database that a newer program wrote is refused, not guessed at.
  */
-import type { Database } from 'better-sqlite3';
+import type { SqlDatabase } from '#platform/sql';
 import { layoutMigration } from './0001-layout.ts';
 import { filesMigration } from './0002-files.ts';
 import { previewsMigration } from './0003-previews.ts';
@@ -30,12 +30,12 @@ export const UNRELEASED = 5;
 export const SCHEMA_VERSION = UNRELEASED + migrations.length;
 
 /** Layout number of an open database; 0 for an empty one. */
-export function schemaVersion(db: Database): number {
+export function schemaVersion(db: SqlDatabase): number {
   return db.pragma('user_version', { simple: true }) as number;
 }
 
 /** Runs the steps that are missing. The version must be at most {@link SCHEMA_VERSION}. */
-export function migrate(db: Database): void {
+export function migrate(db: SqlDatabase): void {
   for (let version = schemaVersion(db) || UNRELEASED; version < SCHEMA_VERSION; version++) {
     const step = migrations[version - UNRELEASED] ?? '';
     db.transaction(() => {

@@ -1,0 +1,51 @@
+/** Maps corruption, and the exceptions of SQLite and the file system, to errors for the user. */
+import type { NodeError } from '../../../shared/model.ts';
+
+/** The error for damaged data, with what a person can do about it. */
+export function corrupt(folder: string, detail: string): NodeError {
+  return {
+    code: 'CORRUPT',
+    message:
+      `The data in ${folder} is damaged (${detail}). Keep the folder, because somebody may be able to repair it, and ` +
+      'join the group again in a new one, with a new id: the other peers have the whole history.',
+    fatal: true,
+  };
+}
+
+/**
+ * The error for an exception while what is stored is checked or loaded. One of our own is damage, too: a
+ * statement that does not fit the tables, or a value that no column may have.
+ */
+export function readingError(error: unknown, folder: string): NodeError {
+  if (errorCodeOf(error) !== null) return storageError(error, folder);
+  return corrupt(folder, `it cannot be read: ${(error as Error).message}`);
+}
+
+/** What the system or SQLite says of file and disk; null for an exception that our own code made. */
+export function errorCodeOf(error: unknown): string | null {
+  const { code } = error as { code?: unknown };
+  if (typeof code !== 'string' || code === '') return null;
+  return /^(ERR_|SQLITE_(CONSTRAINT|MISUSE|RANGE|ERROR$|MISMATCH))/.test(code) ? null : code;
+}
+
+/** What an exception of SQLite or the file system means for a person; anything else is our bug. */
+export function storageError(error: unknown, folder: string): NodeError {
+  const code = errorCodeOf(error);
+  const { message } = error as Error;
+  if (code === null) throw error;
+  if (/^SQLITE_(BUSY|LOCKED|PROTOCOL)/.test(code)) {
+    return {
+      code: 'DATA_IN_USE',
+      message: `Another process uses the data in ${folder}. Only one peer may run on a data folder.`,
+      fatal: true,
+    };
+  }
+  if (/^SQLITE_(CORRUPT|NOTADB|FORMAT)/.test(code)) return corrupt(folder, message);
+  return diskError(folder, `${code}: ${message}`);
+}
+
+/** The error for a write that the system has refused. */
+function diskError(folder: string, reason: string): NodeError {
+  const message = `The disk refused to store data in ${folder} (${reason}).`;
+  return { code: 'DISK', message, fatal: true };
+}

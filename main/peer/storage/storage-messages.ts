@@ -1,0 +1,31 @@
+/** Messages between `SqliteLogStore` and the storage server. */
+import type { NodeError, Seq } from '../../../shared/model.ts';
+import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
+import type { PackedStored } from './stored-state.ts';
+
+/** Requests, in the one FIFO queue. `token` comes back with the answer. */
+export type StorageRequest =
+  | { readonly kind: 'write'; readonly upTo: number; readonly packed: Uint8Array }
+  | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderMetadata }
+  | {
+      readonly kind: 'save-group';
+      readonly token: number;
+      readonly group: StoredGroup;
+      /** Only entries up to here stay final; null for all that are. */
+      readonly keep: Seq | null;
+      /** Changes that belong to it, packed: a founder's first entry and its promise, for example. */
+      readonly ops: Uint8Array;
+    }
+  | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }
+  | { readonly kind: 'read-entries'; readonly token: number; readonly range: EntryRange }
+  /** Checkpoints, and then leaves the database file unchanged until `unpin`. */
+  | { readonly kind: 'pin'; readonly token: number }
+  | { readonly kind: 'unpin'; readonly token: number }
+  | { readonly kind: 'close' };
+
+export type StorageReply =
+  | { readonly kind: 'opened'; readonly stored: PackedStored }
+  | { readonly kind: 'refused'; readonly error: NodeError }
+  | { readonly kind: 'persisted'; readonly upTo: number }
+  | { readonly kind: 'answered'; readonly token: number; readonly bytes: Uint8Array }
+  | { readonly kind: 'failed'; readonly error: NodeError };

@@ -1,0 +1,177 @@
+/** Writes the output of the fold to the view's tables: new rows, changes of messages, and deletions. */
+import type { SqlDatabase } from '#platform/sql';
+import type { Seq } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Deletion, MessageChange } from '../../../shared/view/changes.ts';
+import type { Change } from '../../../shared/view/fold.ts';
+import { type Arrivals, finalArrival } from '../../../shared/view/late-arrival.ts';
+import { leaverIn, type Place, type Row } from '../../../shared/view/row.ts';
+import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
+import type { ChangesTable } from './changes-table.ts';
+import type { HiddenTable } from './hidden-table.ts';
+import type { ListsTable } from './lists-table.ts';
+import {
+  COLUMNS,
+  ERASED,
+  idBytes,
+  keyBytes,
+  recordOf,
+  type RowRecord,
+  rowOf,
+} from './row-record.ts';
+import type { SearchIndex } from './search-index.ts';
+import type { TopicsTable } from './topics-table.ts';
+
+const NO_PLACES: readonly Place[] = [];
+
+/** The entries after `after` became final on this computer at this time, milliseconds since 1970. */
+export interface Seen {
+  readonly after: Seq;
+  readonly at: number;
+  /** The clocks of their authors. */
+  readonly clocks: Clocks;
+  /** Left out, no message counts as late. */
+  readonly arrivals?: Arrivals | undefined;
+}
+
+interface Tables {
+  readonly changes: ChangesTable;
+  readonly hidden: HiddenTable;
+  readonly lists: ListsTable;
+  readonly topics: TopicsTable;
+  readonly search: SearchIndex;
+}
+
+/** Runs inside the transactions of `ViewDatabase`. */
+export class RowWriter {
+  /** Erased text may still be in the WAL. `ViewDatabase` resets this when it truncates the WAL. */
+  hasErased = false;
+  readonly #run: ReturnType<typeof prepare>;
+  readonly #tables: Tables;
+
+  constructor(db: SqlDatabase, tables: Tables) {
+    this.#run = prepare(db);
+    this.#tables = tables;
+  }
+
+  /** Returns the places of the rows that were modified after they had been inserted. */
+  apply(changes: readonly Change[], entryAt: (seq: Seq) => Entry, seen: Seen): ReadonlySet<Place> {
+    const changed = new Set<Place>();
+    for (const change of changes) {
+      if (change.kind === 'added') {
+        for (const place of this.#add(change.row, entryAt(change.row.seq), seen))
+          changed.add(place);
+      } else {
+        const place = this.#change(change, entryAt(change.seq));
+        if (place !== null) changed.add(place);
+      }
+    }
+    return changed;
+  }
+
+  /** Returns the places of the modified rows. */
+  erase(deletions: readonly Deletion[]): readonly Place[] {
+    return deletions.flatMap(
+      ({ author, message }) => this.#erase(idBytes(message), keyBytes(author)) ?? [],
+    );
+  }
+
+  /** Stores a new row. Gives the places of older rows that are others now. */
+  #add(row: Row, entry: Entry, seen: Seen): readonly Place[] {
+    const isNew = row.seq > seen.after;
+    const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
+    const mayBeLate = isNew && row.kind === 'text';
+    const arrivedAt = mayBeLate ? finalArrival(entry, seen.clocks, seen.arrivals) : undefined;
+    this.#run.add.run([...recordOf(row, entry, sentAt, arrivedAt), isNew ? seen.at : null]);
+    if (row.topic !== undefined && entry.after !== null)
+      this.#tables.topics.add(row, row.topic, entry.after);
+    const leaver = leaverIn(row);
+    return leaver === null ? NO_PLACES : this.#tables.lists.noteGone(leaver, row.seq);
+  }
+
+  /** Gives the place of the row that is another one now; null if there is none. */
+  #change(change: MessageChange, entry: Entry): Place | null {
+    const message = idBytes(change.message);
+    switch (change.kind) {
+      case 'deletion':
+        return this.#erase(message, keyBytes(change.author));
+      case 'move':
+        return this.#move(change, entry);
+      case 'hiding':
+        this.#tables.search.beforeTextChange(message);
+        this.#tables.hidden.note(change);
+        break;
+      case 'pick':
+      case 'option':
+      case 'closing':
+        if (change.kind === 'option') this.#tables.search.beforeTextChange(message);
+        this.#tables.lists.add(change, entry);
+        break;
+      case 'edit':
+      case 'link-preview':
+      case 'reaction':
+        // A deletion takes effect before it is final, so changes with lower numbers can still follow it.
+        if (this.#isErased(message)) return null;
+        if (change.kind !== 'reaction') this.#tables.search.beforeTextChange(message);
+        this.#tables.changes.add(change, entry);
+    }
+    return this.placeOfMessage(message);
+  }
+
+  /** A move that comes before its message counts for nothing. */
+  #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
+    const record = this.#run.find.get(idBytes(move.message)) as RowRecord | undefined;
+    if (record === undefined || record[3] > ERASED) return null;
+    const row = rowOf(record);
+    this.#tables.topics.move(row, move, entry);
+    return row.place;
+  }
+
+  /** Takes away a change; only one that this author has made. */
+  #eraseChange(id: Uint8Array, author: Uint8Array): Place | null {
+    for (const table of [this.#tables.changes, this.#tables.lists]) {
+      const message = table.messageOf(id, author);
+      if (message === null) continue;
+      this.hasErased = true;
+      this.#tables.search.beforeTextChange(message);
+      table.remove(id);
+      return this.placeOfMessage(message);
+    }
+    return this.#tables.topics.remove(id, author);
+  }
+
+  /** Takes away a message with all of its changes, or a change; only what its author may delete. */
+  #erase(id: Uint8Array, author: Uint8Array): Place | null {
+    const record = this.#run.find.get(id) as RowRecord | undefined;
+    if (record === undefined) return this.#eraseChange(id, author);
+    const [place, , , kind, by, , , , , more] = record;
+    if (kind >= ERASED || !author.every((byte, i) => byte === by[i])) return null;
+    this.hasErased = true;
+    this.#tables.search.beforeTextChange(id);
+    this.#tables.changes.removeAllOf(id);
+    this.#tables.lists.removeAllOf(id);
+    this.#tables.hidden.remove(id);
+    this.#run.erase.run(ERASED, more, place);
+    return place;
+  }
+
+  #isErased(id: Uint8Array): boolean {
+    return (this.#run.find.get(id) as RowRecord | undefined)?.[3] === ERASED;
+  }
+
+  placeOfMessage(id: Uint8Array): Place | null {
+    return (this.#run.find.get(id) as RowRecord | undefined)?.[0] ?? null;
+  }
+}
+
+function prepare(db: SqlDatabase) {
+  return {
+    add: db.prepare(
+      `INSERT INTO rows (${COLUMNS}, final_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    ),
+    find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
+    erase: db.prepare(
+      `UPDATE rows SET kind = ?, after = NULL, body = NULL, is_signed = NULL, more = ? WHERE place = ?`,
+    ),
+  };
+}

@@ -1,0 +1,205 @@
+/** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
+import type { SqlDatabase } from '#platform/sql';
+import type { PersonKey, TopicView } from '../../../shared/model.ts';
+import { hasAddress } from '../../../shared/record/link-preview.ts';
+import type { Change } from '../../../shared/view/fold.ts';
+import type { Place } from '../../../shared/view/row.ts';
+import {
+  findableIn,
+  plainWords,
+  type SearchText,
+  thingIn,
+  topicsMeant,
+} from '../../../shared/view/search-text.ts';
+import { bytesOfHex, hexOf } from '../bytes.ts';
+import { LAST_BODIES } from './changes-table.ts';
+import { ADDED_LABELS } from './lists-table.ts';
+import { COLUMNS, previewOf, type RowRecord, textOf, thingsOf } from './row-record.ts';
+import { queryFor } from './search-query.ts';
+import { VocabularyTable } from './vocabulary-table.ts';
+
+/** The view holds at most this many changed texts before it tells the index of words; each may have 64 KiB. */
+const DIRTY_MAX = 500;
+
+const DAY_MS = 24 * 3_600_000;
+
+interface SearchScope {
+  /** Display names, for `from:`. */
+  readonly people: ReadonlyMap<PersonKey, string>;
+  readonly topics: readonly TopicView[];
+  /** Rows to leave out. */
+  readonly hidden: readonly Place[];
+  /** Only rows before this place; null for all. */
+  readonly before: Place | null;
+  readonly limit: number;
+}
+
+/** Writes inside the transactions of `ViewDatabase`. */
+export class SearchIndex {
+  readonly #run: ReturnType<typeof prepare>;
+  readonly #vocabulary: VocabularyTable;
+  readonly #indexedUpTo: () => Place;
+  /** The indexed version of each text that has changed since the last flush, by message id (hex). */
+  readonly #dirty = new Map<string, TextRecord | undefined>();
+
+  /** `indexedUpTo` returns the last place that was passed to {@link addRows}. */
+  constructor(db: SqlDatabase, indexedUpTo: () => Place) {
+    this.#run = prepare(db);
+    this.#vocabulary = new VocabularyTable(db);
+    this.#indexedUpTo = indexedUpTo;
+  }
+
+  /** The matching rows, newest first. */
+  find(
+    wanted: SearchText,
+    { before, hidden, limit, people, topics }: SearchScope,
+  ): readonly RowRecord[] {
+    const query = queryFor(wanted, people, (part, most) => this.#vocabulary.withPart(part, most));
+    if (query === null) return [];
+    const { match, since, until } = query;
+    const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [Place, Place];
+    const meant = topicsMeant(wanted, topics);
+    const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
+    const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
+    const { withWords, written } = this.#run;
+    const found =
+      match === '' ? written.all(where, within) : withWords.all([match, ...where], within);
+    return found as RowRecord[];
+  }
+
+  /** The first row that was written at this time or later; the place after the last row if there is none. */
+  placeFrom(time: number): Place | null {
+    // Rows with a time in the future come from clocks that are ahead. They don't count.
+    const now = Date.now();
+    const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as Place | undefined;
+    return place ?? null;
+  }
+
+  /** Indexes the texts in this inclusive range of places. */
+  addRows(from: Place, to: Place): void {
+    for (const row of this.#run.texts.all(from, to) as TextRecord[]) this.#addWords(row);
+  }
+
+  /** A message is about to get other words, or none. */
+  beforeTextChange(id: Uint8Array): void {
+    const name = hexOf(id);
+    if (this.#dirty.has(name)) return;
+    if (this.#dirty.size >= DIRTY_MAX) this.flush();
+    this.#dirty.set(name, this.#run.text.get(id) as TextRecord | undefined);
+  }
+
+  /**
+   * Tells the index which words are others now, once for all changes of a message: to take a long text out of the index
+   * costs more than a thousand short edits.
+   */
+  flush(): void {
+    const { removeWords, text } = this.#run;
+    for (const [name, before] of this.#dirty) {
+      const after = text.get(bytesOfHex(name)) as TextRecord | undefined;
+      // One that is not there, or is read later. Of a message that was hidden until now the index has no words.
+      const [place] = before ?? after ?? [Infinity];
+      if (place > this.#indexedUpTo()) continue;
+      const words = before === undefined ? null : wordsToIndex(before);
+      if (words !== null) removeWords.run(words);
+      const now = after === undefined ? '' : this.#addWords(after);
+      if (words !== null) this.#vocabulary.remove(words[1], now);
+    }
+    this.#dirty.clear();
+  }
+
+  /** Returns the words. */
+  #addWords(record: TextRecord): string {
+    const row = wordsToIndex(record);
+    const [, words] = row;
+    this.#run.addWords.run(row);
+    this.#vocabulary.add(words);
+    return words;
+  }
+
+  addDays(changes: readonly Change[]): void {
+    const days = new Map<number, [first: Place, last: Place]>();
+    for (const change of changes) {
+      if (change.kind !== 'added') continue;
+      const { place, sentAt } = change.row;
+      const [first] = days.get(dayOf(sentAt)) ?? [place];
+      days.set(dayOf(sentAt), [first, place]);
+    }
+    for (const [day, places] of days) this.#run.noteDay.run(day, ...places);
+  }
+}
+
+/** A text in the table, and what its author has changed last. */
+type TextRecord = [
+  place: Place,
+  author: Uint8Array,
+  body: Uint8Array,
+  edit: Uint8Array | null,
+  preview: Uint8Array | null,
+  addedLabels: string | null,
+];
+
+/** The row of a text in the index. To remove a text from the index, SQLite needs the same row again. */
+function wordsToIndex(record: TextRecord): [Place, string, string, string] {
+  const [place, author, body, edit, preview, labels] = record;
+  const [things, linkPreview] = [thingsOf(body), preview === null ? undefined : previewOf(preview)];
+  const text = textOf(edit ?? body);
+  const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
+  const words = findableIn({ ...things, text, ...(isShown && { linkPreview }) });
+  const all = labels === null ? words : `${words}\n${labels}`;
+  return [place, plainWords(all), hexOf(author), thingIn(things) ?? ''];
+}
+
+/** Days since 1970. */
+function dayOf(time: number): number {
+  return Math.floor(time / DAY_MS);
+}
+
+/** Texts as they read now. */
+const TEXTS = `SELECT place, author, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
+
+/** Rows of the topics that a search names, or of all if it names none; without those whose hiding is not final yet. */
+const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
+  AND place NOT IN (SELECT value FROM json_each(@hidden))`;
+
+function prepare(db: SqlDatabase) {
+  return {
+    noteDay: db.prepare(
+      `INSERT INTO days (day, first, last) VALUES (?, ?, ?)
+       ON CONFLICT (day) DO UPDATE SET last = excluded.last`,
+    ),
+    // Everything that was written between two days lies between these places, perhaps with more.
+    placesIn: db
+      .prepare(
+        `SELECT (SELECT min(first) FROM days WHERE day >= ?), (SELECT max(last) FROM days WHERE day <= ?)`,
+      )
+      .raw(),
+    written: db
+      .prepare(
+        `SELECT ${COLUMNS} FROM rows
+       WHERE kind = 0 AND place BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
+       ORDER BY place DESC LIMIT ?`,
+      )
+      .raw(),
+    placeFrom: db
+      .prepare(
+        `SELECT place FROM rows
+         WHERE place >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND sent_at BETWEEN ? AND ?
+         ORDER BY place LIMIT 1`,
+      )
+      .pluck(),
+    // The search goes from the index to the rows. The other way round it would read all rows.
+    withWords: db
+      .prepare(
+        `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid
+         WHERE words MATCH ? AND words.rowid BETWEEN ? AND ? AND sent_at >= ? AND sent_at < ? AND ${IS_SEARCHED}
+         ORDER BY words.rowid DESC LIMIT ?`,
+      )
+      .raw(),
+    texts: db.prepare(`${TEXTS} AND place BETWEEN ? AND ? ORDER BY place`).raw(),
+    text: db.prepare(`${TEXTS} AND id = ?`).raw(),
+    addWords: db.prepare('INSERT INTO words (rowid, text, who, has) VALUES (?, ?, ?, ?)'),
+    removeWords: db.prepare(
+      `INSERT INTO words (words, rowid, text, who, has) VALUES ('delete', ?, ?, ?, ?)`,
+    ),
+  };
+}

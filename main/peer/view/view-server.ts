@@ -1,0 +1,46 @@
+/** The view server: one `Projector` per open view, driven by the requests of `Views`. */
+import type { WorkerPort } from '#platform/workers';
+import { assertNever } from '../../../shared/assert.ts';
+import { nothingFor, Projector, type ProjectorHandlers } from './projector.ts';
+import type { ViewReply, ViewRequest } from './view-messages.ts';
+
+export function serveViews({ listen, post }: WorkerPort<ViewReply, ViewRequest>): void {
+  const projectors = new Map<number, Projector>();
+  const handlersOf = (view: number): ProjectorHandlers => ({
+    wants: (from) => post({ kind: 'wants', view, from }),
+    changed: (change) => post({ kind: 'changed', view, change }),
+    rebuilds: (why) => post({ kind: 'rebuilds', view, why }),
+    failed: (error) => post({ kind: 'failed', view, error }),
+  });
+  listen((request) => {
+    const { view } = request;
+    const projector = projectors.get(view);
+    switch (request.kind) {
+      case 'open':
+        projectors.set(view, new Projector(request, handlersOf(view)));
+        return;
+      case 'final':
+        projector?.final(request.upTo);
+        return;
+      case 'erase':
+        projector?.erase(request.deletions);
+        return;
+      case 'part':
+        projector?.take(request);
+        return;
+      case 'ask': {
+        const { question, token } = request;
+        const answer = projector?.answer(question) ?? nothingFor(question);
+        post({ kind: 'answered', token, answer });
+        return;
+      }
+      case 'close':
+        projector?.close();
+        projectors.delete(view);
+        post({ kind: 'answered', token: request.token, answer: null });
+        return;
+      default:
+        assertNever(request, 'request');
+    }
+  });
+}

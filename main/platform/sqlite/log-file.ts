@@ -1,0 +1,128 @@
+/**
+ * Opens the log's database file on a local disk. WAL mode with synchronous=FULL: a commit that has returned survives a power
+ * cut. SQLite's exclusive file lock keeps a second process out, and the operating system releases it however this one ends.
+ */
+import SqliteDatabase from 'better-sqlite3';
+import { chmodSync, closeSync, openSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts';
+import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
+import { makePrivateFolder } from '../fs/private-folder.ts';
+import { addonError } from './addon-error.ts';
+import { DATABASE_FILE, OpenFiles, vanished } from './data-files.ts';
+import { knowsLocks, withoutLocks } from './file-locks.ts';
+import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './legacy-journal.ts';
+import { walBeside, walDamage } from './wal-check.ts';
+
+/** Page cache, KiB: writes touch the ends of three trees only. */
+const CACHE_KIB = 2_048;
+
+/**
+ * How long to wait for the lock, milliseconds: a process that was killed holds it until the system has
+ * cleaned up after it.
+ */
+export const LOCK_WAIT_MS = 1_500;
+
+/** Looks at a write-ahead log that seems damaged, and the pause between them, milliseconds. */
+const WAL_LOOKS = 3;
+const WAL_LOOK_MS = 50;
+
+/** `walBefore`: the WAL's earlier state, if the caller has opened and closed the database since, which deletes the WAL. */
+export function openLogFile(folder: string, walBefore?: WalState): Result<LogFile, NodeError> {
+  const missing = addonError();
+  if (missing !== null) return err(missing);
+  let db: SqlDatabase | null = null;
+  try {
+    makePrivateFolder(folder);
+    const file = join(folder, DATABASE_FILE);
+    const damage = lastingWalDamage(file);
+    if (damage !== null) return err(corrupt(folder, damage));
+    const wal = walBefore ?? walBeside(file);
+    keepPrivate(file);
+    db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS });
+    configure(db);
+    return ok(logFileOf(folder, db, wal));
+  } catch (error) {
+    db?.close();
+    return err(openingError(error, folder));
+  }
+}
+
+function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
+  return {
+    db,
+    wal,
+    watch() {
+      const files = new OpenFiles(folder);
+      return () => (files.areThere() ? null : vanished(folder));
+    },
+    readLegacyJournal(key) {
+      const journal = readJournal(folder);
+      const writes = writesIn(journal, key);
+      return writes.ok
+        ? ok({ writes: writes.value, isTruncated: journal.length < JOURNAL_BYTES })
+        : writes;
+    },
+    removeLegacyJournal: () => removeJournal(folder),
+    openingError: (error) => openingError(error, folder),
+  };
+}
+
+/**
+ * The damage that several looks agree on. Another process may be writing to this folder while we read: then each look
+ * finds something wrong at another place.
+ */
+export function lastingWalDamage(file: string): string | null {
+  const damage = walDamage(file);
+  for (let look = 1; damage !== null && look < WAL_LOOKS; look++) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAL_LOOK_MS);
+    if (walDamage(file) !== damage) return null;
+  }
+  return damage;
+}
+
+/** The database holds the keys of peer and group: nobody else may read it, whatever folder it lies in. */
+function keepPrivate(file: string): void {
+  closeSync(openSync(file, 'a', 0o600));
+  chmodSync(file, 0o600);
+}
+
+/** Takes the lock, and makes every commit durable. */
+export function configure(db: SqlDatabase): void {
+  // Before the first access: the WAL index then lives in memory, and the lock is taken for good.
+  db.pragma('locking_mode = EXCLUSIVE');
+  db.pragma('journal_mode = WAL');
+  db.pragma('synchronous = FULL');
+  // A plain fsync on macOS stops at the drive's cache.
+  db.pragma('fullfsync = ON');
+  db.pragma('checkpoint_fullfsync = ON');
+  // checkpointer.ts makes the checkpoints.
+  db.pragma('wal_autocheckpoint = 0');
+  db.pragma(`cache_size = -${CACHE_KIB}`);
+  db.pragma('trusted_schema = OFF');
+  // What is deleted is gone from the file, too.
+  db.pragma('secure_delete = ON');
+}
+
+/** What the system says of a path where this user can keep nothing, whatever the state of the disk. */
+const WRONG_PLACE =
+  /^(ENOENT|ENOTDIR|EACCES|EPERM|EROFS|ELOOP|ENAMETOOLONG|EISDIR|SQLITE_(CANTOPEN|READONLY)\w*)$/;
+
+/** What SQLite says when it does not get a lock, whatever the reason. */
+const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
+
+/** {@link readingError}, or that the folder is no place for data. */
+export function openingError(error: unknown, folder: string): NodeError {
+  const code = errorCodeOf(error) ?? '';
+  if (NOT_LOCKED.test(code) && !knowsLocks(folder)) return withoutLocks(folder);
+  if (!WRONG_PLACE.test(code)) return readingError(error, folder);
+  return {
+    code: 'BAD_OPTION',
+    message:
+      `The data folder ${folder} cannot be used (${(error as Error).message}). ` +
+      'Name another one with --data, or change its permissions.',
+    fatal: true,
+  };
+}
