@@ -1,4 +1,4 @@
-/** What becomes of a message by what is said about it later. */
+/** How edits, reactions, link previews, hidings and deletions change a message. */
 import { expect, test } from 'vitest';
 import type { WaitingMessage } from '../model.ts';
 import type { Payload } from '../record/payload.ts';
@@ -83,7 +83,7 @@ test.each<[string, readonly MessageChange[], MessageWhat]>([
   expect(whatAfter(text, 'ada', changes)).toEqual(after);
 });
 
-test('a crowd that reacts holds nobody up', async () => {
+test('20,000 reactions are applied quickly', async () => {
   const crowd = Array.from({ length: 20_000 }, (_, n) => reaction(`person ${n}`, '👍'));
   const cpuMs = await cpuMsOf(() => {
     const after = whatAfter(text, 'ada', crowd);
@@ -96,7 +96,7 @@ function waiting(id: string, said: Payload, part: Partial<WaitingMessage> = {}):
   return { id, author: 'ada', sentAt: 7, n: null, said, ...part };
 }
 
-test('what waits is folded on top of what is final', () => {
+test('pending messages are folded on top of the final rows', () => {
   const { changes, rows } = foldWaiting([
     waiting('a', { kind: 'text', text: 'Hello' }, { n: 1 }),
     waiting('b', { kind: 'text', text: 'Oops' }),

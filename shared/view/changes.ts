@@ -1,6 +1,6 @@
 /**
- * Applies edits, reactions, previews of links, steps of lists, moves, hidings and deletions to messages. Changes that wait for
- * their number look like final ones, because both go through here. Pure.
+ * Applies edits, reactions, link previews, list steps, moves, hidings and deletions to messages. Pending and final
+ * changes both go through here, so they look the same. Pure.
  */
 import { assertNever } from '../assert.ts';
 import {
@@ -16,8 +16,8 @@ import type { MessageWhat, Row } from './row.ts';
 import { type Gone, type ListChange, listAfter, type ListStep } from './seats.ts';
 
 /**
- * Somebody changes a message, or tries to: only authors can delete and edit, and add the preview of a link. What only
- * admins may do comes here only if an admin has done it.
+ * An attempted change of a message. Deletions, edits and link previews take effect only if they are by its author.
+ * Admin-only changes have been authorised before they get here.
  */
 export type MessageChange =
   | ListChange
@@ -26,7 +26,7 @@ export type MessageChange =
       { readonly kind: 'deletion' | 'edit' | 'hiding' | 'reaction' | 'link-preview' | 'move' }
     >);
 
-/** An author gives a message another text, or deletes it, or an admin hides it. */
+/** An edit or a deletion by the author, or a hiding by an admin. */
 export type Correction = Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'hiding' }>;
 
 export type Deletion = Extract<MessageChange, { readonly kind: 'deletion' }>;
@@ -40,7 +40,7 @@ export function isListStep(change: MessageChange | Gone): change is ListStep {
   return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'gone';
 }
 
-/** Whether a move counts for a message of this author. */
+/** Whether a move is allowed for a message by this author. */
 export function mayMove(
   move: Extract<MessageChange, { readonly kind: 'move' }>,
   author: PersonKey,
@@ -48,10 +48,10 @@ export function mayMove(
   return move.asAdmin || move.author === author;
 }
 
-/** Different emoji below one message; further ones are left out. */
+/** Distinct emoji per message; further ones are ignored. */
 const REACTIONS_MAX = 40;
 
-/** What a message of this author shows after changes, in their order. */
+/** The content of a message by this author after applying the changes in order. */
 export function whatAfter(
   what: MessageWhat,
   author: PersonKey,
@@ -59,7 +59,7 @@ export function whatAfter(
 ): MessageWhat {
   if (changes.length === 0) return what;
   const before = what.kind === 'text' ? (what.reactions ?? []) : [];
-  // Very many people may react, so nothing is copied for each of them.
+  // Mutated in place: there may be very many reactions.
   const reactions: Reactions = new Map(before.map(({ by, emoji }) => [emoji, new Set(by)]));
   let now = what;
   let hiddenBy: PersonKey | null = null;
@@ -122,7 +122,7 @@ function changed(
   return { ...others, text, isEdited: true, ...(mentions !== undefined && { mentions }) };
 }
 
-/** Who has put each emoji below a message, in their order. */
+/** The people who reacted with each emoji, in order. */
 type Reactions = Map<string, Set<PersonKey>>;
 
 /** Each person counts once for each emoji. */
@@ -137,10 +137,10 @@ function react(
   } else if (by?.delete(author) === true && by.size === 0) reactions.delete(emoji);
 }
 
-/** Messages that are hidden by acts without a final number, and the admin who has hidden each. */
+/** Messages with a pending hiding, and the admin who hid each. */
 export type Hiders = ReadonlyMap<MessageId, PersonKey>;
 
-/** `messages` are in their present order, and their hidings are by admins. */
+/** `messages` must be in their current order, and their hidings must be by admins. */
 export function waitingHiders(messages: readonly WaitingMessage[]): Hiders {
   const hiders = new Map<MessageId, PersonKey>();
   for (const { author, said } of messages) {
@@ -151,28 +151,28 @@ export function waitingHiders(messages: readonly WaitingMessage[]): Hiders {
   return hiders;
 }
 
-/** A final row, hidden if it is among these. */
+/** A final row, hidden if it has a pending hiding. */
 export function rowHiddenBy(hiders: Hiders, row: Row): Row {
   const author = hiders.get(row.id);
   if (author === undefined) return row;
   return rowAfter(row, [{ kind: 'hiding', author, message: row.id, isHidden: true }]);
 }
 
-/** The row of a message that waits for its number. */
+/** The row of a pending message. */
 export type WaitingRow = Omit<WaitingMessage, 'said'> & MessageWhat;
 
-/** Messages without a final number, as people see them. */
+/** Pending messages, folded for display. */
 export interface Waiting {
   readonly rows: readonly WaitingRow[];
-  /** By the message that they are about, in their order. */
+  /** Keyed by target message, in order. */
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
-  /** People whose admission waits, by the row that follows it; under null if none does. */
+  /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
   readonly arrivals: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
 }
 
 /**
- * Puts messages without a final number on top of the final rows, in their present order. Texts have rows below the final
- * ones. Edits, reactions and deletions change earlier messages already now, wherever these stand.
+ * Folds pending messages, in their current order, on top of the final rows. Texts become rows below the final ones.
+ * Edits, reactions and deletions apply at once, to final and pending messages alike.
  */
 export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
   const changes = new Map<MessageId, MessageChange[]>();
@@ -207,7 +207,7 @@ export function foldWaiting(messages: readonly WaitingMessage[]): Waiting {
         changes.set(said.message, ofMessage);
         break;
       }
-      // The group's state shows already what these say. Their line comes when they have a number.
+      // The group's state already reflects these. Any row of theirs appears once they are final.
       case 'group-name':
       case 'member-name':
       case 'departure':

@@ -1,4 +1,4 @@
-/** What a person sees of a log: a few told stories, and that it does not matter in which pieces it is read. */
+/** The fold from log entries to rows: examples, and independence from batching. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
@@ -34,7 +34,7 @@ function rowsOf(
   return changes.flatMap((change) => (change.kind === 'added' ? [change.row] : []));
 }
 
-test('messages, and who comes for the first time, have rows without gaps', () => {
+test('messages and first joins get consecutively numbered rows', () => {
   const rows = rowsOf(
     story([1], 'leader', says(1, 1, 'Hello'), [1, 2], says(2, 2, 'Hi'), [1], [1, 2, 3]),
   );
@@ -47,7 +47,7 @@ test('messages, and who comes for the first time, have rows without gaps', () =>
   ]);
 });
 
-test('a newcomer who writes before they vote has one row, above their message', () => {
+test('a new member who writes before becoming a voter gets one join row, above their message', () => {
   const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
   const roster = new Roster(ada, { isProven: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
@@ -58,7 +58,7 @@ test('a newcomer who writes before they vote has one row, above their message', 
   ]);
 });
 
-test('what happened in the protocol hangs on the row below it, as what came of it', () => {
+test('elections and voter-set changes are summarised on the next row', () => {
   const log = story([1], [1, 2, 3], [1], [1, 3], 'leader', 'leader', says(1, 1, 'Hello'), 'leader');
   expect(rowsOf(log).at(-1)?.protocol).toEqual({
     from: 3,
@@ -72,7 +72,7 @@ test('what happened in the protocol hangs on the row below it, as what came of i
   expect(state.end).toMatchObject({ from: 8, to: 8, elections: 1 });
 });
 
-test('names have a row when they are new, and only those who bear them give them', () => {
+test('a changed name gets a row, and only a member can set their own name', () => {
   const log = story(
     [1, 2],
     namesGroup(1, 1, 'Lake weekend'),
@@ -89,7 +89,7 @@ test('names have a row when they are new, and only those who bear them give them
   ]);
 });
 
-test('two admins remove somebody at once: the log shows one line, of the one who came first', () => {
+test('of several removals of one member, only the first valid one gets a row', () => {
   const log = story(
     [1],
     lets(1, 1, 2),
@@ -107,7 +107,7 @@ test('two admins remove somebody at once: the log shows one line, of the one who
   ]);
 });
 
-test('only those who are admins at that number hide something', () => {
+test('a hiding counts only if its author is an admin at that seq', () => {
   const log = story(
     [1],
     lets(1, 1, 2),
@@ -130,7 +130,7 @@ test('only those who are admins at that number hide something', () => {
   expect([...roster.decisionsFrom(7).byAdmins]).toEqual([9]);
 });
 
-test('what changes a message has no row, and counts if its author has signed it', () => {
+test('a change of a message has no row, and counts only if it is signed', () => {
   const log = story(
     [1],
     says(1, 1, 'Oops'),
@@ -151,7 +151,7 @@ test('what changes a message has no row, and counts if its author has signed it'
   expect(state.places).toBe(3);
 });
 
-test('whoever goes on with the group is told of', () => {
+test('a fork gets a row that names its author', () => {
   const log = story([1], [1, 2, 3], [2], [2, 3]);
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
   const decided = { ...NOTHING_DECIDED, branches: [{ from: 3, by: ben }] };
@@ -165,10 +165,10 @@ test('a view that begins in the middle has messages only', () => {
   expect(rowsOf(log.slice(2), viewAfter(2))).toMatchObject([{ place: 1, text: 'new' }]);
 });
 
-/** An entry's content, once it has its number. */
+/** Builds an entry's content from its index. */
 type Told = (n: number) => Content;
 
-test('the rows are the same in whatever pieces the log is read', () => {
+test('the rows do not depend on how the log is batched', () => {
   const peer = fc.integer({ min: 1, max: 4 });
   const listed = fc.uniqueArray(peer, { minLength: 1 });
   const saying = fc.constantFrom(says, namesGroup, namesSelf);
@@ -203,7 +203,7 @@ test('the rows are the same in whatever pieces the log is read', () => {
   );
 });
 
-test('a crowd of people who say their names holds nobody up', async () => {
+test('10,000 name records are folded quickly', async () => {
   const crowd = Array.from({ length: 10_000 }, (_, n) => namesSelf(n + 1, n + 1, `Ada ${n}`));
   const entries = story([1], ...crowd);
   const cpuMs = await cpuMsOf(() => {

@@ -1,6 +1,6 @@
 /**
- * Makes rows of the log: final entries in, changes of rows out. Pure: the same entries give the same rows, however they
- * are divided into batches.
+ * Folds final log entries into changes of the conversation's rows. Pure: the same entries give the same rows, however
+ * they are batched.
  */
 import { assertNever } from '../assert.ts';
 import { type PeerKey, type PersonKey, personOf, type Seq } from '../model.ts';
@@ -13,30 +13,30 @@ import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolRun, Row, What } from './row.ts';
 
-/** The fold's memory of all entries so far. Plain data, so that it can be stored. */
+/** The fold's accumulator. Plain data, so that it can be stored as JSON. */
 export interface ViewState {
-  /** Number of the last entry that was read. */
+  /** Seq of the last folded entry. */
   readonly seq: Seq;
   /** The place of the last row; 0 without any. */
   readonly places: Place;
-  /** Elections and changes of the voters since the last row. */
+  /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolRun | null;
   readonly groupName: string;
-  /** Everybody who was ever let in or a voter, or has said their name. */
+  /** Everyone who was ever admitted, was a voter, or has set a name. */
   readonly people: Readonly<Record<PersonKey, Known>>;
-  /** The voters; null in a view that began in the middle, which can't tell who is new. */
+  /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
-  /** The topics of messages that have not come yet. */
+  /** The topics of messages that have not been folded yet. */
   readonly filings: Readonly<Filings>;
 }
 
 interface Known {
   readonly name: string;
-  /** The member has said this name itself. That counts for more than the name in lists of voters. */
+  /** The member has set this name, which overrides the name in voter sets. */
   readonly hasSaid: boolean;
-  /** A list of voters has had them. */
+  /** The member has been in a voter set. */
   readonly hasJoined: boolean;
-  /** Their admission has made a row, so their first list of voters makes none. */
+  /** The admission has produced a join row, so the member's first voter set produces none. */
   readonly isAdmitted?: true;
 }
 
@@ -53,7 +53,10 @@ export const EMPTY_VIEW: ViewState = {
   filings: {},
 };
 
-/** A view that leaves out all entries up to this one: it has the messages after it, and their places from 1. */
+/**
+ * The initial state of a view that skips all entries up to `seq`. It has only the later messages, numbered from place
+ * 1.
+ */
 export function viewAfter(seq: Seq): ViewState {
   return { ...EMPTY_VIEW, seq, voters: null };
 }
@@ -61,10 +64,10 @@ export function viewAfter(seq: Seq): ViewState {
 /** What an entry does to the rows. */
 export type Change =
   | { readonly kind: 'added'; readonly row: Row }
-  /** Of a message that has a row already, or will have one. `seq` is the entry's that says so. */
+  /** A change of a message whose row exists or may come later. `seq` is that of the change's own entry. */
   | (MessageChange & { readonly seq: Seq });
 
-/** The state while entries are read: nobody else has these copies yet. */
+/** The state during one batch. Its maps are private copies, and are mutated in place. */
 type OwnState = ViewState & {
   readonly people: Record<PersonKey, Known>;
   readonly filings: Filings;
@@ -83,7 +86,7 @@ export const NOTHING_DECIDED: Decisions = {
   members: new Map(),
 };
 
-/** Reads the entries that follow the state's. `decided` has the decisions about all of them. */
+/** Folds the entries that follow `before.seq`. `decided` must cover all of them. */
 export function foldEntries(
   before: ViewState,
   entries: readonly Entry[],
@@ -91,7 +94,7 @@ export function foldEntries(
   decided = NOTHING_DECIDED,
 ): { readonly state: ViewState; readonly changes: readonly Change[] } {
   const changes: Change[] = [];
-  // One copy for all of these entries. A member can name any number of people, and a copy for each would take minutes.
+  // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
   let state: OwnState = { ...before, people: { ...before.people }, filings: { ...before.filings } };
   for (const entry of entries) {
     const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decided);
@@ -174,7 +177,10 @@ function foldMessage(
   }
 }
 
-/** A newcomer can write before they vote. So the admission makes their row, which then stands above their messages. */
+/**
+ * A new member can write before becoming a voter. So the admission produces the join row, which then precedes their
+ * messages.
+ */
 function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
   const known = state.people[who] ?? STRANGER;
   if (known.hasJoined) return { state, change: null };
@@ -182,7 +188,7 @@ function foldAdmission(state: OwnState, entry: Entry, who: PersonKey): Step {
   return withRow(state, entry, { kind: 'joined', people: [who] });
 }
 
-/** If somebody already has this name, it is no news. */
+/** An unchanged name gets no row. */
 function foldName(
   state: OwnState,
   entry: Entry,
@@ -221,7 +227,7 @@ function foldVoters(before: OwnState, entry: Entry): Step {
   return withRow({ ...state, end }, entry, { kind: 'joined', people: unannounced });
 }
 
-/** Adds a row at the next place, with what happened in the protocol before it. */
+/** Appends a row, and attaches the protocol events since the previous one. */
 function withRow(state: OwnState, entry: Entry, what: What & Pick<Row, 'topic'>): Step {
   const { id, sentAt, seq } = entry;
   const [author, place] = [personOf(entry.author), state.places + 1];
@@ -234,7 +240,7 @@ function withElection(run: ProtocolRun | null, { epoch, seq }: Entry): ProtocolR
   return { ...others, to: seq, elections: elections + 1, leader: [epoch.number, epoch.leader] };
 }
 
-/** A voter that went and came back within the same run has not been away. */
+/** A voter that leaves and returns within one run appears in neither list. */
 function withVoters(
   before: ProtocolRun | null,
   seq: Seq,

@@ -10,7 +10,7 @@ const reaction = {
   body: unsigned(REACTION, encodeReaction({ message, emoji: '👍', isOn: true })),
 };
 
-test('a gap names its causes in order, and counts what was not read as other entries', () => {
+test('a gap lists its causes in order, and counts the entries beyond those given as other', () => {
   const entries = [{ kind: 'leader' }, reaction, { kind: 'voters' }, reaction];
   expect(explainGap(entries, 10)).toEqual([
     { cause: 'election', times: 1 },

@@ -1,4 +1,7 @@
-/** What took the numbers between two rows: every entry of the log has a number, and only some entries make a row. */
+/**
+ * Explains the gap between the seqs of two adjacent rows: every log entry has a seq, but only some entries produce a
+ * row.
+ */
 import type { Entry } from '../protocol/types.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
 
@@ -12,7 +15,7 @@ const CAUSES = {
   reaction: 'reaction',
   edit: 'edit',
   'link-preview': 'edit',
-  // An erased record may have been a message of another topic or an edit; its bytes no longer say.
+  // An erased record may have been a message of another topic or an edit; its tombstone does not say which.
   erased: 'other',
   deletion: 'deletion',
   hiding: 'deletion',
@@ -35,10 +38,10 @@ const CAUSES = {
 
 export type GapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';
 
-/** How many numbers each cause took, in the order of their first entries. */
+/** The number of entries per cause, in order of first occurrence. */
 export type Gap = readonly { readonly cause: GapCause; readonly times: number }[];
 
-/** Explains a gap of `length` numbers by the entries that were read of it. */
+/** Explains a gap of `length` entries, of which `entries` were read. */
 export function explainGap(entries: readonly Entry[], length: number): Gap {
   const counts = new Map<GapCause, number>();
   const add = (cause: GapCause, times: number): void => {

@@ -1,16 +1,16 @@
-/** Which messages have come to this computer long after they were written. Pure. */
+/** Detects messages that reached this computer long after they were written. Pure. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import { type Clocks, writtenAt } from './written-at.ts';
 
-/** A message that takes longer is late, milliseconds. */
+/** A message delayed by more than this is late, milliseconds. */
 const LATE_MS = 15 * 60_000;
 
 /** What a peer knows about the arrival of the messages that have just become final. */
 export interface Arrivals {
   readonly self: PeerKey;
-  /** Messages up to this number were written before this user joined: they are history, not late. */
+  /** Messages up to this seq were written before this user joined: they are history, not late. */
   readonly joined: Seq;
-  /** Messages that were on screen before they were final, with the time of their arrival if that was late. */
+  /** Messages that were shown while pending, with their arrival time if that was late. */
   readonly waited: ReadonlyMap<MessageId, number | undefined>;
 }
 
@@ -19,13 +19,13 @@ interface Written {
   readonly sentAt: number;
 }
 
-/** The present time, if a message that comes now is late. */
+/** The current time if a message that arrives now is late; otherwise undefined. */
 export function lateArrival(message: Written, clocks: Clocks): number | undefined {
   const { now } = clocks;
   return Number.isFinite(now) && now - writtenAt(message, clocks) > LATE_MS ? now : undefined;
 }
 
-/** When a message that has just become final has come, if that was late. */
+/** The arrival time of a message that has just become final, if it was late; otherwise undefined. */
 export function finalArrival(
   entry: Written & { readonly id: MessageId; readonly seq: Seq },
   clocks: Clocks,

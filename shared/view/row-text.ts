@@ -1,4 +1,4 @@
-/** What rows say, in words: on screen and in exports. Pure. */
+/** Formats rows as text, for the screen and for exports. Pure. */
 import type { PersonKey } from '../model.ts';
 import { oneLine } from '../sanitize-line.ts';
 import { isVoice } from '../record/attachment.ts';
@@ -10,7 +10,7 @@ import { t } from '../i18n/texts.ts';
 import type { Row } from './row.ts';
 import { lineIn, seatedIn, type Turn } from './seats.ts';
 
-/** What a message says in lists: its text, or else “Photo”, “Voice message” or the name of its file. */
+/** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
 export function lineOf({ file, text }: Pick<Text, 'file' | 'text'>): string {
   if (text !== '' || file === undefined) return text;
   if (isVoice(file)) return t.voice.title;
@@ -24,7 +24,7 @@ export function describeCount({ look }: List, option: ListOption): string {
   return look === 'poll' ? t.lists.votes(people) : t.lists.people(people);
 }
 
-/** A list with its result as text, a line for each option. `called` knows what people are called. */
+/** A list's result as text, one line per option. `called` returns a person's display name. */
 export function resultLines(list: List, called: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
     const count = describeCount(list, option);
@@ -38,7 +38,7 @@ export function resultLines(list: List, called: (who: PersonKey) => string): rea
   return list.isClosed ? [...lines, t.lists.closed] : lines;
 }
 
-/** What a message says as text: a list with its result below the question. */
+/** A message's text; for a list, followed by its result. */
 export function textWithResult(
   { list, text }: Pick<Text, 'list' | 'text'>,
   called: (who: PersonKey) => string,
@@ -46,10 +46,10 @@ export function textWithResult(
   return list === undefined ? text : [text, ...resultLines(list, called)].join('\n');
 }
 
-/** A sentence about a list has this much of its question, UTF-16 units. */
+/** How much of a list's question a notification quotes, UTF-16 units. */
 const QUESTION_LENGTH = 100;
 
-/** Tells somebody the news of the list with this question. */
+/** The text of a notification about the list with this question. */
 export function describeTurn(turn: Turn, question: string): string {
   const about = oneLine(plainText(fitLength(question, QUESTION_LENGTH)));
   if (turn.kind !== 'seated') return t.lists.turns[turn.kind](about);
@@ -57,8 +57,8 @@ export function describeTurn(turn: Turn, question: string): string {
 }
 
 /**
- * The text of a row, or what happened there: “Ann joined”. `called` knows what people are called, and `shown` makes a
- * name from the row fit the place where the words are to stand.
+ * The text of a row, or a description of its event: “Ann joined”. `called` returns a person's display name, and `shown`
+ * adapts a name from the row to the output format.
  */
 export function wordsOf(
   row: Row,

@@ -1,35 +1,34 @@
 /**
- * What a person sees of a conversation: rows, numbered without gaps by their place. Not every entry of the log makes
- * a row, and a row keeps its place whatever comes after it. The page knows these types; it never sees the log.
+ * The rows of a conversation as the user sees them, numbered consecutively by their place. Not every log entry produces
+ * a row, and a row's place never changes. The renderer knows these types; it never sees the log.
  */
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
 
-/** Which row it is, from 1. */
+/** A row's 1-based index in the conversation. */
 export type Place = number;
 
-/** The view counts unread messages up to this number, which then means “or more”: counting on would cost time. */
+/** Unread counts are capped here to bound their cost; the cap means “or more”. */
 export const UNREAD_MAX = 1_000;
 
-/** The same for each topic: there may be many. */
+/** The cap per topic, which is lower because there may be many topics. */
 export const TOPIC_UNREAD_MAX = 100;
 
-/** What every row has. */
 interface RowBase {
   readonly place: Place;
-  /** Number of the entry that made it. */
+  /** Seq of the entry that produced the row. */
   readonly seq: Seq;
   readonly id: MessageId;
-  /** The author; of a row about newcomers, the member that let them in. */
+  /** For a join row, the member who admitted the new ones. */
   readonly author: PersonKey;
   /** The author's wall clock, milliseconds since 1970. */
   readonly sentAt: number;
-  /** When a message came to this computer, if that was long after it was written. */
+  /** When the message reached this computer, if that was long after it was written. */
   readonly arrivedAt?: number;
-  /** What happened in the protocol since the row above; null if nothing did. */
+  /** Protocol events since the previous row; null if there were none. */
   readonly protocol: ProtocolRun | null;
-  /** Missing for a row that belongs to none. */
+  /** Missing if the row has no topic. */
   readonly topic?: TopicId;
 }
 
@@ -40,54 +39,53 @@ export type Row = RowBase & What;
 export type What =
   | MessageWhat
   | Extract<Payload, { readonly kind: 'departure' | 'group-name' | 'removal' }>
-  /** The author has taken another name; `was` is empty if nobody here knew one. */
+  /** The author changed their name; `was` is empty if no earlier name was known. */
   | (Extract<Payload, { readonly kind: 'member-name' }> & { readonly was: string })
   /** The author started the group. */
   | { readonly kind: 'founded' }
-  /** These came for the first time. */
+  /** These people joined for the first time. */
   | { readonly kind: 'joined'; readonly people: readonly PersonKey[] }
-  /** The author has gone on with the group without those who were away. */
+  /** The author forked the group, without the members who were away. */
   | { readonly kind: 'went-on' };
 
-/** The content of a message that people read. */
+/** The content of a message row. */
 export type MessageWhat =
   | (Extract<Payload, { readonly kind: 'text' }> & {
-      /** The text was another one at first. */
       readonly isEdited?: true;
       readonly reactions?: readonly Reacted[];
-      /** Its address is one in the text. */
+      /** Present only while the text contains the previewed URL. */
       readonly linkPreview?: LinkPreview;
     })
   | Extract<Payload, { readonly kind: 'erased' | 'unknown' }>
-  /** An admin has hidden it. What it said is not in the row, so nothing can show it. */
+  /** Hidden by an admin. The row omits the text, so that nothing can display it. */
   | { readonly kind: 'hidden'; readonly by: PersonKey };
 
-/** Whether nobody can read a message any more. */
+/** Whether a message is deleted or hidden. */
 export function isGone({ kind }: Pick<Row, 'kind'>): boolean {
   return kind === 'erased' || kind === 'hidden';
 }
 
-/** The person who leaves the group for good with this row, or is removed; null for other rows. */
+/** The person who leaves the group or is removed with this row; null for other rows. */
 export function leaverIn(row: Row): PersonKey | null {
   if (row.kind === 'removal') return row.who;
   return row.kind === 'departure' ? row.author : null;
 }
 
-/** One emoji below a message, and who has put it there. */
+/** One emoji, and the people who reacted with it. */
 export interface Reacted {
   readonly emoji: string;
   readonly by: readonly PersonKey[];
 }
 
-/** Consecutive elections and changes of the voters, summed up. */
+/** A summary of consecutive elections and voter-set changes. */
 export interface ProtocolRun {
   readonly from: Seq;
   readonly to: Seq;
   readonly elections: number;
   /** The last of the leaders elected; null if there was no election. */
   readonly leader: EpochPair | null;
-  /** Voters that came back in this run. */
+  /** Voters that returned in this run. */
   readonly back: readonly PeerKey[];
-  /** Voters that went in this run. */
+  /** Voters that dropped out in this run. */
   readonly away: readonly PeerKey[];
 }

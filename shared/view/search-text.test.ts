@@ -1,9 +1,9 @@
-/** What is typed to find something, and where it stands in a text. */
+/** Parsing of search queries, and matching them in a text. */
 import { expect, test } from 'vitest';
 import { findIn, isCalled, parseSearch, plainWords } from './search-text.ts';
 import { FINDS, partsOf } from './testing/search-cases.ts';
 
-test('words, names and days are told apart, and what is half typed narrows nothing', () => {
+test('words, names and dates are parsed, and an incomplete filter is ignored', () => {
   expect(
     parseSearch('from:ada "see you" soo before:2026-12-01 after:2026-1 !! from:"Émile Z'),
   ).toEqual({
@@ -19,7 +19,7 @@ test('words, names and days are told apart, and what is half typed narrows nothi
   });
 });
 
-test('what narrows a search has a name in German, too', () => {
+test('filters have German names too', () => {
   const english = parseSearch('from:ada has:picture before:2026-12-01 after:2026-11-01');
   expect(english.has).toEqual(['picture']);
   expect(parseSearch('von:ada hat:foto vor:2026-12-01 ab:2026-11-01')).toEqual(english);
@@ -58,13 +58,13 @@ test.each([
   expect(marks.map(([from, to]) => text.slice(from, to))).toEqual([marked]);
 });
 
-test('everything that is looked for has to be there, also words that begin alike', () => {
+test('all terms must match, including those with a common prefix', () => {
   const hasAll = (typed: string): boolean => findIn('See you soon', parseSearch(typed)).hasAll;
   expect(['soon see', 's so soo', '"see you" you'].map(hasAll)).toEqual([true, true, true]);
   expect(['soon later', '"you see"', '"soon you"'].map(hasAll)).toEqual([false, false, false]);
 });
 
-test('a long text that somebody pastes is found by its beginning', () => {
+test('a long pasted query is truncated, and still matches its text', () => {
   const text = 'It was the best of times, it was the worst of times, it was the age of wisdom. ';
   const { words } = parseSearch(text.repeat(50));
   expect(words.length).toBeLessThan(100);
@@ -72,7 +72,7 @@ test('a long text that somebody pastes is found by its beginning', () => {
   expect(parseSearch(`"${text.repeat(50)}`).words[0]?.text.length).toBeLessThan(400);
 });
 
-test('plain words are the same however somebody writes them', () => {
+test('normalisation ignores case, accents and Unicode composition', () => {
   expect(plainWords('Élan Vital')).toBe(plainWords('e\u0301lan vital'));
   expect(isCalled('Ada Lovelace', 'love')).toBe(true);
   expect(isCalled('Ada Lovelace', 'lace')).toBe(true);

@@ -1,7 +1,7 @@
 /**
- * What somebody types to find something: words, and what narrows them down (`from:ada`, `in:trip`, `has:picture`, `before:2026-12-01`,
- * `after:2026-12-01`), in every language of the app. Also where those words stand in a text. Letters are compared as
- * shared/markup/fold-case.ts writes them. Pure.
+ * The search syntax: terms and filters (`from:ada`, `in:trip`, `has:picture`, `before:2026-12-01`, `after:2026-12-01`),
+ * in every language of the app. Also tokenises texts and finds the ranges to highlight. Letters are compared after case
+ * folding (shared/markup/fold-case.ts). Pure.
  */
 
 import type { TopicId, TopicView } from '../model.ts';
@@ -11,18 +11,18 @@ import type { LinkPreview } from '../record/link-preview.ts';
 import { plainLetters } from '../markup/fold-case.ts';
 import { SPACELESS } from '../markup/word-boundaries.ts';
 
-/** What can come with a text. */
+/** The kind of a message's attachment. */
 export type Thing = Media | 'list';
 
-/** A search as it was typed. */
+/** A parsed search. */
 export interface SearchText {
-  /** All of them have to be in the text. */
+  /** All terms must match. */
   readonly words: readonly SearchWord[];
-  /** Parts of names; any of them is enough. */
+  /** Parts of author names; any may match. */
   readonly from: readonly string[];
-  /** Parts of the names of topics; any of them is enough. */
+  /** Parts of topic names; any may match. */
   readonly topics: readonly string[];
-  /** Any of these came with it; none if that does not matter. */
+  /** Attachment kinds; any may match. Empty for no filter. */
   readonly has: readonly Thing[];
   /** Written before this day, `YYYY-MM-DD`; null for any. */
   readonly before: string | null;
@@ -30,21 +30,21 @@ export interface SearchText {
   readonly after: string | null;
 }
 
-/** One or more words in a row. */
+/** A search term: one word or a phrase. */
 export interface SearchWord {
   readonly text: string;
-  /** It stood in quotation marks. Otherwise a part of a word is enough, see {@link partOf}. */
+  /** The term was quoted. Otherwise a part of a word is enough, see {@link partOf}. */
   readonly isExact: boolean;
 }
 
-/** `name:"several words"`, `name:word`, `"several words"` or `word`; the closing mark may still be missing. */
+/** `name:"several words"`, `name:word`, `"several words"` or `word`; the closing quote may still be missing. */
 const PART = /(?:(from|von|in|has|hat|before|vor|after|ab):)?(?:"([^"]*)("?)|(\S+))/giu;
-/** What each name means. */
+/** Filter names in English and German. */
 const MEANINGS: Readonly<Record<string, 'from' | 'in' | 'has' | 'before' | 'after'>> = {
   ...{ from: 'from', in: 'in', has: 'has', before: 'before', after: 'after' },
   ...{ von: 'from', hat: 'has', vor: 'before', ab: 'after' },
 };
-/** What people call these things. */
+/** Values of `has:` in English and German. */
 const KINDS: Readonly<Record<string, Thing>> = {
   ...{ list: 'list', poll: 'list', liste: 'list', umfrage: 'list' },
   ...{ file: 'file', picture: 'picture', photo: 'picture', video: 'video', sound: 'sound' },
@@ -53,12 +53,12 @@ const KINDS: Readonly<Record<string, Thing>> = {
 const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 
 /**
- * More than this of what was typed does not count, UTF-16 units: somebody has pasted a long text, and its beginning finds
- * it. Every word is looked for in every text.
+ * Queries are truncated to this length, UTF-16 units, because every term is matched against every text. The beginning
+ * of a long pasted text is enough to find it.
  */
 const TYPED_MAX = 300;
 
-/** All words by which a message is found: its text, its options, the name of its file, and the title behind its link. */
+/** The searchable text of a message: its text, option labels, file name and link preview title. */
 export function findableIn(
   said: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
 ): string {
@@ -68,12 +68,12 @@ export function findableIn(
   return [text, ...labels, ...names].filter((words) => words !== '').join('\n');
 }
 
-/** What came with a text; null if nothing did. */
+/** Null for a message without an attachment. */
 export function thingIn({ file, list }: Pick<Text, 'file' | 'list'>): Thing | null {
   return list === undefined ? (file?.media ?? null) : 'list';
 }
 
-/** Whether a search asks for nothing yet. */
+/** Whether a search has neither terms nor filters. */
 export function isEmptySearch({ after, before, from, has, topics, words }: SearchText): boolean {
   const parts = words.length + from.length + has.length + topics.length;
   return parts === 0 && after === null && before === null;
@@ -90,7 +90,7 @@ export function topicsMeant(
     .map(({ id }) => id);
 }
 
-/** Reads what was typed. What narrows nothing down yet, like half a date, is left out. */
+/** Parses a query. Incomplete filters, such as half a date, are ignored. */
 export function parseSearch(typed: string): SearchText {
   const words: SearchWord[] = [];
   const from: string[] = [];
@@ -122,10 +122,10 @@ function kindCalled(name: string): readonly Thing[] {
   return kind === undefined ? [] : [kind];
 }
 
-/** Part of a text: from one index to before another, UTF-16 units. */
+/** A half-open range of a text, UTF-16 units. */
 export type Mark = readonly [from: number, to: number];
 
-/** A word as it is compared. */
+/** A normalised token and its range in the text. */
 interface Word {
   readonly plain: string;
   readonly at: Mark;
@@ -134,11 +134,11 @@ interface Word {
 const LETTER = String.raw`\p{L}\p{N}\p{M}`;
 const WORD = new RegExp(
   [
-    // A flag, or an emoji with all that joins it.
+    // A flag, or an emoji with its modifiers and ZWJ sequence.
     String.raw`\p{RI}{2}|\p{ExtPict}(?:[\p{EMod}\ufe0f\u{e0020}-\u{e007f}]|\u200d\p{ExtPict})*`,
-    // Without spaces each letter counts as a word. Japanese has marks of half width.
+    // In scripts without spaces, each letter is a token. Japanese has half-width voicing marks.
     String.raw`[[${LETTER}]&&[${SPACELESS}]][\p{M}\uff9e\uff9f]*`,
-    // Words may have soft hyphens in them, and other signs that nobody sees.
+    // Words may contain soft hyphens and other invisible format characters.
     String.raw`[[${LETTER}]--[${SPACELESS}]][[${LETTER}\p{Cf}]--[${SPACELESS}]]*`,
   ].join('|'),
   'gv',
@@ -147,8 +147,8 @@ const WORD = new RegExp(
 const ASCII_WORD = /[a-z0-9]+/g;
 
 /**
- * A text with its words as they are compared, and nothing but spaces or ASCII signs between them. Its words are those that
- * FTS5's tokenizer `ascii` sees.
+ * Normalises a text for the index: case-folded tokens, separated only by spaces or ASCII punctuation, so that FTS5's
+ * `ascii` tokenizer sees the same tokens.
  */
 export function plainWords(text: string): string {
   if (isAscii(text)) return text.toLowerCase();
@@ -157,32 +157,31 @@ export function plainWords(text: string): string {
     .join(' ');
 }
 
-/** A part of a word finds it from so many letters on; fewer only find words that begin with them. */
+/** Minimum length for a substring match; shorter terms match only as prefixes. */
 const PART_LETTERS = 3;
 
-/** What may stand anywhere in a word to find it; null if only the beginning of a word counts. */
+/** The substring that a term may match anywhere in a word; null if it gets no substring match. */
 export function partOf({ isExact, text }: SearchWord): string | null {
   const [word, ...others] = wordsIn(text);
   if (isExact || word === undefined || others.length > 0) return null;
   return Array.from(word.plain).length < PART_LETTERS ? null : word.plain;
 }
 
-/** What was found in a text. */
 interface FoundIn {
-  /** Where something stands that is looked for, ascending. */
+  /** The matched ranges, ascending. */
   readonly marks: readonly Mark[];
-  /** Everything that is looked for is there. */
+  /** Every term matched. */
   readonly hasAll: boolean;
 }
 
-/** Words in a row that are looked for, as they are compared. */
+/** A normalised search term. */
 interface Phrase {
   readonly words: readonly string[];
   readonly isExact: boolean;
   readonly part: string | null;
 }
 
-/** Looks for words in a text, in one go: it may be long, and there may be many. */
+/** Matches all terms in one pass, since the text may be long and the terms many. */
 export function findIn(text: string, { words }: Pick<SearchText, 'words'>): FoundIn {
   const there = wordsIn(text);
   const wanted = words.map(phraseOf);
@@ -204,7 +203,7 @@ function phraseOf(word: SearchWord): Phrase {
   return { words, isExact: word.isExact, part: partOf(word) };
 }
 
-/** Of marks that overlap, the first one stays, and the longest of those that begin at one place. */
+/** Of overlapping ranges the first is kept, and of those with the same start the longest. */
 function withoutOverlaps(marks: readonly Mark[]): readonly Mark[] {
   let end = 0;
   return marks
@@ -216,7 +215,7 @@ function withoutOverlaps(marks: readonly Mark[]): readonly Mark[] {
     });
 }
 
-/** Where a phrase stands that begins in this word; null if it does not. */
+/** The range of a phrase that starts in token `first`; null if it does not match there. */
 function markOf(
   text: string,
   there: readonly Word[],
@@ -239,10 +238,10 @@ function markOf(
   return [word.at[0], markIn(text, end, 0, (words[last] as string).length)[1]];
 }
 
-/** One letter with its marks. */
+/** One letter with its combining marks. */
 const WITH_MARKS = /\P{M}[\p{M}\p{Cf}]*/gu;
 
-/** Where a part of a plain word stands in the text. A letter may have become two: then all of it is marked. */
+/** Maps a range of a normalised token back to the text. A letter that was folded to two is included whole. */
 function markIn(text: string, { at: [start, end], plain }: Word, from: number, to: number): Mark {
   if (from === 0 && to === plain.length) return [start, end];
   const word = text.slice(start, end);
@@ -257,7 +256,7 @@ function markIn(text: string, { at: [start, end], plain }: Word, from: number, t
   return [markStart, markEnd];
 }
 
-/** Whether a name has what was typed, by the same rules as a text. */
+/** Whether a name matches the typed text, by the same rules as a message. */
 export function isCalled(name: string, typed: string): boolean {
   const phrase = phraseOf({ text: typed, isExact: false });
   const there = wordsIn(name);
@@ -274,26 +273,26 @@ function wordsIn(text: string): readonly Word[] {
       at: [match.index, match.index + word.length],
     };
   });
-  // Of a mark that belongs to no letter nothing may be left.
+  // A lone combining mark may normalise to the empty string.
   return isPlain ? words : words.filter(({ plain }) => plain !== '');
 }
 
-/** Most texts are, and take a part of the time: other letters need a closer look. */
+/** Selects the fast path, which most texts take. */
 function isAscii(text: string): boolean {
   return /^[\t-\r -~]*$/.test(text);
 }
 
-/** Colours of skin, and signs that letters like ⑴ are made of. */
+/** Skin tone modifiers, and the ASCII punctuation that characters like ⑴ decompose to. */
 const NO_PART_OF_WORDS = /[\p{EMod}\t-\r -/:-@[-`{-~]/gu;
 
-/** Letters that stay as they are. Chinese texts have thousands of them, each a word. */
+/** Characters that need no folding. Chinese texts have thousands of them, each a token. */
 const IS_PLAIN = /^[a-z0-9\u4e00-\u9fff]*$/;
 
 function plainWord(word: string): string {
   if (IS_PLAIN.test(word)) return word;
   const plain = plainLetters(word);
   if (IS_PLAIN.test(plain)) return plain;
-  // Korean is typed letter by letter: 하 is on the way to 학교.
+  // Korean is typed jamo by jamo, so syllables are decomposed: 하 is a prefix of 학교.
   return plain
     .replaceAll(/[가-힣]+/gu, (syllables) => syllables.normalize('NFD'))
     .replaceAll(NO_PART_OF_WORDS, '');

@@ -30,7 +30,7 @@ function stepsOf(story: string): readonly ListStep[] {
   });
 }
 
-/** For each option its people; those in line stand in brackets. */
+/** The people on each option; those on the waiting list are in parentheses. */
 function resultOf({ isClosed, options }: List): string {
   const parts = options.map(
     (option) => [...seatedIn(option), ...lineIn(option).map((who) => `(${who})`)].join(' ') || '-',
@@ -91,7 +91,7 @@ test.each<[string, List, string, string]>([
   expect(resultOf(listAfter(list, 'ann', stepsOf(story)))).toBe(result);
 });
 
-test('the result is the same however the steps are divided, and when a step comes twice', () => {
+test('the result does not depend on batching or on duplicated steps', () => {
   const person = fc.constantFrom('ann', 'ben', 'cleo', 'dan');
   const act = fc.constantFrom('+1', '+1', '+2', '+2', '+3', '-1', '-2', '*3', ' goes', ' closes');
   const step = fc.tuple(person, act, fc.boolean());
@@ -125,7 +125,7 @@ test.each<[string, List, string, string, string, Turn | null]>([
     'cleo',
     { kind: 'next' },
   ],
-])('a list tells %s', (...[, list, earlier, later, self, turn]) => {
+])('a list notifies %s', (...[, list, earlier, later, self, turn]) => {
   const before = listAfter(list, 'ann', stepsOf(earlier));
   const now = listAfter(before, 'ann', stepsOf(later));
   expect(turnFor(self, 'ann', { before, now })).toEqual(turn);

@@ -1,18 +1,18 @@
 /**
- * The rules of lists. Only the order of the steps counts, and never a clock. So everybody has the same result at the same
- * number. Pure.
+ * The rules of lists (polls, sign-up lists and queues). Only the log order of the steps counts, never a clock, so all
+ * peers have the same result at the same seq. Pure.
  */
 import type { PersonKey } from '../model.ts';
 import type { List, ListOption } from '../record/list.ts';
 import type { Payload } from '../record/payload.ts';
 
-/** What a member does with a list. */
+/** A member's action on a list. */
 export type ListChange = { readonly author: PersonKey } & Extract<
   Payload,
   { readonly kind: 'pick' | 'option' | 'closing' }
 >;
 
-/** Somebody was removed, or has left for good. That concerns all lists. */
+/** A member was removed or has left the group, which affects all lists. */
 export interface Gone {
   readonly kind: 'gone';
   readonly author: PersonKey;
@@ -21,17 +21,17 @@ export interface Gone {
 export type ListStep = ListChange | Gone;
 
 /**
- * A list after steps that stand behind it in the log, in their order. `owner` is the author of the list.
+ * Applies the steps that follow a list in the log, in order. `owner` is the author of the list.
  *
- * - A pick puts its author at the end of an option, or takes them off. Those behind them move up.
- * - A person is on an option once. Where each person has one option, a new pick takes them off the old one.
+ * - A pick appends its author to an option, or removes them; the people behind them move up.
+ * - A person is on an option at most once. In a single-choice list, a new pick replaces the old one.
  * - Only the owner adds options, and an option keeps its number.
- * - Somebody who is gone is taken off all options.
+ * - A member who leaves the group is removed from all options.
  * - The owner or an admin closes the list. Nothing changes it after that.
  */
 export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep[]): List {
   if (list.isClosed || steps.length === 0) return list;
-  // A set keeps the order of arrival, and nothing is copied for a step: a thousand people may be on one list.
+  // A set keeps insertion order and needs no copy per step: a thousand people may be on one list.
   const options = new Map(list.options.map((one) => [one.number, { ...one, by: new Set(one.by) }]));
   const takeOff = (who: PersonKey): void => options.forEach(({ by }) => by.delete(who));
   let isClosed = false;
@@ -62,7 +62,7 @@ export function seatedIn({ by, seats }: ListOption): readonly PersonKey[] {
   return seats === 0 ? by : by.slice(0, seats);
 }
 
-/** The people who wait for a seat, the next one first. */
+/** The waiting list of an option, in order. */
 export function lineIn({ by, seats }: ListOption): readonly PersonKey[] {
   return seats === 0 ? [] : by.slice(seats);
 }
@@ -72,16 +72,16 @@ export function isFull({ options }: List): boolean {
   return options.every(({ by, seats }) => seats > 0 && by.length >= seats);
 }
 
-/** News of a list for one person. */
+/** A notification about a list for one person. */
 export type Turn =
   /** All seats of their own list are taken now. */
   | { readonly kind: 'full' }
-  /** They have waited in line, and have a seat of this option now. */
+  /** They have moved from the waiting list to a seat of this option. */
   | { readonly kind: 'seated'; readonly label: string }
   /** They are the first of a queue now. */
   | { readonly kind: 'next' };
 
-/** What `self` has to be told when a list changes; null for nothing. */
+/** The notification for `self` when a list changes; null if there is none. */
 export function turnFor(
   self: PersonKey,
   owner: PersonKey,

@@ -1,4 +1,4 @@
-/** Whatever an author's clock shows, a reader sees when something was said. */
+/** Message times are corrected for the author's clock skew. */
 import { expect, test } from 'vitest';
 import { NO_CLOCKS, writtenAt } from './written-at.ts';
 
@@ -10,17 +10,17 @@ test.each([
   ['a moment ago', 9 * HOUR, 12 * HOUR],
   ['hours ago, and sent when she was back', 4 * HOUR, 7 * HOUR],
   ['a moment ago, after she had set her clock', 12 * HOUR, 12 * HOUR],
-])('somebody with a slow clock has written it %s', (_, sentAt, written) => {
+])('the time is right for an author with a slow clock who wrote %s', (_, sentAt, written) => {
   expect(writtenAt({ author: 'ada', sentAt }, clocks)).toBe(written);
 });
 
-test('a clock that nobody knows is believed', () => {
+test('a clock with an unknown offset is trusted', () => {
   expect(writtenAt({ author: 'ben', sentAt: 13 * HOUR }, NO_CLOCKS)).toBe(13 * HOUR);
 });
 
-test('a clock is corrected also if its time was longer on the way than the message', () => {
+test('a time is corrected even if the clock sample was delayed longer than the message', () => {
   const now = 100 * HOUR;
-  // The author's clock is 26 hours behind, and its time came 300 ms late.
+  // The author's clock is 26 hours behind, and its sample arrived 300 ms late.
   const ahead = { ada: -26 * HOUR - 300 };
   const sentAt = now - 26 * HOUR - 20;
   expect(writtenAt({ author: 'ada', sentAt }, { now, ahead })).toBe(now + 280);

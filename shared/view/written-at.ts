@@ -1,26 +1,26 @@
-/** When something was written, for whoever reads it: the author's clock may be wrong. Pure. */
+/** Corrects a message's timestamp for its author's clock skew. Pure. */
 import type { PeerKey } from '../model.ts';
 
-/** What is known of clocks. */
+/** The reference time, and the peers' offsets from it. */
 export interface Clocks {
-  /** The right time now, milliseconds since 1970. */
+  /** The current reference time, milliseconds since 1970. */
   readonly now: number;
-  /** How far clocks are ahead of it, milliseconds; 0 for those that agree with it. */
+  /** How far each peer's clock is ahead, milliseconds; 0 for those that agree. */
   readonly ahead: Readonly<Record<PeerKey, number>>;
 }
 
-/** Everybody's clock may be right. */
+/** No known offsets: every timestamp is taken as it is. */
 export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 
-/** Somebody's time takes a while to arrive, so a corrected time may be too late by up to this much, milliseconds. */
+/** Clock samples are delayed in transit, so a corrected time may be late by up to this much, milliseconds. */
 const UNSURE_MS = 60_000;
 
-/** Milliseconds since 1970 by a right clock, as far as the author's is known. */
+/** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */
 export function writtenAt(
   { author, sentAt }: { readonly author: PeerKey; readonly sentAt: number },
   { ahead, now }: Clocks,
 ): number {
   const at = sentAt - (ahead[author] ?? 0);
-  // Nothing is written in the future: the author has set the clock since.
+  // A result in the future means that the author's clock was adjusted after the offset was measured.
   return at > now + UNSURE_MS ? sentAt : at;
 }

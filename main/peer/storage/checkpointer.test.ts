@@ -1,4 +1,4 @@
-/** A database file that has lost its write-ahead log is recognised, and no other is taken for one. */
+/** A database file that has lost its WAL is detected, without false positives. */
 import SqliteDatabase from 'better-sqlite3';
 import { cpSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,7 +46,7 @@ function write(count = 1, bytes = 10): void {
   store(db, { kind: 'add-pending', messages: added, at: 'back' });
 }
 
-/** The folder as a crash would leave it now, after `change`. */
+/** Copies the folder as a crash would leave it now, and applies `change` to the copy. */
 function crashed(change: (folder: string) => void = () => {}): string {
   const folder = mkdtempSync(join(root, 'copy-'));
   cpSync(join(root, 'peer'), folder, { recursive: true });
@@ -77,7 +77,7 @@ describe.each([
     write();
   });
 
-  test('a copy without its log, or with an empty one, is stale and stays so', () => {
+  test('a copy with a missing or empty WAL is stale and stays stale', () => {
     const [without, empty] = [
       crashed(removeWal),
       crashed((to) => truncateSync(join(to, WAL_FILE))),
@@ -85,7 +85,7 @@ describe.each([
     expect([without, without, empty].map(stalenessOf)).toEqual(['no-wal', 'no-wal', 'no-wal']);
   });
 
-  test('a crashed folder is whole, also once another program has closed it', () => {
+  test('a crashed folder is not stale, even after another program has opened and closed it', () => {
     const visited = crashed((folder) => {
       const other = new SqliteDatabase(join(folder, DATABASE_FILE));
       other.pragma('user_version');
@@ -96,14 +96,14 @@ describe.each([
   });
 });
 
-test('a folder that was only read, or is closed, needs no log', () => {
+test('a folder that was only read, or was closed, needs no WAL', () => {
   expect(stalenessOf(crashed(removeWal))).toBeNull();
   write();
   db.close();
   expect(stalenessOf(crashed(removeWal))).toBeNull();
 });
 
-test('a crash in the middle of a checkpoint leaves a whole folder', () => {
+test('a crash during a checkpoint leaves the folder intact', () => {
   write();
   const { handle } = db;
   const pragma = handle.pragma.bind(handle);
@@ -118,7 +118,7 @@ test('a crash in the middle of a checkpoint leaves a whole folder', () => {
   expect(new Set(crashes.map(stalenessOf))).toEqual(new Set([null]));
 });
 
-test('the log begins anew when it is long, and shrinks to one page when traces are removed', () => {
+test('the WAL restarts when it is long, and shrinks to one page when erased data is purged', () => {
   const size = (): number => statSync(join(root, 'peer', WAL_FILE)).size;
   fillWal();
   write();

@@ -1,20 +1,20 @@
 /**
- * Checkpoints the write-ahead log so that a database file without its log can be recognised. Each checkpoint leaves
- * `needs_wal = 1` in the database file, and the first transaction of the new log sets it back to 0. So a reader that has the
- * log sees 0, and any other checkpoint, as SQLite makes one on closing, stores that 0. SQLite's automatic checkpoints must
- * be off.
+ * Checkpoints the write-ahead log (WAL) so that a database file that has lost its WAL can be detected. Each checkpoint
+ * leaves `needs_wal = 1` in the database file, and the first transaction of the new WAL resets it to 0. A reader that
+ * has the WAL therefore sees 0, and any other checkpoint, such as SQLite's on closing, stores that 0. SQLite's
+ * automatic checkpoints must be off.
  */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 
 /**
- * Pages of the WAL after which it is copied into the database, 16 MiB. Fewer copies cost less in
- * total; a longer WAL costs start-up after a crash.
+ * WAL length in pages that triggers a checkpoint, 16 MiB. Fewer checkpoints cost less in total, but a longer WAL slows
+ * the start after a crash.
  */
 export const CHECKPOINT_PAGES = 4_096;
 
-/** Its methods throw what SQLite throws, and must be called outside a transaction. */
+/** The methods throw SQLite's errors, and must be called outside a transaction. */
 export class Checkpointer {
-  /** {@link beforeWrite} lets the log grow meanwhile. */
+  /** While true, {@link beforeWrite} lets the WAL grow. */
   isPaused = false;
   readonly #db: SqlDatabase;
   readonly #setNeedsWal: SqlStatement;
@@ -27,15 +27,15 @@ export class Checkpointer {
     this.#walPages = db.prepare('PRAGMA wal_checkpoint(NOOP)');
   }
 
-  /** Checkpoints before the first write of this opening, and whenever the log is long. */
+  /** Checkpoints before the first write after opening, and whenever the WAL is long. */
   beforeWrite(): void {
     if (this.isPaused) return;
     const { log } = this.#walPages.get() as { readonly log: number };
-    // The file keeps its size: the disk overwrites faster than it appends.
+    // The WAL file keeps its size: overwriting is faster than appending.
     if (!this.#hasRun || log >= CHECKPOINT_PAGES) this.#run();
   }
 
-  /** Checkpoints, and leaves no earlier frame in the log's file. */
+  /** Checkpoints, and removes all earlier frames from the WAL file. */
   truncate(): void {
     // Unlike a TRUNCATE checkpoint, this never leaves an empty file, which would look like a lost one after a crash.
     this.#db.pragma('journal_size_limit = 0');

@@ -43,8 +43,8 @@ import {
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 /**
- * The core keeps only the newest ids in memory. So an old message that a leader orders once more is noticed here. It is
- * not stored.
+ * The core holds only the newest ids in memory, so an old message that a leader sequences a second time is first
+ * detected here, by the unique index. The write is rolled back.
  */
 const REPEATED: NodeError = {
   code: 'DIVERGED',
@@ -54,7 +54,6 @@ const REPEATED: NodeError = {
   fatal: true,
 };
 
-/** An open database. */
 export class LogDatabase {
   readonly #db: SqlDatabase;
   readonly #folder: string;
@@ -62,7 +61,7 @@ export class LogDatabase {
   readonly #run: LogStatements;
   readonly #checkpointer: Checkpointer;
   readonly #pending: PendingTable;
-  /** Keys of the peers that are known, hex. */
+  /** Public keys of the known peers, hex. */
   readonly #known: Set<string>;
   readonly #writer = new ByteWriter();
   readonly #sink: OpSink;
@@ -121,8 +120,8 @@ export class LogDatabase {
         db.close();
         return err(otherVersion);
       }
-      // The remains of a crash must not stand in the write-ahead log behind what is written next, in the same
-      // generation. That would look like damage.
+      // Frames torn by a crash must not remain behind new frames of the same WAL generation: the WAL check would report
+      // that as corruption.
       db.pragma('wal_checkpoint(TRUNCATE)');
       migrate(db);
       const damage = checkState(db) ?? checkRows(db) ?? checkRecent(db) ?? checkPages(db);
@@ -139,8 +138,8 @@ export class LogDatabase {
   }
 
   /**
-   * Replays the journal of an older layout, and marks the folder as stale if a file with acknowledged writes is missing.
-   * One transaction does both and clears the journal's key, so after a crash the journal is replayed whole or not again.
+   * Replays the legacy journal, and marks the folder as stale if a file with acknowledged writes is missing. One
+   * transaction does both and clears the journal's key, so the replay is atomic and never repeated.
    */
   #recover(file: LogFile): Result<LogDatabase, NodeError> {
     const { journal_key: key, needs_wal } = this.#state;
@@ -150,7 +149,7 @@ export class LogDatabase {
     const { isTruncated, writes } = journal.value;
     let stale: Staleness | null = null;
     if (needs_wal !== 0 && file.wal !== 'written') stale = 'no-wal';
-    // A peer that closed its database has left no write-ahead log, and nothing in the journal alone.
+    // After a clean shutdown there is no WAL, and the journal has no writes that the database lacks.
     if (isTruncated && file.wal !== 'none') stale = 'no-journal';
     if (key !== null || needs_wal !== 0) {
       const failure = this.#commit(() => {
@@ -165,7 +164,7 @@ export class LogDatabase {
     return ok(this);
   }
 
-  /** Verifies every entry, which takes as long as reading them all; null if nothing is wrong. */
+  /** Verifies the whole hash chain, which reads every entry; null if it is intact. */
   checkWholeLog(): NodeError | null {
     const damage = this.#lastSeq === 0 ? null : checkChain(this.#db, 1, this.#lastSeq);
     return damage === null ? null : corrupt(this.#folder, damage);
@@ -176,7 +175,7 @@ export class LogDatabase {
     return this.#state.stale;
   }
 
-  /** What the folder holds, with the end of the log. */
+  /** Loads the stored state, including the tail of the log. */
   load(limits: TailLimits): Result<PackedStored, NodeError> {
     try {
       return ok(loadStored(this.#db, limits));
@@ -185,7 +184,7 @@ export class LogDatabase {
     }
   }
 
-  /** The background check reads through this, with a statement of its own. */
+  /** The connection, for the background integrity check. */
   get handle(): SqlDatabase {
     return this.#db;
   }
@@ -195,12 +194,12 @@ export class LogDatabase {
     return this.#lastSeq;
   }
 
-  /** Something was erased and can still be read in the write-ahead log, until the next {@link checkpoint}. */
+  /** Erased data is still readable in the WAL, until the next {@link checkpoint}. */
   get hasTraces(): boolean {
     return this.#hasTraces;
   }
 
-  /** Does everything in `work` in one transaction that is durable afterwards, or nothing of it. */
+  /** Runs `work` in one atomic transaction, which is durable when this returns null. */
   transaction(work: () => void): NodeError | null {
     try {
       this.#checkpointer.beforeWrite();
@@ -231,18 +230,18 @@ export class LogDatabase {
     unpackOps(packed, this.#sink);
   }
 
-  /** Notes why this folder may lack acknowledged writes, or with null that it lacks none; inside {@link transaction} only. */
+  /** Records why the folder may lack acknowledged writes; null clears it. Inside {@link transaction} only. */
   markStale(stale: Staleness | null): void {
     this.#state.stale = stale;
     this.#db.prepare('UPDATE state SET stale = ?').run(stale);
   }
 
-  /** Replaces the facts; inside {@link transaction} only. */
+  /** Replaces the folder's metadata; inside {@link transaction} only. */
   saveFacts(facts: FolderMetadata): void {
     const state = this.#state;
     state.self_id = facts.selfId;
     state.identity_seed = new Uint8Array(facts.privateKey);
-    // The seal covers the facts as the database gives them back.
+    // The seal must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.
     state.name = decodeUtf8(encodeUtf8(facts.name));
     state.host = decodeUtf8(encodeUtf8(facts.host));
     state.port = facts.port;
@@ -266,8 +265,8 @@ export class LogDatabase {
   }
 
   /**
-   * Names the group; inside {@link transaction} only. `keep`: entries after it are not final any more, because the group
-   * has gone on from there.
+   * Stores the group; inside {@link transaction} only. For a fork, `keep` resets the commit index: later entries are no
+   * longer final.
    */
   saveGroup(group: StoredGroup, keep: Seq | null = null): void {
     const state = this.#state;
@@ -281,7 +280,7 @@ export class LogDatabase {
     this.#eraser = new Eraser(this.#db, state.group_id, this.#pending);
   }
 
-  /** Those of the packed ids that are in the log, packed. */
+  /** Returns those of the packed ids that are in the log, packed. */
   findIds(packed: Uint8Array): Uint8Array {
     const w = this.#writer;
     w.reset();
@@ -321,8 +320,8 @@ export class LogDatabase {
   }
 
   /**
-   * Copies the write-ahead log into the database. The identity of this peer and its group must not depend on one file
-   * that is made and removed all the time. Does nothing while the file is pinned.
+   * Checkpoints the WAL. The identity of the peer and its group must not depend on the WAL file, which is often created
+   * and deleted. Does nothing while the database is pinned.
    */
   checkpoint(): NodeError | null {
     try {
@@ -335,7 +334,7 @@ export class LogDatabase {
     }
   }
 
-  /** While it is pinned, the database file does not change, and writes stay in the write-ahead log (backup.ts). */
+  /** While pinned, the database file does not change, and writes stay in the WAL (platform/sqlite/backup.ts). */
   setPinned(isPinned: boolean): void {
     this.#checkpointer.isPaused = isPinned;
   }
@@ -391,7 +390,7 @@ export class LogDatabase {
   }
 }
 
-/** Why this program cannot use a database with that layout number; null if it can. */
+/** Why this program cannot use that schema version; null if it can. */
 function versionError(version: number, folder: string): NodeError | null {
   const isOlder = version > 0 && version <= UNRELEASED;
   if (!isOlder && version <= SCHEMA_VERSION) return null;

@@ -1,4 +1,4 @@
-/** A deletion takes what it is about off the disk, and only what its author has written. */
+/** A deletion erases its target from the disk, but only if both have the same author. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -39,7 +39,7 @@ function entries(): Entry[] {
   return unpackEntries(db.readEntries({ from: 1, to: 9, bytesMax: 1_000_000 }));
 }
 
-/** Files with the secret in them, once the write-ahead log is copied. */
+/** The files that contain the secret after a checkpoint. */
 function filesWithSecret(): string[] {
   if (db.hasTraces) db.checkpoint();
   return readdirSync(folder).filter((file) => readFileSync(join(folder, file)).includes(SECRET));
@@ -47,7 +47,7 @@ function filesWithSecret(): string[] {
 
 const say = { at: 'back', kind: 'add-pending' } as const;
 
-test('a text is gone from the log, and what is left proves why', () => {
+test('a deleted text is erased from the log, and its tombstone proves the deletion', () => {
   const text = ada.write(TEXT, Buffer.from(SECRET));
   const log = logOf(group.id, [text, ada.write(DELETION, deletionOf(text.id))]);
   store(db, { kind: 'append', entries: log.slice(0, 1) });
@@ -63,7 +63,7 @@ test('a text is gone from the log, and what is left proves why', () => {
   const frame = (message: Message) => ({ kind: 'submit', messages: [message] }) as const;
   const signatures = new Signatures(group.id);
   expect(signatures.areTrue(frame(erased))).toBe(true);
-  // Without the deletion, or with one that somebody else has signed, it is a text that was withheld.
+  // Without the deletion, or with one signed by another member, the tombstone counts as a withheld text.
   const withheld = { ...erased, body: erased.body.subarray(0, 4 + 64 + 32) };
   expect(signatures.areTrue(frame(withheld))).toBe(false);
   const forged = erased.body.slice();
@@ -71,7 +71,7 @@ test('a text is gone from the log, and what is left proves why', () => {
   expect(signatures.areTrue(frame({ ...erased, body: forged }))).toBe(false);
 });
 
-test('a text is gone before anything is final, and does not come back with its place', () => {
+test('a pending text is erased, and does not come back when it is appended to the log', () => {
   const text = ada.write(TEXT, Buffer.from(SECRET));
   const deletion = ada.write(DELETION, deletionOf(text.id));
   store(db, { ...say, messages: [text] });
@@ -85,7 +85,7 @@ test('a text is gone before anything is final, and does not come back with its p
   expect(filesWithSecret()).toEqual([]);
 });
 
-test('nobody deletes what others have written, nor what every peer has to know', () => {
+test("a deletion erases neither another author's message nor a control record", () => {
   const mallory = createIdentity();
   const text = ada.write(TEXT, Buffer.from(SECRET));
   const deletion = ada.write(DELETION, deletionOf(text.id));

@@ -1,8 +1,8 @@
 /**
- * Takes what people have deleted off this disk. A deletion is written like any other message, to the log or to those that
- * wait, and the same transaction erases what it is about, wherever that stands. An author's deletion always stands behind
- * what it deletes, so nothing comes back. It counts only if the author has signed it: otherwise any member could erase
- * what others have written.
+ * Erases deleted messages from the disk. A deletion is stored like any other message, in the log or the pending table,
+ * and the same transaction replaces its target's body with a tombstone in both. An author's deletion is always ordered
+ * after its target, so the text cannot come back. The author's signature is required: otherwise any member could erase
+ * other members' messages.
  */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -14,7 +14,7 @@ import { Signatures } from '../record/verification.ts';
 import type { PendingTable } from './pending-table.ts';
 import { messageOfRow, type MessageRow } from './stored-state.ts';
 
-/** Erases in one database, inside the transactions of its owner. */
+/** Runs inside the transactions of `LogDatabase`. */
 export class Eraser {
   readonly #signatures: Signatures;
   readonly #pending: PendingTable;
@@ -31,8 +31,8 @@ export class Eraser {
   }
 
   /**
-   * Carries out a deletion that has just been written. True if something may have been erased: then its text has to
-   * leave the write-ahead log as well, also if another write has taken the message itself away before.
+   * Applies a deletion that has just been written. True if something may have been erased: the text must then be purged
+   * from the WAL too, even if an earlier write has already removed the message itself.
    */
   carryOut(deletion: Message): boolean {
     const id = deletedBy(deletion.body);

@@ -1,6 +1,6 @@
 /**
- * Data folders of released versions open whole. They never change: e2e/processes/make-fixtures.ts adds those of a new
- * release.
+ * Data folders of released versions open without loss. The fixtures never change: e2e/processes/make-fixtures.ts adds
+ * those of a new release.
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,7 +21,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** What somebody says, or what kind of entry it is. */
+/** A message's text, or else the kind of the entry. */
 function wordsOf({ body, kind }: Entry): string {
   if (kind !== 'message') return kind;
   const said = payloadOf(body);
@@ -63,7 +63,7 @@ test('the data folder of e07d30d opens', async () => {
 
 test.each([
   ['5cbec3fa', 1, ['Until Friday, then.']],
-  // Only its journal has these.
+  // These messages are only in the journal.
   ['5cbec3fa-killed', 2, Array.from({ length: 20 }, (_, i) => `Packed item ${i + 1}`)],
 ])('the data folder %s has all that its peer reported', async (name, id, lastTexts) => {
   const { names, history, waiting } = await contentsOf(name);
@@ -73,7 +73,7 @@ test.each([
   >;
   expect(names).toEqual([id, 'Lake weekend', 'Ada', 'Ben']);
   const hashes = history.map(({ hash }) => Buffer.from(hash).toString('hex'));
-  // A killed peer may not have stored that its last entries are final.
+  // A killed peer may not have persisted its last commit index.
   expect(hashes).toEqual(told.hashes.slice(0, hashes.length));
   const held = [...history, ...waiting].map((message) => message.id);
   expect(told.accepted.filter((message) => !held.includes(message))).toEqual([]);

@@ -1,7 +1,7 @@
 /**
- * Finds damage in a stored history: what must be right before a peer speaks for its log, quickly at
- * opening, and the rest of the chain in the background. It reads only, and says what is wrong in words;
- * a value of a type that no column may have can also make an exception (database.ts, `readingError`).
+ * Integrity checks of the log's database: quick ones at opening, before the peer relies on its log, and the rest of the
+ * hash chain in the background. The checks only read. Each returns a description of the corruption, or null if it finds
+ * none. A value of the wrong type may also throw (see `readingError` in storage-errors.ts).
  */
 import type { SqlDatabase } from '#platform/sql';
 import { must } from '../../../shared/assert.ts';
@@ -18,10 +18,10 @@ import { IS_ACT, IS_ADDITION } from './migrations/0006-indexes.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../bytes.ts';
 
-/** Entries at the end of the log whose chain is checked before anything is built on it. */
+/** Entries at the end of the log whose hash chain is verified at opening. */
 export const CHECKED_AT_OPENING = 1_000;
 
-/** Databases up to this many pages, 64 MiB, are checked as a whole at opening: that takes 0.2 s at most. */
+/** Databases up to this many pages, 64 MiB, get SQLite's `quick_check` at opening, which takes 0.2 s at most. */
 const CHECKED_PAGES_MAX = 16_384;
 
 interface EndRow {
@@ -30,8 +30,8 @@ interface EndRow {
 }
 
 /**
- * What is wrong with how SQLite's pages are laid out; null if nothing is known to be. From a page that is wrong
- * about its free space everything can still be read, but the next entry would overwrite others.
+ * Checks SQLite's page structure. A page with wrong free-space information is still readable, but the next entry would
+ * overwrite others.
  */
 export function checkPages(db: SqlDatabase): string | null {
   if ((db.pragma('page_count', { simple: true }) as number) > CHECKED_PAGES_MAX) return null;
@@ -39,7 +39,7 @@ export function checkPages(db: SqlDatabase): string | null {
   return found === 'ok' ? null : found;
 }
 
-/** What is wrong with the small facts; null if nothing is. */
+/** Checks the `state` row against its seal and against the log. */
 export function checkState(db: SqlDatabase): string | null {
   const state = db.prepare('SELECT * FROM state').get() as StateRow | undefined;
   if (state === undefined) return 'the state is missing';
@@ -73,14 +73,14 @@ export function checkState(db: SqlDatabase): string | null {
   return above ? 'the promise is below the last entry' : null;
 }
 
-/** The roots are those of the group under whose id the history began. */
+/** Whether the stored roots derive the group's original id. */
 function isGroup({ credentials, group_id: id, group_roots: roots }: StateRow): boolean {
   const decoded = roots instanceof Uint8Array ? decodeRoots(roots) : null;
   if (decoded === null || !(credentials instanceof Uint8Array)) return false;
   return id !== null && bytesEqual(id, groupOf(decoded).origin);
 }
 
-/** What is wrong with the messages that wait and the peers that are known; null if nothing is. */
+/** Checks the CRCs of the pending messages and the known peers. */
 export function checkRows(db: SqlDatabase): string | null {
   return checkPending(db) ?? checkKnown(db);
 }
@@ -107,7 +107,7 @@ function checkKnown(db: SqlDatabase): string | null {
   return null;
 }
 
-/** What is wrong with the end of the log; null if nothing is. */
+/** Checks the tail of the log. */
 export function checkRecent(db: SqlDatabase): string | null {
   const last = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
   const from = Math.max(1, last - CHECKED_AT_OPENING + 1);
@@ -115,8 +115,8 @@ export function checkRecent(db: SqlDatabase): string | null {
 }
 
 /**
- * What is wrong between two seqs; null if nothing is. Seqs must be contiguous, epochs must not fall,
- * lists must be readable, and every hash must follow from the one before.
+ * Checks an inclusive range of entries. Seqs must be contiguous, epochs must not decrease, voter sets must decode, and
+ * every hash must follow from the previous one.
  */
 export function checkChain(db: SqlDatabase, from: number, to: number): string | null {
   const before = placeBefore(db, from);
@@ -144,9 +144,9 @@ export function checkChain(db: SqlDatabase, from: number, to: number): string | 
 }
 
 /**
- * What is wrong with how entries are found; null if nothing is. A message that is not found by its id would
- * become final again, without the newest list the wrong peers would vote, a lost act would not count, and a lost edit
- * or preview would stay when its message is deleted.
+ * Checks that the indexes contain the entries. A message missing from the id index could be committed twice, a missing
+ * voter set would let the wrong peers vote, a missing control record would be ignored, and a missing edit or link
+ * preview would survive the deletion of its message.
  */
 function checkIndexes(db: SqlDatabase, from: number, to: number): string | null {
   const lost = db
@@ -194,18 +194,18 @@ function followsFrom(previous: Uint8Array, row: LogRow): boolean {
   return bytesEqual(hash, chainHash(previous, unhashed));
 }
 
-/** Entries looked at in one go, a few milliseconds of work. */
+/** Entries checked in one step, a few milliseconds of work. */
 const CHECKED_IN_A_STEP = 256;
 
 interface CheckedLog {
   readonly handle: SqlDatabase;
-  /** Highest seq in it now. */
+  /** The current highest seq. */
   readonly lastSeq: number;
 }
 
 /**
- * Walks the part of the log that opening did not check, in small steps: `step` returns `more`, `done`, or what is wrong.
- * It goes round once, towards older entries.
+ * Incrementally verifies the part of the log that was not checked at opening. It moves towards older entries and wraps
+ * around once.
  */
 export class BackgroundCheck {
   readonly #log: CheckedLog;
@@ -213,7 +213,7 @@ export class BackgroundCheck {
   #to: number;
   #left: number;
 
-  /** `place`: where it begins, from 0 for the newest entry to below 1 for the oldest. */
+  /** `place`: the starting point, from 0 (the newest entry) to just below 1 (the oldest). */
   constructor(log: CheckedLog, place = 0) {
     this.#log = log;
     this.#end = log.lastSeq - CHECKED_AT_OPENING;
@@ -224,7 +224,7 @@ export class BackgroundCheck {
   step(): { readonly kind: 'more' | 'done' } | { readonly kind: 'damaged'; readonly what: string } {
     if (this.#left <= 0) return { kind: 'done' };
     const count = Math.min(CHECKED_IN_A_STEP, this.#to, this.#left);
-    // Entries that were not final may have been cut meanwhile.
+    // Provisional entries may have been truncated in the meantime.
     const [from, to] = [this.#to - count + 1, Math.min(this.#to, this.#log.lastSeq)];
     const what = from > to ? null : checkChain(this.#log.handle, from, to);
     if (what !== null) return { kind: 'damaged', what };

@@ -1,6 +1,6 @@
 /**
- * One row of `log` as SQLite gives it, and whether it can be an entry. The tables are STRICT, but SQLite
- * holds to that when it writes: what the disk has changed since may come back as anything.
+ * A row of the `log` table, and its validation. The tables are STRICT, but SQLite enforces that only on writes: a
+ * corrupted value may come back with any type.
  */
 import { BODY_BYTES_MAX } from '../../../shared/model.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
@@ -9,7 +9,7 @@ import type { EntryKind } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 
-/** In the order of the columns; the types are those of a row that {@link isWhole}. */
+/** In column order. The types hold only for a row that passes {@link isWhole}. */
 export type LogRow = [
   seq: number,
   epochNumber: number,
@@ -23,14 +23,14 @@ export type LogRow = [
   hash: Uint8Array,
 ];
 
-/** Kinds by the number that is stored. */
+/** Indexed by the stored `kind` code. */
 export const ENTRY_KINDS: readonly EntryKind[] = ['message', 'voters', 'leader'];
 
 export const MESSAGE = ENTRY_KINDS.indexOf('message');
 
 const ID_MAX = 2 ** 31 - 1;
 
-/** Whether every value has a type and a range that an entry can have; its hash is not looked at. */
+/** Whether every value has a valid type and range. The hash is not verified. */
 export function isWhole(row: LogRow): boolean {
   const [seq, number, leader, kind, id, author, after, sentAt, body, hash] = row;
   return (
@@ -52,8 +52,8 @@ export function isWhole(row: LogRow): boolean {
 }
 
 /**
- * The id of a packed entry as it is stored, in SQL (statements.ts). Only messages are found by their ids, and no two messages
- * have the same one. A leader whose program lies can give its other entries any ids, so each has its number behind it.
+ * SQL for the `id` column of a packed entry (packed-insert.ts). Only messages are looked up by id, and their ids are
+ * unique. A malicious leader can give other entries any id, so those get their seq as a suffix.
  */
 export function storedId({
   id,
@@ -63,7 +63,7 @@ export function storedId({
   return `CASE ${kind} WHEN ${MESSAGE} THEN ${id} ELSE unhex(hex(${id}) || printf('%016X', ${seq})) END`;
 }
 
-/** The id itself in that column. */
+/** The id without that suffix. */
 export function idIn(column: Uint8Array): Uint8Array {
   return column.subarray(0, UUID_BYTES);
 }
@@ -76,13 +76,13 @@ function isUuid(value: unknown): boolean {
   return value instanceof Uint8Array && value.length === UUID_BYTES && readUuid(value, 0) !== null;
 }
 
-/** The row if it {@link isWhole}; throws {@link unreadable} otherwise. */
+/** Returns the row if it passes {@link isWhole}; otherwise throws {@link unreadable}. */
 export function wholeRow(row: LogRow): LogRow {
   if (!isWhole(row)) throw unreadable(`entry ${String(row[0])}`);
   return row;
 }
 
-/** Damage that SQLite cannot see, in the shape of damage that it can. */
+/** An error for corruption that SQLite cannot detect, with SQLite's own code for corruption. */
 export function unreadable(what: string): Error {
   return Object.assign(new Error(`${what} is unreadable`), { code: 'SQLITE_CORRUPT' });
 }

@@ -1,25 +1,24 @@
 /**
- * The durable side of one peer: a queue of writes that survive a crash in order, and reads of what is
- * too old for memory. It decides nothing of the protocol. It must never report a write before it is on
- * disk, and never go on after the disk refused one. Implementations: sqlite-log-store.ts, and
- * memory-log-store.ts for tests; store.acceptance.ts holds both to this contract.
+ * The interface to a peer's durable state: a queue of writes that survive a crash in order, and reads of entries that
+ * are no longer in memory. A store makes no protocol decisions. It must never acknowledge a write before it is on disk,
+ * and must stop after a failed write. Implementations: sqlite-log-store.ts, and memory-log-store.ts for tests;
+ * store.acceptance.ts tests both.
  */
 import type { NodeError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, MessageId } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
 
-/** The group of a folder, as it is stored. */
 export interface StoredGroup {
-  /** The id under which its history began, 16 bytes: hashes and records are bound to it. */
+  /** The group's original id, 16 bytes: hashes and records are bound to it. */
   readonly id: Uint8Array;
-  /** What its present id is made of: `keys/group-id.ts`. */
+  /** The data from which its current id is derived: `keys/group-id.ts`. */
   readonly roots: Uint8Array;
-  /** What this peer came with: `connection/credentials.ts`. Empty for the founder. */
+  /** The credentials with which this peer joined. Empty for the founder. */
   readonly credentials: Uint8Array;
 }
 
-/** Why a folder may lack writes that its peer has acknowledged: it is a backup, or a file of it was missing. */
+/** Why a folder may lack acknowledged writes: it is a backup, or one of its files was missing. */
 export type Staleness = 'backup' | 'no-wal' | 'no-journal';
 
 /**
@@ -31,11 +30,11 @@ export interface FolderMetadata {
   /** Ed25519, 32 bytes. */
   readonly privateKey: Uint8Array;
   readonly name: string;
-  /** Listen host as it was asked for. */
+  /** The configured listen host. */
   readonly host: string;
   /** The port that was bound last. */
   readonly port: number;
-  /** It is reached through the public network, too. */
+  /** The peer is also reachable through the public network. */
   readonly anywhere: boolean;
   /** Milliseconds since 1970. */
   readonly createdAt: number;
@@ -53,9 +52,9 @@ export interface StoredState {
   readonly durable: DurableState | null;
 }
 
-/** How much of the end of the log is loaded at opening. */
+/** How much of the log's tail is loaded at opening. */
 export interface TailLimits {
-  /** Entries at or below the mark. */
+  /** Entries at or below the commit index. */
   readonly entries: number;
   /** Bytes of their bodies. */
   readonly bytes: number;
@@ -66,8 +65,8 @@ export interface EntryRange {
   readonly from: Seq;
   readonly to: Seq;
   /**
-   * Only lists of voters, only acts (shared/record/record.ts), only records that bring files, only somebody's
-   * edits, previews of links and added options, or only this message; everything without it.
+   * Filter: voter sets, control records (shared/record/record.ts), records with a file, one author's edits, link
+   * previews and added options, or a single message. Without it, all entries.
    */
   readonly only?:
     | 'voters'
@@ -75,55 +74,55 @@ export interface EntryRange {
     | 'files'
     | { readonly editsBy: PeerKey }
     | { readonly message: MessageId };
-  /** Stop before the entries take more than this many bytes in a frame, but give at least one. */
+  /** Limit for the framed size of the entries. At least one entry is returned regardless. */
   readonly bytesMax: number;
 }
 
-/** What a store tells its owner. Never called from inside a call into the store. */
+/** Callbacks of a store. They are never called synchronously from one of its methods. */
 export interface StoreHandlers {
   /** Every write up to this number is durable. */
   readonly persisted: (upTo: number) => void;
-  /** The disk refused a write (DISK), or damage was found (CORRUPT). Told once; no later write is stored. */
+  /** A write failed (DISK), or corruption was found (CORRUPT). Called once; no later write is stored. */
   readonly failed: (error: NodeError) => void;
 }
 
-/** Where and what to open. */
 export interface StoreOptions {
-  /** Data folder; made if it is new. */
+  /** Data folder; created if it is missing. */
   readonly folder: string;
   readonly tail: TailLimits;
   readonly handlers: StoreHandlers;
 }
 
-/** Opens the store of a data folder; the error says why it cannot. */
 export type StoreOpener = (options: StoreOptions) => Promise<Result<LogStore, NodeError>>;
 
 /**
- * Durable state behind one FIFO queue: a read sees every write that was queued before it. After a
- * failure or `close`, writes are dropped and reads answer with nothing.
+ * Durable state behind one FIFO queue: a read sees every write queued before it. After a failure or `close`, writes are
+ * dropped and reads return empty results.
  */
 export interface LogStore {
   /** What the folder held at opening. */
   readonly stored: StoredState;
-  /** Replaces the facts; resolves when they are durable. */
+  /** Replaces the metadata; resolves when it is durable. */
   readonly saveMetadata: (facts: FolderMetadata) => Promise<void>;
-  /** Names the group and, when this peer founds it, its first entry; resolves when durable. */
+  /** Stores the group and, if this peer founds it, its first entry; resolves when durable. */
   readonly saveGroup: (group: StoredGroup, first: Entry | null) => Promise<void>;
   /**
-   * Makes this the folder of a group that has gone on without some of its members (`membership/fork.ts`): only entries up to
-   * `keep` stay final, and then these changes are made. All of it is durable at once, or nothing.
+   * Switches the folder to a fork of its group (`membership/fork.ts`): resets the commit index to `keep`, then applies
+   * `ops`. Atomic.
    */
   readonly branch: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
-  /** Queues one atomic write; `persisted` tells when it is durable. */
+  /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
-  /** Which of the ids are those of messages in the stored log. */
+  /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;
   /** Stored entries of the range in order, perhaps fewer than asked for. */
   readonly readEntries: (range: EntryRange) => Promise<readonly Entry[]>;
-  /** The same as bytes that the caller owns, for another thread: `unpackEntries` of write-codec.ts reads them. */
+  /**
+   * Like `readEntries`, but as transferable bytes for another thread. `unpackEntries` (write-codec.ts) decodes them.
+   */
   readonly readPacked: (range: EntryRange) => Promise<Uint8Array>;
-  /** Writes out the queue, then closes; idempotent. */
+  /** Flushes the queue, then closes; idempotent. */
   readonly close: () => Promise<void>;
-  /** Ends without another write, as a crash does; resolves once nothing runs any more. */
+  /** Stops without flushing, like a crash; resolves when all work has stopped. */
   readonly abandon: () => Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** The fake keeps the contract. */
+/** Runs the `LogStore` acceptance suite on the in-memory fake. */
 import { memoryFolder, openMemoryLogStore } from './memory-log-store.ts';
 import { testStore } from './store.acceptance.ts';
 

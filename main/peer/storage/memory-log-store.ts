@@ -1,6 +1,6 @@
 /**
- * A store without a disk, for tests of what is built on one: same contract, nothing survives the
- * process. What was stored lives in a {@link MemoryFolder}, so that a peer can be "restarted" on it.
+ * An in-memory fake of `LogStore` for tests. Its data lives in a {@link MemoryFolder}, so that a peer can be
+ * "restarted" on it.
  */
 import { assert } from '../../../shared/assert.ts';
 import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
@@ -20,7 +20,7 @@ import type {
 } from './log-store.ts';
 import { packEntries } from './write-codec.ts';
 
-/** What a memory store keeps between openings. */
+/** The state that survives between openings. */
 export interface MemoryFolder {
   facts: FolderMetadata | null;
   group: StoredGroup | null;
@@ -32,7 +32,6 @@ export interface MemoryFolder {
   known: Map<PeerKey, KnownPeer>;
 }
 
-/** A fresh folder. */
 export function memoryFolder(): MemoryFolder {
   return {
     facts: null,
@@ -46,7 +45,6 @@ export function memoryFolder(): MemoryFolder {
   };
 }
 
-/** Opens a store on a folder in memory. */
 export function openMemoryLogStore(
   folder: MemoryFolder,
   tail: TailLimits,

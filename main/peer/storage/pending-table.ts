@@ -1,7 +1,7 @@
 /**
- * The table of messages that are not in the log, in their order. Which ids it holds, and where, is kept
- * in memory: messages come and go a thousand at a time, mostly first in first out, so that an index
- * on disk would cost more than the rows, and a whole run of them goes with one DELETE.
+ * The table of pending messages: those not yet in the log, in order. The map from id to row is held in memory. Messages
+ * come and go a thousand at a time, mostly FIFO, so an index on disk would cost more than the rows, and a consecutive
+ * run is removed with one DELETE.
  */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { runtime } from '#platform/runtime';
@@ -13,7 +13,7 @@ import { MESSAGE } from './log-row.ts';
 
 type PendingPlace = [...message: MessagePlace, ord: number, crc: number];
 
-/** Used inside a transaction of its owner; after one that failed it must not be used again. */
+/** Runs inside the transactions of `LogDatabase`. It must not be used after one has failed. */
 export class PendingTable {
   readonly #places = new Map<string, number>();
   readonly #insert: PackedInsert<PendingPlace>;
@@ -40,14 +40,13 @@ export class PendingTable {
     this.#next = (rows.at(-1)?.[0] ?? 0) + 1;
   }
 
-  /** Messages in the table. */
   get size(): number {
     return this.#places.size;
   }
 
   /**
-   * Adds messages before or behind all others, giving the rows their places; known ids stay where they
-   * are. Their places stay empty: only the order of places matters.
+   * Inserts messages at the front or the back. An id that is already present keeps its position, which leaves a
+   * harmless gap in `ord`.
    */
   add(packed: Uint8Array, messages: readonly MessagePlace[], at: 'front' | 'back'): void {
     if (at === 'front') this.#first -= messages.length;
@@ -66,7 +65,7 @@ export class PendingTable {
     this.#insert.run(packed, fresh);
   }
 
-  /** Gives a message another body, if it is held and `change` makes one. */
+  /** Replaces the body of a message, if the message is present and `change` returns a body. */
   replaceBody(id: Uint8Array, change: (message: Message) => Uint8Array | null): void {
     const ord = this.#places.get(keyOf(id));
     if (ord === undefined) return;
@@ -75,7 +74,7 @@ export class PendingTable {
     if (body !== null) this.#replaceBody.run(body, crcOfMessage({ ...message, body }), ord);
   }
 
-  /** Removes the messages of these entries, as far as they are held. */
+  /** Removes the messages of these entries, where present. */
   remove(packed: Uint8Array, entries: readonly EntryPlace[]): void {
     let from = 0;
     let to = -1;

@@ -1,6 +1,6 @@
 /**
- * The SQLite store keeps the contract, refuses what would break a history, and says what is wrong with
- * a folder before anybody relies on it.
+ * The SQLite store passes the acceptance suite, rejects writes that would break the log, and detects corruption before
+ * the peer relies on the data.
  */
 import SqliteDatabase from 'better-sqlite3';
 import {
@@ -43,7 +43,7 @@ import { BackgroundCheck } from './integrity-check.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { packOp } from './write-codec.ts';
 
-/** Bits that are flipped, one at a time; with this seed some of them make exceptions. */
+/** Number of single-bit flips. With this seed, some of them cause exceptions. */
 const FLIPS = 1_000;
 const FLIPS_SEED = 1;
 
@@ -78,12 +78,12 @@ const stranger = {
   nonce: 77,
 };
 
-/** A folder with `count` entries, all but the last two final, and one waiting message. */
+/** A folder with `count` entries, all but the last two final, and one pending message. */
 function folderWith(count: number): Promise<string> {
   return folderOf(makeLog(count), [messageOf(9_999_999)]);
 }
 
-/** A folder with this log, all but its last two entries final, and these messages waiting. */
+/** A folder with this log, all but its last two entries final, and these pending messages. */
 async function folderOf(log: readonly Entry[], pending: readonly Message[]): Promise<string> {
   const folder = newFolder();
   const driver = await drive(opener(folder));
@@ -100,7 +100,7 @@ async function folderOf(log: readonly Entry[], pending: readonly Message[]): Pro
   return folder;
 }
 
-/** Changes a folder's database behind the store's back, its triggers out of the way. */
+/** Modifies a folder's database directly, bypassing its triggers. */
 function tamper(folder: string, sql: string): void {
   const db = new SqliteDatabase(join(folder, DATABASE_FILE));
   db.exec(
@@ -110,7 +110,7 @@ function tamper(folder: string, sql: string): void {
   db.close();
 }
 
-/** The same, with values of types that the tables refuse: a flipped bit does not ask them. */
+/** Like `tamper`, but also bypasses the STRICT column types, as a flipped bit would. */
 function tamperTypes(folder: string, sql: string): void {
   const schema = (statement: string): void => {
     const db = new SqliteDatabase(join(folder, DATABASE_FILE));
@@ -134,7 +134,7 @@ function codeOf(folder: string): string {
   return loaded.ok ? 'opened' : loaded.error.code;
 }
 
-/** What is told of a folder that opens, once the background check has found its damage. */
+/** Opens a folder, and resolves with the error that the background check reports. */
 async function backgroundFinds(folder: string): Promise<NodeError> {
   let told: (error: NodeError) => void = () => {};
   const failed = new Promise<NodeError>((resolve) => {
@@ -150,7 +150,7 @@ async function backgroundFinds(folder: string): Promise<NodeError> {
 describe('the SQLite store', () => {
   testStore(() => opener(newFolder()));
 
-  test('a name that is not well-formed text does not spoil the folder', async () => {
+  test('a name with a lone surrogate does not corrupt the folder', async () => {
     const folder = newFolder();
     const opened = await tryOpen(folder);
     if (!opened.ok) throw new Error(opened.error.message);
@@ -159,7 +159,7 @@ describe('the SQLite store', () => {
     expect(codeOf(folder)).toBe('opened');
   });
 
-  test('nobody else may read the keys, whatever folder they lie in', async () => {
+  test("the database is readable only by its owner, whatever the folder's permissions", async () => {
     const folder = newFolder();
     mkdirSync(folder, { mode: 0o755 });
     const opened = await tryOpen(folder);
@@ -171,13 +171,16 @@ describe('the SQLite store', () => {
     await opened.value.close();
   });
 
-  test.runIf(process.platform === 'linux')('a folder that cannot be made is refused', async () => {
-    const opened = await tryOpen('/proc/nowhere/folder');
-    expect(opened).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
-    expect(opened.ok ? '' : opened.error.message).toMatch(/\/proc\/nowhere\/folder.*--data/);
-  });
+  test.runIf(process.platform === 'linux')(
+    'a folder that cannot be created is refused',
+    async () => {
+      const opened = await tryOpen('/proc/nowhere/folder');
+      expect(opened).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
+      expect(opened.ok ? '' : opened.error.message).toMatch(/\/proc\/nowhere\/folder.*--data/);
+    },
+  );
 
-  test('what was committed survives a power cut: SQLite is asked for that, and no less', () => {
+  test('SQLite is configured so that a commit survives a power cut', () => {
     const opened = LogDatabase.open(newFolder());
     if (!opened.ok) throw new Error(opened.error.message);
     const { handle } = opened.value;
@@ -197,7 +200,7 @@ describe('the SQLite store', () => {
     opened.value.close();
   });
 
-  test('an exception of our own is no fault of the disk', () => {
+  test('an exception from our own code is not reported as a disk error', () => {
     const opened = LogDatabase.open(newFolder());
     if (!opened.ok) throw new Error(opened.error.message);
     const ours = Object.assign(new TypeError('a defect'), { code: 'ERR_INVALID_ARG_TYPE' });
@@ -208,7 +211,7 @@ describe('the SQLite store', () => {
     opened.value.close();
   });
 
-  test('a folder is open once at a time', async () => {
+  test('a folder cannot be opened twice at once', async () => {
     const folder = newFolder();
     const first = await tryOpen(folder);
     expect(codeOf(folder)).toBe('DATA_IN_USE');
@@ -216,7 +219,7 @@ describe('the SQLite store', () => {
     expect(codeOf(folder)).toBe('opened');
   });
 
-  test('the database itself refuses to change an entry or to drop a final one', async () => {
+  test('triggers refuse to modify an entry or to delete a final one', async () => {
     const folder = await folderWith(5);
     const db = new SqliteDatabase(join(folder, DATABASE_FILE));
     expect(() => db.exec('UPDATE log SET sent_at = 1 WHERE seq = 5')).toThrow('never changes');
@@ -233,7 +236,7 @@ describe('the SQLite store', () => {
     expect(codeOf(folder)).toBe('VERSION');
   });
 
-  test('is refused with a word of its own when it is from before the first release', async () => {
+  test('data from before the first release is refused with a specific message', async () => {
     const folder = await folderWith(3);
     tamper(folder, `PRAGMA user_version = ${UNRELEASED}`);
     const opened = LogDatabase.open(folder);
@@ -241,7 +244,7 @@ describe('the SQLite store', () => {
   });
 });
 
-describe('damage', () => {
+describe('corruption', () => {
   test.each([
     ['an entry with another body', "UPDATE log SET body = x'00' WHERE seq = 7"],
     ['an entry that is gone', 'DELETE FROM log WHERE seq = 7'],
@@ -281,12 +284,12 @@ describe('damage', () => {
     expect(opened.ok ? '' : opened.error.message).toContain('entry 11 belongs to an older epoch');
   });
 
-  test('waiting messages that are out of order are found at opening', async () => {
+  test('pending messages that are out of order are found at opening', async () => {
     const [first, second] = [messageOf(9_999_998), messageOf(9_999_999)];
     const folder = await folderOf(makeLog(20), [first, second]);
     const file = join(folder, DATABASE_FILE);
     const bytes = readFileSync(file);
-    // In front of the id: a header of eight bytes, and in front of that the key of the row.
+    // The id is preceded by an eight-byte record header, and that by the rowid.
     const at = bytes.indexOf(Buffer.from(first.id.replaceAll('-', ''), 'hex')) - 9;
     expect(bytes[at]).toBe(1);
     bytes[at] = 2;
@@ -295,7 +298,7 @@ describe('damage', () => {
     expect(opened.ok ? '' : opened.error.message).toContain('waiting message 2 is out of order');
   });
 
-  test('a file that is no database', async () => {
+  test('a file that is not a database', async () => {
     const folder = await folderWith(20);
     const file = openSync(join(folder, DATABASE_FILE), 'r+');
     writeSync(file, Buffer.alloc(100, 0x55), 0, 100, 0);
@@ -303,7 +306,7 @@ describe('damage', () => {
     expect(codeOf(folder)).toBe('CORRUPT');
   });
 
-  test('a file that lost its end', async () => {
+  test('a truncated file', async () => {
     const folder = await folderWith(2_000);
     const file = join(folder, DATABASE_FILE);
     truncateSync(file, statSync(file).size / 2);
@@ -326,7 +329,7 @@ describe('damage', () => {
     expect(codeOf(folder)).toBe('CORRUPT');
   });
 
-  test('a bit that flips anywhere is damage that is found, or of no consequence', async () => {
+  test('any single-bit flip is either detected or harmless', async () => {
     const folder = await folderWith(20);
     const good = readFileSync(join(folder, DATABASE_FILE));
     const places = [...good.keys()].filter((at) => good[at] !== 0);
@@ -345,27 +348,30 @@ describe('damage', () => {
     }
   });
 
-  test('another body in the older part of a log is found in the background', async () => {
+  test('a modified body in the older part of the log is found by the background check', async () => {
     const folder = await folderWith(1_500);
     tamper(folder, "UPDATE log SET body = x'00' WHERE seq = 100");
     expect(await backgroundFinds(folder)).toMatchObject({ code: 'CORRUPT', fatal: true });
   });
 
-  test.each([1, 300, 600])('wherever that check begins, it comes to entry %i', async (seq) => {
-    const folder = await folderWith(1_600);
-    tamper(folder, `UPDATE log SET sent_at = 7 WHERE seq = ${seq}`);
-    const opened = LogDatabase.open(folder);
-    if (!opened.ok) throw new Error(opened.error.message);
-    for (const place of [0, 0.3, 0.5, 0.999]) {
-      const check = new BackgroundCheck(opened.value, place);
-      let step = check.step();
-      while (step.kind === 'more') step = check.step();
-      expect(step).toEqual({ kind: 'damaged', what: `entry ${seq} does not match its hash` });
-    }
-    opened.value.close();
-  });
+  test.each([1, 300, 600])(
+    'the background check reaches entry %i from any starting point',
+    async (seq) => {
+      const folder = await folderWith(1_600);
+      tamper(folder, `UPDATE log SET sent_at = 7 WHERE seq = ${seq}`);
+      const opened = LogDatabase.open(folder);
+      if (!opened.ok) throw new Error(opened.error.message);
+      for (const place of [0, 0.3, 0.5, 0.999]) {
+        const check = new BackgroundCheck(opened.value, place);
+        let step = check.step();
+        while (step.kind === 'more') step = check.step();
+        expect(step).toEqual({ kind: 'damaged', what: `entry ${seq} does not match its hash` });
+      }
+      opened.value.close();
+    },
+  );
 
-  test('that check takes entries that were cut since it began for no damage', async () => {
+  test('the background check does not report entries truncated since its start as corruption', async () => {
     const opened = LogDatabase.open(await folderWith(1_600));
     if (!opened.ok) throw new Error(opened.error.message);
     const db = opened.value;
@@ -396,7 +402,7 @@ describe('damage', () => {
     ['sent_at = 9007199254740993'],
     ['body = zeroblob(69633)'],
     ["kind = 1, body = x'00'"],
-  ])('with %s an entry is not handed out before the background check, either', async (sql) => {
+  ])('with %s an entry is not returned, even before the background check', async (sql) => {
     const folder = await folderWith(1_500);
     tamperTypes(folder, `UPDATE log SET ${sql} WHERE seq = 100`);
     const opened = LogDatabase.open(folder);
@@ -407,7 +413,7 @@ describe('damage', () => {
   });
 });
 
-/** What a bit does, an exception included: that would end the program as a defect of ours. */
+/** The outcome of a bit flip, including an exception, which would crash the program as a bug. */
 function outcomeOf(folder: string): string {
   try {
     return codeOf(folder);

@@ -1,6 +1,6 @@
 /**
- * The main thread's side of the SQLite store. It packs writes, and sends them and all questions to the storage thread in
- * one FIFO queue. A write that nothing waits for stays in memory until an urgent one comes.
+ * The client side of the SQLite log store. It packs writes, and sends them and all reads to the storage server in one
+ * FIFO queue. A write that is not urgent is buffered until an urgent one, a read or a timer flushes it.
  */
 import type { Timer } from '#platform/runtime';
 import { type StoragePort, workers } from '#platform/workers';
@@ -24,14 +24,14 @@ import { type PackedStored, unpackStored } from './stored-state.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
-/** How long a write that nothing waits for may stay in memory, milliseconds. */
+/** How long a write that is not urgent may be buffered, milliseconds. */
 const LAZY_MS = 50;
 
 const NOTHING = new Uint8Array(0);
 
 /** The database file holds every write from before the pin, and does not change until it is released. */
 export interface Pin {
-  /** False if the store has ended before: then the file may have changed. */
+  /** Resolves to false if the store closed or failed first: the file may then have changed. */
   readonly release: () => Promise<boolean>;
 }
 
@@ -70,7 +70,7 @@ class SqliteLogStore implements LogStore {
   readonly #packer = new ByteWriter();
   readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
   #tokens = 0;
-  /** Highest number among the packed writes; null without any. */
+  /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
   #lazyTimer: Timer | null = null;
   /** Resolves when the last pin is released. */
@@ -229,7 +229,7 @@ class SqliteLogStore implements LogStore {
     queueMicrotask(() => this.#handlers.failed(error));
   }
 
-  /** Nothing is stored from now on. Every caller that waits for an answer gets an empty one. */
+  /** Stops accepting writes, and resolves all outstanding requests with empty results. */
   #end(): void {
     this.#ended = true;
     for (const resolve of this.#answers.values()) resolve(NOTHING);

@@ -1,14 +1,14 @@
 /**
- * The one row of `state` and its seal: a hash over all the rest of it, written with every change, so that
- * a promise, a mark or a key that the disk has changed by itself is found before anybody hears of it. The
- * seal also covers how many messages wait and how many peers are known: a row that is gone has no checksum.
+ * The single row of the `state` table and its seal: a SHA-256 checksum of the other columns, updated in every
+ * transaction. It reveals a corrupted promise, commit index or key before the peer acts on it. The seal also covers the
+ * number of pending messages and known peers, because a per-row CRC cannot reveal a missing row.
  */
 import { sha256 } from '../keys/identity.ts';
 import type { Staleness } from './log-store.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../bytes.ts';
 
-/** As SQLite gives it. */
+/** As SQLite returns it. `mark` is the commit index. */
 export interface StateRow {
   mark: number;
   promised_number: number;
@@ -27,13 +27,13 @@ export interface StateRow {
   /** Null once the journal of an older layout is replayed (legacy-journal.ts). */
   journal_key: number | null;
   stale: Staleness | null;
-  /** Outside the seal: it differs between the database file and its write-ahead log (checkpointer.ts). */
+  /** Not covered by the seal: it differs between the database file and its WAL (checkpointer.ts). */
   readonly needs_wal: number;
   /** Null until the first write. */
   readonly seal: Uint8Array | null;
 }
 
-/** Rows of the tables in which each row has only a checksum of its own. */
+/** Row counts of the tables that have only per-row CRCs. */
 export interface RowCounts {
   readonly pending: number;
   readonly known: number;
@@ -42,7 +42,7 @@ export interface RowCounts {
 /** The hash over everything but the seal itself and `needs_wal`. */
 export function sealOf(state: StateRow, { pending, known }: RowCounts): Uint8Array {
   const hex = (bytes: Uint8Array | null): string | null => (bytes === null ? null : hexOf(bytes));
-  // Texts and numbers in a fixed order: JSON keeps them apart, and null from everything else.
+  // Fixed order. JSON encodes strings, numbers and null unambiguously.
   const content = [
     state.mark,
     state.promised_number,
@@ -60,14 +60,14 @@ export function sealOf(state: StateRow, { pending, known }: RowCounts): Uint8Arr
     state.created_at,
     pending,
     known,
-    // While these are null, the seal is the same as in the layouts without them.
+    // Omitted while null, so that the seals of older layouts stay valid.
     ...(state.journal_key === null ? [] : [state.journal_key]),
     ...(state.stale === null ? [] : [state.stale]),
   ];
   return sha256(encodeUtf8(JSON.stringify(content)));
 }
 
-/** Whether nothing was ever written: only then there is no seal. */
+/** Whether nothing was ever written: the only case in which the seal may be missing. */
 export function isUntouched(state: StateRow): boolean {
   const { mark, promised_number: promised, last_own, group_id, self_id } = state;
   return mark === 0 && promised === 0 && last_own === null && group_id === null && self_id === null;

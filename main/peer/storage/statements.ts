@@ -1,6 +1,6 @@
 /**
- * Inserts packed messages (write-codec.ts). SQLite cuts the columns out of the packed bytes itself, and gets only numbers for
- * each row: a buffer for each column would cost as much as storing it.
+ * Bulk insert of packed messages (write-codec.ts). SQLite slices the columns out of one BLOB with `substr`, and gets
+ * only numbers per row: allocating a buffer per column would cost as much as storing it.
  */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
@@ -8,10 +8,12 @@ import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { type AnyPlace, endOf, FIXED_BYTES } from './write-codec.ts';
 
-/** Rows of one INSERT: beyond it nothing is gained any more. */
+/** Rows per INSERT; larger batches are no faster. */
 const ROWS_AT_ONCE = 32;
 
-/** SQL for `length` bytes that begin `behind` bytes after the start of a message. `column1` to `column4` are the numbers of its place. */
+/**
+ * SQL for `length` bytes at offset `behind` from the start of a message. `column1` to `column4` hold its `MessageSpan`.
+ */
 function packedBytes(behind: string | number, length: string | number): string {
   return `substr(@bytes, column1 - @before + ${behind}, ${length})`;
 }
@@ -25,7 +27,7 @@ export const PACKED = {
   body: packedBytes(`column2 + ${FIXED_BYTES}`, 'column4'),
 };
 
-/** The hash of an entry, in SQL. It stands before the entry's message. */
+/** The hash of an entry, in SQL. It precedes the entry's message. */
 export const PACKED_HASH = packedBytes(-HASH_BYTES, HASH_BYTES);
 
 /** `(?, ?), (?, ?)`: the values of `rows` rows. */
@@ -34,12 +36,12 @@ export function placeholders(columns: number, rows: number): string {
   return Array<string>(rows).fill(row).join(', ');
 }
 
-/** A refused row leaves those before it in the table, so the caller must roll back its transaction. */
+/** A rejected row leaves the earlier rows in the table, so the caller must roll back its transaction. */
 export class PackedInsert<Place extends AnyPlace> {
   readonly #one: SqlStatement;
   readonly #many: SqlStatement;
 
-  /** `columns`: how each is made of the `width` numbers of a place. */
+  /** `columns`: the SQL expression for each column, over the `width` numbers of a span. */
   constructor(
     db: SqlDatabase,
     into: { table: string; width: Place['length']; columns: Readonly<Record<string, string>> },
@@ -54,7 +56,7 @@ export class PackedInsert<Place extends AnyPlace> {
     this.#many = insert(ROWS_AT_ONCE);
   }
 
-  /** `places` are in the order in which they stand in `packed`. */
+  /** `places` must be in ascending order of offset. */
   run(packed: Uint8Array, places: readonly Place[]): void {
     for (let at = 0; at < places.length;) {
       const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;

@@ -1,7 +1,7 @@
 /** Maps corruption, and the exceptions of SQLite and the file system, to errors for the user. */
 import type { NodeError } from '../../../shared/model.ts';
 
-/** The error for damaged data, with what a person can do about it. */
+/** The CORRUPT error, with advice for the user. */
 export function corrupt(folder: string, detail: string): NodeError {
   return {
     code: 'CORRUPT',
@@ -13,22 +13,22 @@ export function corrupt(folder: string, detail: string): NodeError {
 }
 
 /**
- * The error for an exception while what is stored is checked or loaded. One of our own is damage, too: a
- * statement that does not fit the tables, or a value that no column may have.
+ * Maps an exception thrown while checking or loading stored data. One from our own code counts as corruption too: it
+ * means that a statement does not fit the schema, or that a column has an invalid value.
  */
 export function readingError(error: unknown, folder: string): NodeError {
   if (errorCodeOf(error) !== null) return storageError(error, folder);
   return corrupt(folder, `it cannot be read: ${(error as Error).message}`);
 }
 
-/** What the system or SQLite says of file and disk; null for an exception that our own code made. */
+/** The code of an I/O or SQLite error; null for an exception caused by our own code. */
 export function errorCodeOf(error: unknown): string | null {
   const { code } = error as { code?: unknown };
   if (typeof code !== 'string' || code === '') return null;
   return /^(ERR_|SQLITE_(CONSTRAINT|MISUSE|RANGE|ERROR$|MISMATCH))/.test(code) ? null : code;
 }
 
-/** What an exception of SQLite or the file system means for a person; anything else is our bug. */
+/** Maps an exception of SQLite or the file system. Any other exception is a bug, and is rethrown. */
 export function storageError(error: unknown, folder: string): NodeError {
   const code = errorCodeOf(error);
   const { message } = error as Error;
@@ -44,7 +44,6 @@ export function storageError(error: unknown, folder: string): NodeError {
   return diskError(folder, `${code}: ${message}`);
 }
 
-/** The error for a write that the system has refused. */
 function diskError(folder: string, reason: string): NodeError {
   const message = `The disk refused to store data in ${folder} (${reason}).`;
   return { code: 'DISK', message, fatal: true };

@@ -3,7 +3,7 @@ import type { NodeError, Seq } from '../../../shared/model.ts';
 import type { EntryRange, FolderMetadata, StoredGroup } from './log-store.ts';
 import type { PackedStored } from './stored-state.ts';
 
-/** Requests, in the one FIFO queue. `token` comes back with the answer. */
+/** Processed in FIFO order. The reply echoes `token`. */
 export type StorageRequest =
   | { readonly kind: 'write'; readonly upTo: number; readonly packed: Uint8Array }
   | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderMetadata }
@@ -11,9 +11,9 @@ export type StorageRequest =
       readonly kind: 'save-group';
       readonly token: number;
       readonly group: StoredGroup;
-      /** Only entries up to here stay final; null for all that are. */
+      /** For a fork, the new commit index; null leaves it unchanged. */
       readonly keep: Seq | null;
-      /** Changes that belong to it, packed: a founder's first entry and its promise, for example. */
+      /** Packed operations for the same transaction, such as a founder's first entry and promise. */
       readonly ops: Uint8Array;
     }
   | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }

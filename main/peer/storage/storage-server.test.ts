@@ -1,4 +1,4 @@
-/** What the storage thread says and does after a disk has refused once. */
+/** The storage server's batching, and its behaviour after a failed write. */
 import { expect, test } from 'vitest';
 import type { NodeError } from '../../../shared/model.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
@@ -8,7 +8,7 @@ import { facts, group } from './store.acceptance.ts';
 const full: NodeError = { code: 'DISK', message: 'full', fatal: true };
 const packed = new Uint8Array(1);
 
-/** A server on a disk that refuses what it is told to, and what it did and said. */
+/** A server on a fake database that fails on demand, with a record of its calls and replies. */
 function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
   const done: string[] = [];
   const said: StorageReply[] = [];
@@ -40,21 +40,21 @@ function write(upTo: number): StorageRequest {
   return { kind: 'write', upTo, packed };
 }
 
-test('a batch is one transaction and one answer', () => {
+test('a batch is one transaction and one reply', () => {
   const { server, done, said } = serve(() => false);
   expect(server.run([write(1), write(2), { kind: 'close' }])).toBe('closed');
   expect(done).toEqual(['write', 'write', 'close']);
   expect(said).toEqual([{ kind: 'persisted', upTo: 2 }]);
 });
 
-test('a write with the number 0 is stored, and hides no earlier number', () => {
+test('a write numbered 0 is stored, and does not lower the acknowledged number', () => {
   const { server, done, said } = serve(() => false);
   server.run([write(4), write(0)]);
   expect(done).toEqual(['write', 'write']);
   expect(said).toEqual([{ kind: 'persisted', upTo: 4 }]);
 });
 
-test('after a refused write nothing is written or called stored, though the disk has room again', () => {
+test('after a failed write nothing is written or acknowledged, even if the disk recovers', () => {
   const { server, done, said } = serve((attempt) => attempt === 1);
   server.run([write(1)]);
   server.run([write(2)]);
@@ -65,7 +65,7 @@ test('after a refused write nothing is written or called stored, though the disk
   expect(said).toEqual([{ kind: 'failed', error: full }]);
 });
 
-test('who this is counts as stored once it is in the database file, too', () => {
+test("the peer's identity is acknowledged only after a checkpoint", () => {
   const { server, done, said } = serve(() => false, true);
   server.run([
     { kind: 'save-group', token: 1, group, keep: null, ops: new Uint8Array(0) },

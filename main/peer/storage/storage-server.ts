@@ -1,7 +1,7 @@
 /**
- * What the storage thread does with requests. Group commit: the writes of a batch go into one
- * transaction, and one reply covers them all. After the first failure nothing is written any more, and
- * nothing is called stored.
+ * The storage server: executes the requests for one data folder. Group commit: requests queued during one transaction
+ * go into the next, and one reply acknowledges all its writes. After the first failure nothing is written or
+ * acknowledged.
  */
 import { assertNever } from '../../../shared/assert.ts';
 import type { NodeError } from '../../../shared/model.ts';
@@ -13,20 +13,23 @@ import type { TailLimits } from './log-store.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 
-/** Bytes of writes after which a transaction is committed though more waits: bounds one fsync. */
+/** A batch ends after this many bytes of writes, even if more are queued. This bounds one fsync. */
 const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
 
-/** The background check begins when the conversation is on screen, milliseconds after opening. */
+/** Delay from opening to the background check, milliseconds, so that the conversation is on screen first. */
 const CHECK_AFTER_MS = 2_000;
-/** Pause between two steps of it, milliseconds. */
+/** Pause between two steps of the check, milliseconds. */
 const CHECK_PAUSE_MS = 10;
-/** After so many steps, 20,000 entries, it rests for five minutes: a long log must not keep a computer busy. */
+/**
+ * After this many steps (20,000 entries) the check pauses for five minutes, so that a long log does not keep the CPU
+ * busy.
+ */
 const CHECK_STEPS = 80;
 const CHECK_REST_MS = 300_000;
 
 /**
- * Within this time what was erased leaves the write-ahead log too, milliseconds. Not with every write: then a flood of
- * deletions would cost a copy of that log for each.
+ * Erased data is purged from the WAL within this time, milliseconds. Purging at every write would cost one checkpoint
+ * per deletion in a flood of them.
  */
 const TRACES_MS = 500;
 
@@ -55,7 +58,8 @@ export function serveStorage(
     if (isClosed) port.close();
     else if (queue.length > 0) runtime.setImmediate(takeTurn);
   };
-  // No transaction runs in here: Node stays with one port for as long as messages come through it.
+  // The listener only queues: Node drains one port for as long as it has messages, which would starve the other
+  // folders.
   port.listen((request) => {
     if (isClosed) return;
     if (queue.length === 0) runtime.setImmediate(takeTurn);
@@ -77,7 +81,7 @@ function takeBatch(queue: StorageRequest[]): readonly StorageRequest[] {
   return queue.splice(0, count);
 }
 
-/** Bytes that were read go over without a copy. */
+/** Read results are transferred, not copied. */
 function transferListOf(reply: StorageReply): ArrayBuffer[] {
   const isLarge = reply.kind === 'answered' && reply.bytes.length > 0;
   return isLarge ? [reply.bytes.buffer as ArrayBuffer] : [];
@@ -87,7 +91,7 @@ function sizeOf(request: StorageRequest): number {
   return request.kind === 'write' ? request.packed.length : 0;
 }
 
-/** What it needs of a database. */
+/** The subset of `LogDatabase` that the server uses. */
 export type ServedDatabase = Pick<
   LogDatabase,
   | 'transaction'
@@ -119,7 +123,7 @@ export class StorageServer {
     this.#reply = reply;
   }
 
-  /** Carries out a batch: its writes in one transaction, and answers once that is durable. */
+  /** Executes a batch, with all its writes in one transaction, and replies once that is durable. */
   run(batch: readonly StorageRequest[]): 'open' | 'closed' {
     const answers: Extract<StorageReply, { kind: 'answered' }>[] = [];
     let upTo = 0;
@@ -127,7 +131,7 @@ export class StorageServer {
       for (const request of batch) {
         if (request.kind === 'write') {
           this.#db.apply(request.packed);
-          // A peer that ends makes a write of its own, with the number 0.
+          // A peer that shuts down makes a last write, numbered 0.
           upTo = Math.max(upTo, request.upTo);
         } else if (request.kind !== 'close') {
           const bytes = this.#answer(request);
@@ -156,7 +160,10 @@ export class StorageServer {
     return 'closed';
   }
 
-  /** Looks through the older part of the log, a little at a time. It begins anywhere, so short runs reach all entries, too. */
+  /**
+   * Verifies the older part of the log incrementally. It starts at a random entry, so that short sessions also cover
+   * all entries over time.
+   */
   checkInBackground(): void {
     const check = new BackgroundCheck(this.#db, Math.random());
     let steps = 0;
@@ -236,7 +243,7 @@ function isWrite(request: StorageRequest): boolean {
   return request.kind === 'write' || isIdentity(request);
 }
 
-/** The write names this peer, or its group. */
+/** Whether the request stores the identity of the peer or of its group. */
 function isIdentity({ kind }: StorageRequest): boolean {
   return kind === 'save-facts' || kind === 'save-group';
 }

@@ -1,7 +1,4 @@
-/**
- * What every LogStore must do. The suite opens, closes and reopens one folder; `open` is given by each
- * implementation's own test file.
- */
+/** The acceptance suite for implementations of `LogStore`. Each test opens, closes and reopens one folder. */
 import { expect, test } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { chainHashWith, encodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
@@ -50,7 +47,10 @@ export function idOf(n: number): string {
   return `01900000-0000-7000-8000-${n.toString(16).padStart(12, '0')}`;
 }
 
-/** Entries 1 … count of one log: entry 1 lists the members, every tenth is a leader's, others messages. */
+/**
+ * Entries 1 to `count` of one log: entry 1 is the voter set, every tenth is a leader entry, and the others are
+ * messages.
+ */
 export function makeLog(
   count: number,
   options: { epochOf?: (seq: Seq) => Epoch; idOf?: (seq: Seq) => string; salt?: number } = {},
@@ -77,7 +77,7 @@ export function makeLog(
       sentAt: 1_700_000_000_000 + seq,
       body,
     };
-    // A plain array: a Buffer would not equal what comes back.
+    // A plain Uint8Array: a Buffer would not equal what the store returns.
     hash = new Uint8Array(chainHash(hash, unhashed));
     entries.push({ ...unhashed, hash });
   }
@@ -100,7 +100,7 @@ export function messageOf(n: number): Message {
   };
 }
 
-/** An open store that counts its writes and can wait for them. */
+/** A test driver for an open store: numbers its writes and awaits them. */
 export interface Driver {
   readonly store: LogStore;
   /** Queues one urgent write. */
@@ -109,7 +109,6 @@ export interface Driver {
   readonly durable: () => Promise<void>;
 }
 
-/** Opens a store and drives it. */
 export async function drive(open: OpenStore, tail = wideTail): Promise<Driver> {
   let written = 0;
   let upTo = 0;
@@ -155,7 +154,7 @@ async function reopen(open: OpenStore, before: Driver, tail = wideTail): Promise
   return drive(open, tail);
 }
 
-/** Adds the suite; `fresh` gives the opener of a new folder for each test. */
+/** Registers the suite. `fresh` returns an opener for a new folder, once per test. */
 export function testStore(fresh: () => OpenStore): void {
   test('a fresh folder holds nothing', async () => {
     const { store } = await drive(fresh());
@@ -163,7 +162,7 @@ export function testStore(fresh: () => OpenStore): void {
     await store.close();
   });
 
-  test('a joiner knows who it is before it knows the group', async () => {
+  test("a joining peer's metadata is stored before its group is known", async () => {
     const open = fresh();
     const first = await drive(open);
     await first.store.saveMetadata(facts);
@@ -191,7 +190,7 @@ export function testStore(fresh: () => OpenStore): void {
     await third.store.close();
   });
 
-  test('everything written is there again, in order', async () => {
+  test('all writes are there after reopening, in order', async () => {
     const open = fresh();
     const log = makeLog(40);
     const first = await openFounded(open, log);
@@ -234,7 +233,7 @@ export function testStore(fresh: () => OpenStore): void {
     await second.store.close();
   });
 
-  test('the tail has everything after the mark and a bounded part before it', async () => {
+  test('the tail has everything after the commit index and a bounded part before it', async () => {
     const open = fresh();
     const log = makeLog(60);
     const first = await openFounded(open, log);
@@ -255,7 +254,7 @@ export function testStore(fresh: () => OpenStore): void {
     await byBytes.store.close();
   });
 
-  test('a cut takes the open end, and its replacement follows', async () => {
+  test('a cut truncates the provisional suffix, and new entries replace it', async () => {
     const open = fresh();
     const log = makeLog(12);
     const other = makeLog(15, { epochOf: () => ({ number: 2, leader: 3 }), salt: 500 });
@@ -274,7 +273,7 @@ export function testStore(fresh: () => OpenStore): void {
     await first.store.close();
   });
 
-  test('pending keeps its order, and an entry takes its message out of it', async () => {
+  test('pending messages keep their order, and appending an entry removes its message from them', async () => {
     const open = fresh();
     const log = makeLog(99, { salt: 1_000 });
     const append = (from: Seq, to: Seq): WriteOp => ({
@@ -304,7 +303,7 @@ export function testStore(fresh: () => OpenStore): void {
     await third.store.close();
   });
 
-  test('a leader may give an entry that is no message the id of one', async () => {
+  test('a non-message entry may have the same id as a message', async () => {
     const open = fresh();
     const log = makeLog(12, { idOf: (seq) => idOf(seq === 10 ? 12 : seq) });
     const waiting = messageOf(12);
@@ -345,13 +344,13 @@ export function testStore(fresh: () => OpenStore): void {
     const lists = { only: 'voters', bytesMax: 1 } as const;
     expect(await store.readEntries({ from: 1, to: 30, ...lists })).toEqual([log[0]]);
     expect(await store.readEntries({ from: 2, to: 30, ...lists })).toEqual([]);
-    // Short messages count as what they take in a frame: an ENTRIES frame has a limit.
+    // Even short messages count with their framed size, because an ENTRIES frame has a size limit.
     const three = log.slice(1, 4).reduce((sum, { body }) => sum + framedBytes(body), 0);
     expect(await store.readEntries({ from: 2, to: 30, bytesMax: three })).toEqual(log.slice(1, 4));
     await store.close();
   });
 
-  test('a write that nothing waits for is stored without being asked for', async () => {
+  test('a write that is not urgent is flushed by itself', async () => {
     const open = fresh();
     const log = makeLog(2);
     let persisted: (upTo: number) => void = () => {};
@@ -372,7 +371,7 @@ export function testStore(fresh: () => OpenStore): void {
     await again.store.close();
   });
 
-  test('closing stores what is queued, and reads answer with nothing afterwards', async () => {
+  test('closing flushes the queue, and later reads return nothing', async () => {
     const open = fresh();
     const first = await openFounded(open, makeLog(1));
     first.write({ kind: 'add-pending', messages: [messageOf(5)], at: 'back' });
@@ -385,7 +384,7 @@ export function testStore(fresh: () => OpenStore): void {
     await second.store.close();
   });
 
-  test('an abandoned store is closed at once, and its folder free', async () => {
+  test('an abandoned store closes at once and releases its folder', async () => {
     const open = fresh();
     const first = await openFounded(open, makeLog(1));
     await first.store.abandon();

@@ -1,6 +1,6 @@
 /**
- * Reads from an open database what a replica starts from (ready.ts, DurableState) and who the folder
- * belongs to. The log's end comes packed, because it crosses to the main thread.
+ * Loads a replica's initial state (`DurableState` in ready.ts) and the folder's metadata from an open database. The
+ * log's tail stays packed, because it is sent to the main thread.
  */
 import type { SqlDatabase } from '#platform/sql';
 import { must } from '../../../shared/assert.ts';
@@ -26,13 +26,13 @@ export type PackedStored = Omit<StoredState, 'durable'> & {
     | null;
 };
 
-/** The other half of {@link loadStored}, on the main thread. */
+/** Decodes the result of {@link loadStored}, on the main thread. */
 export function unpackStored({ metadata: facts, group, durable }: PackedStored): StoredState {
   if (durable === null) return { metadata: facts, group, durable };
   return { metadata: facts, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
 }
 
-/** Everything that a checked database holds. */
+/** The database must have passed the integrity checks. */
 export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStored {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
   const facts = state.self_id === null ? null : factsOf(state, state.self_id);
@@ -73,7 +73,7 @@ function factsOf(state: StateRow, selfId: number): FolderMetadata {
   };
 }
 
-/** Everything after the mark, and before it as much as is cheap to keep. */
+/** The first seq of the tail: all entries after the commit index, and as many before it as `limits` allow. */
 function firstOfTail(db: SqlDatabase, mark: number, limits: TailLimits): number {
   let bytes = 0;
   let first = mark + 1;
@@ -130,7 +130,7 @@ function lastLists(db: SqlDatabase): VoterList[] {
   });
 }
 
-/** A message as the tables hold it. */
+/** A message as stored in `log` and `pending`. */
 export type MessageRow = readonly [
   id: Uint8Array,
   author: Uint8Array,
@@ -149,7 +149,7 @@ export function messageOfRow([id, author, after, sentAt, body]: MessageRow): Mes
   };
 }
 
-/** The messages that wait, in order. */
+/** The pending messages, in order. */
 export function loadPending(db: SqlDatabase): Message[] {
   const rows = db
     .prepare('SELECT id, author, after, sent_at, body FROM pending ORDER BY ord')
@@ -158,7 +158,7 @@ export function loadPending(db: SqlDatabase): Message[] {
   return rows.map(messageOfRow);
 }
 
-/** What is known of other peers, by key. */
+/** The known peers, ordered by public key. */
 export function loadKnown(db: SqlDatabase): KnownPeer[] {
   const rows = db.prepare('SELECT * FROM known ORDER BY key').all() as {
     readonly id: number;
@@ -178,7 +178,10 @@ export function loadKnown(db: SqlDatabase): KnownPeer[] {
   }));
 }
 
-/** Buffers lose their class on the way to another thread; bytes that own their memory do not. */
+/**
+ * Copies to a plain Uint8Array with its own memory. A subclass, as the SQLite driver may return, does not survive
+ * structured cloning.
+ */
 function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -1,9 +1,9 @@
 /**
- * How writes travel to the storage thread and entries come back: packed bytes whose ownership moves,
- * because cloning a hundred small objects costs more than storing them. Both ends are this program in
- * one process, so nothing here is checked as if it came from a stranger.
+ * The binary encoding of writes sent to the storage server, and of entries sent back. The bytes are transferred,
+ * because structured cloning of a hundred small objects costs more than storing them. Both ends are in one process, so
+ * the input is trusted.
  *
- * The journal of an older data folder (legacy-journal.ts) holds packed writes, so the layout of these operations must stay.
+ * The legacy journal (legacy-journal.ts) contains packed writes, so the encoding of these operations must not change.
  */
 import { runtime } from '#platform/runtime';
 import { assertNever } from '../../../shared/assert.ts';
@@ -27,10 +27,12 @@ const OP = {
   know: 7,
 } as const satisfies Record<WriteOp['kind'], number>;
 
-/** Where a message stands in packed bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body. */
+/**
+ * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.
+ */
 export type MessagePlace = [at: number, afterBytes: number, sentAt: number, bodyBytes: number];
 
-/** The same for an entry. Its hash stands before its message. */
+/** Locates a packed entry. Its hash precedes its message. */
 export type EntryPlace = [
   ...message: MessagePlace,
   seq: number,
@@ -52,7 +54,6 @@ export function endOf(place: AnyPlace): number {
   return bodyAt(place) + place[3];
 }
 
-/** The message at a place. */
 export function unpackMessage(packed: Uint8Array, place: AnyPlace): Message {
   return readContent(new ByteReader(packed.subarray(place[0], endOf(place))));
 }
@@ -72,7 +73,7 @@ export interface OpSink {
   readonly know: (peer: KnownPeer) => void;
 }
 
-/** Packs one operation behind those that are already there. */
+/** Appends one operation to the writer. */
 export function packOp(w: ByteWriter, op: WriteOp): void {
   w.u8(OP[op.kind]);
   switch (op.kind) {
@@ -101,7 +102,7 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
   }
 }
 
-/** These operations in memory of their own. */
+/** Packs operations into a new buffer. */
 export function packOps(ops: readonly WriteOp[]): Uint8Array {
   const w = new ByteWriter();
   for (const op of ops) packOp(w, op);
@@ -127,14 +128,14 @@ function packContent(w: ByteWriter, message: Message): void {
   w.bytes(message.body);
 }
 
-/** What a row of `pending` has as its CRC: over the message as it is packed. */
+/** The CRC of a `pending` row, computed over the packed message. */
 export function crcOfMessage(message: Message): number {
   const w = new ByteWriter();
   packContent(w, message);
   return runtime.crc32(w.peek());
 }
 
-/** What a row of `known` has as its CRC. */
+/** The CRC of a `known` row. */
 export function crcOfKnown({ member, bound, promised, nonce }: KnownPeer): number {
   const { id, key, name, address } = member;
   const { number, leader } = promised;
@@ -143,7 +144,7 @@ export function crcOfKnown({ member, bound, promised, nonce }: KnownPeer): numbe
   );
 }
 
-/** Rare and small: the address book. */
+/** Known peers are written rarely and are small, so JSON is enough. */
 function packJson(w: ByteWriter, peer: KnownPeer): void {
   const text = encodeUtf8(JSON.stringify(peer));
   w.u32(text.length);
@@ -186,7 +187,7 @@ function unpackOp(c: Cursor, sink: OpSink): void {
   }
 }
 
-/** Reads without copies: what it gives refers to the packed bytes. */
+/** A zero-copy reader: its results refer to the packed bytes. */
 class Cursor {
   readonly packed: Uint8Array;
   at = 0;
@@ -258,7 +259,7 @@ export function packEntries(entries: readonly Entry[]): Uint8Array {
   return w.take();
 }
 
-/** Packs one stored row for the way back. */
+/** Packs one stored row as an entry. */
 export function packRow(w: ByteWriter, row: LogRow): void {
   const [seq, epochNumber, epochLeader, kind, id, author, after, sentAt, body, hash] = row;
   w.u53(seq);
@@ -275,7 +276,7 @@ export function packRow(w: ByteWriter, row: LogRow): void {
   w.bytes(body);
 }
 
-/** The entries of packed rows; they share small blocks of memory, never the whole of `bytes`. */
+/** Decodes packed entries. They share small memory blocks, and never retain `bytes` itself. */
 export function unpackEntries(bytes: Uint8Array): Entry[] {
   const r = new ByteReader(bytes);
   const entries: Entry[] = [];
@@ -284,7 +285,7 @@ export function unpackEntries(bytes: Uint8Array): Entry[] {
     const seq = r.u53();
     const number = r.u53();
     const leader = r.u32();
-    // One object for a run of entries of one epoch.
+    // Consecutive entries of one epoch share one object.
     if (number !== epoch.number || leader !== epoch.leader) epoch = { number, leader };
     const kind = ENTRY_KINDS[r.u8()] ?? 'message';
     const hash = r.bytes(HASH_BYTES);

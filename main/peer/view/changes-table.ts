@@ -1,6 +1,6 @@
 /**
- * Holds edits, previews of links, and reactions that nobody has taken back. The rows stay as they were first written, because
- * a change may come before its message, and its author may delete an edit.
+ * The table of edits, link previews and current reactions. Message rows are not updated in place, because a change may
+ * precede its message, and an author may delete an edit.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { Version } from '../../../shared/ipc/contract.ts';
@@ -12,7 +12,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
 import { idBytes, keyBytes, textOf } from './row-record.ts';
 
-/** The type is that of the record. A reaction has an emoji, the others have a body. */
+/** `type` is the record type. A reaction has an emoji; the others have a body. */
 export const CHANGES_LAYOUT = `
 CREATE TABLE changes (
   seq     INTEGER PRIMARY KEY,
@@ -27,7 +27,7 @@ CREATE TABLE changes (
 CREATE INDEX changes_of ON changes (message, author, type, seq);
 `;
 
-/** The bodies of the last edit and the last preview of a message in `rows`, each null if there is none. */
+/** SQL for the bodies of the last edit and the last link preview of a message in `rows`, each null if there is none. */
 export const LAST_BODIES = [EDIT, LINK_PREVIEW]
   .map(
     (type) => `(
@@ -36,24 +36,23 @@ export const LAST_BODIES = [EDIT, LINK_PREVIEW]
   )
   .join(', ');
 
-/** The oldest texts of a message are forgotten when it has more than this. */
+/** Edits stored per message; the oldest are dropped. */
 const VERSIONS_KEPT = 200;
 
 /** Only the last preview is shown. */
 const PREVIEWS_KEPT = 1;
 
-/** More reactions than this of one person to one message do not count: they say nothing. */
+/** Reactions per person and message; further ones are ignored. */
 const REACTIONS_MAX = 40;
 
 /**
- * If a message has more changes than this, further reactions do not count. A member whose program lies can make up any
- * number of people, and each look at the message goes through all of their reactions.
+ * A message with this many changes ignores further reactions. A malicious member can invent any number of identities,
+ * and every read of the message goes through all of its reactions.
  */
 const CHANGES_MAX = 2_000;
 
 type ChangeRecord = [author: Uint8Array, emoji: string | null, body: Uint8Array | null];
 
-/** In the database of a view. */
 export class ChangesTable {
   readonly #run: ReturnType<typeof prepare>;
 
@@ -61,7 +60,6 @@ export class ChangesTable {
     this.#run = prepare(db);
   }
 
-  /** Notes what an entry has just brought. */
   add(
     change: Extract<MessageChange, { readonly kind: 'edit' | 'link-preview' | 'reaction' }>,
     { body, id, sentAt, seq }: Entry,
@@ -77,21 +75,21 @@ export class ChangesTable {
     else this.#run.takeBack.run(message, author, change.emoji);
   }
 
-  /** What counts of the changes of a message: reactions, and its author's last edit and preview. */
+  /** The effective changes of a message: its reactions, and its author's last edit and link preview. */
   of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
     const message = idBytes(id);
     const records = this.#run.of.all(message, message, author, message, author) as ChangeRecord[];
     return records.flatMap((record) => changeOf(id, record) ?? []);
   }
 
-  /** Every text that a message had, the first one first. */
+  /** The edit history of a message, oldest first. */
   versions(id: MessageId): readonly Version[] {
     const message = idBytes(id);
     const records = this.#run.versions.all(message, message) as [number, Uint8Array][];
     return records.map(([sentAt, body]) => ({ sentAt, text: textOf(body) }));
   }
 
-  /** The message that a change is about; null if the author of the change has written none with this id. */
+  /** The id of the message that change `id` targets; null unless `author` made that change. */
   messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
     return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
   }

@@ -1,6 +1,6 @@
 /**
- * Holds which messages admins have hidden, and who it was. A hiding may come before its message, so it is kept beside the
- * rows. Their texts stay in them: perhaps somebody shows them again.
+ * The table of messages that admins have hidden, with the admin for each. It is separate from the rows, because a
+ * hiding may precede its message. A hidden row keeps its text, since it may be unhidden.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey } from '../../../shared/model.ts';
@@ -13,7 +13,6 @@ export const HIDDEN_LAYOUT = `
 CREATE TABLE hidden (message BLOB PRIMARY KEY, by BLOB NOT NULL) STRICT, WITHOUT ROWID;
 `;
 
-/** In the database of a view. */
 export class HiddenTable {
   readonly #run: ReturnType<typeof prepare>;
 
@@ -21,7 +20,7 @@ export class HiddenTable {
     this.#run = prepare(db);
   }
 
-  /** Notes that an admin has hidden a message, or shows it again. Hidden twice, it stays hidden by the first one. */
+  /** Hides or unhides a message. If it is hidden twice, the first admin stays on record. */
   note({ author, isHidden, message }: Extract<MessageChange, { readonly kind: 'hiding' }>): void {
     const id = idBytes(message);
     if (isHidden) {
@@ -33,12 +32,12 @@ export class HiddenTable {
     }
   }
 
-  /** Hides those rows behind a place whose hidings came before them. */
+  /** Hides the rows after `place` whose hiding preceded them. */
   applyAfter(place: Place): void {
     this.#run.apply.run(place);
   }
 
-  /** Who has hidden a message; null if nobody has. */
+  /** The admin who hid a message; null if it is not hidden. */
   hiderOf(message: Uint8Array): PersonKey | null {
     const by = this.#run.by.get(message) as Uint8Array | undefined;
     return by === undefined ? null : readKey(by, 0);
@@ -55,7 +54,7 @@ function prepare(db: SqlDatabase) {
     show: db.prepare('DELETE FROM hidden WHERE message = ?'),
     by: db.prepare('SELECT by FROM hidden WHERE message = ?').pluck(),
     setKind: db.prepare('UPDATE rows SET kind = ? WHERE id = ? AND kind = ?'),
-    // The plus has SQLite go through the new rows, which are few, and not through all that is hidden.
+    // The unary plus makes SQLite scan the few new rows instead of all hidden messages.
     apply: db.prepare(
       `UPDATE rows SET kind = ${HIDDEN}
        WHERE place > ? AND kind = ${TEXT_ROW} AND +id IN (SELECT message FROM hidden)`,

@@ -1,4 +1,4 @@
-/** Lists and topics in a view: the same at every number, however the view was built. */
+/** Lists and topics in a view. The result at each seq does not depend on how the view was built. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
@@ -23,7 +23,7 @@ const GROUP = new Uint8Array(16).fill(7);
 const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
 const SEEN = { after: Infinity, at: 0, clocks: NO_CLOCKS };
 
-/** Somebody who signs. */
+/** Writes signed records. */
 class Author {
   readonly #identity = createIdentity();
   readonly #writer = new RecordWriter(GROUP, this.#identity, null);
@@ -48,7 +48,7 @@ class Author {
     }));
   }
 
-  /** Each text with its topic. */
+  /** One message per pair of text and topic. */
   says(...texts: readonly (readonly [string, TopicId | null])[]): Message[] {
     return this.writesAll(
       texts.flatMap(([text, topic]) => [
@@ -83,7 +83,7 @@ const [ann, ben, cleo, stranger] = [new Author(), new Author(), new Author(), ne
 const members = new Map([ann, ben, cleo].map(({ key }) => [key, [1, Infinity] as const]));
 const DECIDED: Decisions = { ...NOTHING_DECIDED, members };
 
-/** A view of these messages, which has read `piece` entries at a time. */
+/** A view of these messages, built in batches of `piece` entries. */
 function viewOf(messages: readonly Message[], decided = DECIDED, piece = Infinity): ViewDatabase {
   const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
   const log = story([1], ...messages);
@@ -102,7 +102,7 @@ function textsOf(rows: readonly Row[]): readonly string[] {
   return rows.map((row) => `${row.place} ${row.kind === 'text' ? row.text : row.kind}`);
 }
 
-test('picks count only from members, with their signatures, and behind a list', () => {
+test('a pick counts only if it is by a member, is signed, and follows its list', () => {
   const list = ann.lists('Who drives?');
   const [text] = ann.says(['No list', null]) as [Message];
   const forged = { ...stranger.picks(list), author: cleo.key };
@@ -118,7 +118,7 @@ test('picks count only from members, with their signatures, and behind a list', 
   expect(view.rows(2, 2).map(peopleOn)).toEqual([[[ben.key], []], undefined]);
 });
 
-test('a removed member loses their seat and gets none again, and the next one is told', () => {
+test('a removed member loses their seat and cannot pick again, and the next in line is notified', () => {
   const list = ann.lists('Who drives?');
   const before = [list, ben.picks(list), cleo.picks(list)];
   const removal = ann.writes(types.REMOVAL, encodeKey(ben.key));
@@ -137,7 +137,7 @@ test('a removed member loses their seat and gets none again, and the next one is
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);
 });
 
-test('only an admin closes the list of somebody else, and closed ones are not among the open lists', () => {
+test("only an admin can close another member's list, and open lists exclude closed ones", () => {
   const [first, second] = [ann.lists('First'), ann.lists('Second')];
   const closes = ({ id }: Message): Message =>
     ben.writes(types.ADMIN_CLOSING, encodeClosing({ message: id }));
@@ -148,7 +148,7 @@ test('only an admin closes the list of somebody else, and closed ones are not am
   expect(textsOf(view.openLists(10))).toEqual(['2 First']);
 });
 
-test('a list is found by its options, and nothing of it is left when it is deleted', () => {
+test('search finds a list by its options, and deleting the list leaves nothing of it', () => {
   const list = ann.lists('Who drives?');
   const added = ann.writes(
     types.OPTION,
@@ -163,7 +163,7 @@ test('a list is found by its options, and nothing of it is left when it is delet
   expect([found(deleted), peopleOn(deleted.rows(2, 1)[0])]).toEqual([[0, 0, 0], 'erased']);
 });
 
-test('a topic numbers its rows by themselves, across blocks and after moves', () => {
+test('a topic numbers its own rows, across blocks and after moves', () => {
   const texts = Array.from(
     { length: 2_500 },
     (_, i) => [`m${i}`, i % 5 === 0 ? TRIP : null] as const,
@@ -185,7 +185,7 @@ test('a topic numbers its rows by themselves, across blocks and after moves', ()
   expect(view.rowsIn(TRIP, 501, 9)).toEqual([]);
 });
 
-test('a topic has its own unread messages and its filter of the search, and a muted one does not count', () => {
+test('a topic has its own unread count and search filter, and a muted topic is not counted', () => {
   const view = viewOf(
     ann.says(['lake one', TRIP], ['lake two', FOOD], ['lake three', null], ['lake four', TRIP]),
   );
@@ -205,7 +205,7 @@ test('a topic has its own unread messages and its filter of the search, and a mu
   ]);
 });
 
-test('a move hides no unread message, and a mention counts also in a muted topic', () => {
+test('a move does not mark a message as read, and a mention counts even in a muted topic', () => {
   const filing = ann.writes(types.FILING, encodeFiling({ topic: FOOD }));
   const call = ann.writes(
     types.REFERRING_TEXT,
@@ -226,7 +226,7 @@ test('a move hides no unread message, and a mention counts also in a muted topic
   ]).toEqual([2, 1]);
 });
 
-test('nobody changes a closed result by deleting a pick or the closing', () => {
+test('deleting a pick or the closing does not change a closed result', () => {
   const list = ann.lists('Who drives?');
   const [pick, closing] = [
     ben.picks(list),
@@ -240,7 +240,7 @@ test('nobody changes a closed result by deleting a pick or the closing', () => {
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[ben.key], []]);
 });
 
-test('a shown topic tells its new rows, and that a move has shifted the old ones', () => {
+test('the shown topic reports its new rows, and that a move has shifted the old ones', () => {
   const first = ann.says(['one', TRIP], ['two', null], ['three', TRIP]);
   const log = story(
     [1],
@@ -265,7 +265,7 @@ test('a shown topic tells its new rows, and that a move has shifted the old ones
   });
 });
 
-/** One thing that somebody does; `about` is one of the records before it. */
+/** One action of an author; `about` is an earlier record. */
 function randomAct(author: Author, kind: number, about: Message, n: number): readonly Message[] {
   const [message, topic] = [about.id, [TRIP, FOOD, null][n % 3] ?? null];
   const acts = [
@@ -284,7 +284,7 @@ function randomAct(author: Author, kind: number, about: Message, n: number): rea
   return acts[kind]?.() ?? [author.picks(about, 1 + (n % 3), n % 4 > 0)];
 }
 
-test('a view that followed the log has the same rows as one that is built of what deletions have left', () => {
+test('an incrementally built view has the same rows as one rebuilt from the log after erasure', () => {
   const act = fc.tuple(fc.constantFrom(ann, ben, cleo), fc.nat(17), fc.nat(), fc.nat(11));
   const histories = fc.property(
     fc.array(act, { minLength: 10, maxLength: 40 }),
@@ -292,7 +292,7 @@ test('a view that followed the log has the same rows as one that is built of wha
     (acts, piece) => {
       const log = [ann.lists('The first list')];
       for (const [author, kind, at, n] of acts) {
-        // A deletion is about a record of its author, and most other things are about the first list.
+        // A deletion targets a record of its own author; most other actions target the first list.
         const own = log.filter((message) => message.author === author.key);
         const about =
           kind === 2 || kind === 3 ? own[at % own.length] : log[at % 3 === 0 ? at % log.length : 0];
@@ -304,7 +304,7 @@ test('a view that followed the log has the same rows as one that is built of wha
           .find((erased) => erased !== null);
         return body === undefined ? message : { ...message, body };
       });
-      // Ben is an admin. The first entry is the list of voters.
+      // Ben is an admin. The first entry is the voter set.
       const byAdmins = new Set(log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])));
       const decided = { ...DECIDED, byAdmins };
       const [live, afresh] = [viewOf(log, decided, piece), viewOf(left, decided)];

@@ -1,6 +1,6 @@
 /**
- * Holds the steps of all lists: picks, added options, closings, and who has left the group. A result is made of them whenever
- * somebody looks, because an author can delete an added option, and then it never counted.
+ * The table of list steps: picks, added options, closings, and members' departures. A list's result is computed from
+ * its steps on every read, because an author can delete an added option, which then never counted.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
@@ -25,11 +25,10 @@ CREATE TABLE gone (seq INTEGER PRIMARY KEY, step TEXT NOT NULL) STRICT;
 CREATE INDEX rows_lists ON rows (place) WHERE substr(body, 1, 1) = x'04';
 `;
 
-/** For a message in `rows`: the labels that its author has added, a line for each; null if there are none. */
+/** SQL for a message in `rows`: the option labels that its author has added, one per line; null if there are none. */
 export const ADDED_LABELS = `CASE WHEN substr(body, 1, 1) = x'04' THEN (
   SELECT group_concat(label, char(10) ORDER BY seq) FROM steps WHERE list = rows.id AND author = rows.author) END`;
 
-/** In the database of a view. */
 export class ListsTable {
   readonly #run: ReturnType<typeof prepare>;
 
@@ -37,7 +36,7 @@ export class ListsTable {
     this.#run = prepare(db);
   }
 
-  /** Notes what an entry has just brought. It counts for nothing unless its list stands before it. */
+  /** Stores a step. It is ignored unless its list precedes it in the log. */
   add(change: ListChange, { id, seq }: Entry): void {
     const label = change.kind === 'option' ? change.label : null;
     this.#run.add.run(
@@ -51,13 +50,13 @@ export class ListsTable {
     );
   }
 
-  /** Somebody has left the group with this number. Gives the places of the lists that they may be on. */
+  /** Records that a member left at `seq`. Returns the places of the lists that they may be on. */
   noteGone(author: PersonKey, seq: Seq): readonly Place[] {
     this.#run.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
     return this.#run.listsWith.all(keyBytes(author)) as Place[];
   }
 
-  /** The steps of a list up to a number, in their order. */
+  /** The steps of a list up to seq `upTo`, in order. */
   of({ id, seq }: Pick<Row, 'id' | 'seq'>, upTo: Seq): readonly ListStep[] {
     const steps = this.#run.of.all(idBytes(id), upTo, seq, upTo) as string[];
     return steps.map((step) => JSON.parse(step) as ListStep);
@@ -68,7 +67,10 @@ export class ListsTable {
     return this.#run.places.all() as Place[];
   }
 
-  /** The list of an added option; null if this author has added none with this id. Other steps are acts, and stay. */
+  /**
+   * The list of added option `id`; null unless `author` added it. Other steps are control records, and cannot be
+   * deleted.
+   */
   messageOf(id: Uint8Array, author: Uint8Array): Uint8Array | null {
     return (this.#run.messageOf.get(id, author) as Uint8Array | undefined) ?? null;
   }

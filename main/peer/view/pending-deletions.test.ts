@@ -1,4 +1,4 @@
-/** A deletion that is not final reaches the view at any moment of its reading. */
+/** A pending deletion takes effect whenever it reaches the projector. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -20,32 +20,39 @@ const edit = ada.write(EDIT, encodeEdit({ message: message.id, text: 'behind the
 const other = ben.write(TEXT, Buffer.from('Thanks'));
 const log = logOf(group, [message, edit, other]);
 
-test.each([0, 1, 2, 3])('after %i entries it erases its message, and none by others', (before) => {
-  const folder = temporaryFolder();
-  const told = new Map<string, string>();
-  const follower = new Projector(
-    { folder, group, self: ben.key },
-    {
-      wants: () => undefined,
-      changed: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
-      rebuilds: (why) => expect.unreachable(why),
-      failed: ({ message }) => expect.unreachable(message),
-    },
-  );
-  const read = (entries: typeof log): void => {
-    for (const entry of entries) {
-      follower.final(entry.seq);
-      follower.take({ packed: packEntries([entry]), decided: NOTHING_DECIDED, clocks: NO_CLOCKS });
-    }
-  };
-  read(log.slice(0, before));
-  follower.erase([
-    { kind: 'deletion', author: ada.key, message: message.id },
-    { kind: 'deletion', author: ben.key, message: message.id },
-    { kind: 'deletion', author: ada.key, message: other.id },
-  ]);
-  read(log.slice(before));
-  follower.close();
-  expect([...told.values()]).toEqual(['erased', 'text']);
-  expect(readFileSync(join(folder, VIEW_FILE)).includes('flowerpot')).toBe(false);
-});
+test.each([0, 1, 2, 3])(
+  'after %i entries a deletion erases its message, but not those of other authors',
+  (before) => {
+    const folder = temporaryFolder();
+    const told = new Map<string, string>();
+    const follower = new Projector(
+      { folder, group, self: ben.key },
+      {
+        wants: () => undefined,
+        changed: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
+        rebuilds: (why) => expect.unreachable(why),
+        failed: ({ message }) => expect.unreachable(message),
+      },
+    );
+    const read = (entries: typeof log): void => {
+      for (const entry of entries) {
+        follower.final(entry.seq);
+        follower.take({
+          packed: packEntries([entry]),
+          decided: NOTHING_DECIDED,
+          clocks: NO_CLOCKS,
+        });
+      }
+    };
+    read(log.slice(0, before));
+    follower.erase([
+      { kind: 'deletion', author: ada.key, message: message.id },
+      { kind: 'deletion', author: ben.key, message: message.id },
+      { kind: 'deletion', author: ada.key, message: other.id },
+    ]);
+    read(log.slice(before));
+    follower.close();
+    expect([...told.values()]).toEqual(['erased', 'text']);
+    expect(readFileSync(join(folder, VIEW_FILE)).includes('flowerpot')).toBe(false);
+  },
+);

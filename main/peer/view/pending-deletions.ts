@@ -1,6 +1,6 @@
 /**
- * Deletions that a view has heard of and not read in the log yet. Their messages may still reach the view with their text:
- * a part of the log can be on its way when the deletion comes.
+ * Deletions that the projector has received but not yet read in the log. Their targets may still arrive with their
+ * text, because a chunk of the log can be in flight when the deletion arrives.
  */
 import { type MessageId, type PeerKey, personOf } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -14,13 +14,13 @@ export class WaitingDeletions {
     for (const one of deletions) this.#byTarget.set(targetOf(one.message, one.author), one);
   }
 
-  /** Those that delete one of these entries. */
+  /** The deletions that target one of these entries. */
   about(entries: readonly Entry[]): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
     return entries.flatMap(({ author, id }) => this.#byTarget.get(targetOf(id, author)) ?? []);
   }
 
-  /** Drops those that are among these final entries. */
+  /** Drops the deletions that are among these final entries. */
   forgetFinal(entries: readonly Entry[]): void {
     if (this.#byTarget.size === 0) return;
     for (const { author, body } of entries) {
@@ -30,7 +30,7 @@ export class WaitingDeletions {
   }
 }
 
-/** With the author, so that a deletion by another member can't displace the one that counts. */
+/** The key includes the author, so that another member's deletion can't displace the valid one. */
 function targetOf(message: MessageId, author: PeerKey): string {
   return `${message} ${personOf(author)}`;
 }

@@ -1,4 +1,4 @@
-/** A message looks the same while it waits for its number and when it has one. */
+/** A message has the same row while it is pending and once it is final. */
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { encodeEdit } from '../../../shared/record/contents.ts';
@@ -28,7 +28,7 @@ test.each([
   const waiting = foldWaiting([waitingOf(message, null, isSigned)]);
   expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
   const { changes } = foldEntries(EMPTY_VIEW, story([1], message), isSigned);
-  // The first row says who has started the group.
+  // The first row is the founding of the group.
   const rows = changes.flatMap((change) => (change.kind === 'added' ? [change.row] : [])).slice(1);
   expect(rows.map(({ kind }) => kind)).toEqual(kinds);
 });

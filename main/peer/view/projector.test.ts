@@ -1,4 +1,7 @@
-/** A view follows its log, whatever has become of its file, and finds what people look for. */
+/**
+ * The projector keeps the view in step with the log whatever happens to the view's file, and search finds the right
+ * rows.
+ */
 import SqliteDatabase from 'better-sqlite3';
 import {
   copyFileSync,
@@ -48,7 +51,7 @@ import type { ViewChange } from './view-messages.ts';
 import { cpuMsOf } from '../../../shared/testing/cpu-time.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
-/** Entries of one read. */
+/** Entries per read. */
 const PIECE = 700;
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-view-'));
@@ -58,7 +61,7 @@ function newFolder(): string {
   return mkdtempSync(join(root, 'group-'));
 }
 
-/** A view that follows a log, and all that it has told. */
+/** A projector on a log, with all changes that it has emitted. */
 class Reader {
   readonly follower: Projector;
   readonly changes: ViewChange[] = [];
@@ -93,7 +96,7 @@ class Reader {
     );
   }
 
-  /** Resolves when everything up to this number is read and indexed. */
+  /** Resolves when all entries up to this seq are applied and indexed. */
   async read(upTo: Seq): Promise<void> {
     this.follower.final(upTo);
     const isRead = (): boolean => this.#underWay === 0 && this.changes.at(-1)?.seq === upTo;
@@ -123,7 +126,7 @@ async function readAll(folder: string, log: readonly Entry[]): Promise<Reader> {
   return reader;
 }
 
-/** Somebody who signs. */
+/** Writes signed records. */
 class Author {
   readonly #identity = createIdentity();
   readonly #writer = new RecordWriter(GROUP, this.#identity, null);
@@ -201,14 +204,14 @@ const log = story(
   says(52, 3, 'last'),
 );
 
-test('it goes on where it was, and a new one is the same', async () => {
+test('a reopened view resumes where it was, and equals a rebuilt one', async () => {
   const folder = newFolder();
   const grown = await readAll(folder, log.slice(0, 20));
   expect(grown.rows()).toHaveLength(20);
   grown.follower.close();
   const again = await readAll(folder, log);
   expect(again.wanted[0]).toBe(20);
-  // What it had is there before anything is read, and what has changed of it is told.
+  // The stored rows are available before any read, and changes to them are emitted.
   expect(again.changes[0]).toMatchObject({ isFresh: true, seq: 20, places: 20 });
   expect(again.changes.at(-1)?.rows[0]).toMatchObject({ place: 2, kind: 'erased' });
   const whole = await readAll(newFolder(), log);
@@ -221,7 +224,7 @@ test('it goes on where it was, and a new one is the same', async () => {
   whole.follower.close();
 });
 
-test('a leader that gives a list of voters the id of a message ends no view', async () => {
+test("a voter set that reuses a message's id does not break the view", async () => {
   const told = story([1], says(1, 1, 'first'), [1, 2], says(2, 2, 'second'));
   const lying = told.map((entry) => (entry.seq === 3 ? { ...entry, id: idOf(1) } : entry));
   const reader = await readAll(newFolder(), lying);
@@ -249,7 +252,7 @@ test.each([
     'is of another version',
     (file: string) => new SqliteDatabase(file).exec('PRAGMA user_version = 77').close(),
   ],
-])('a file that %s is made anew', async (_, spoil) => {
+])('a file that %s is rebuilt', async (_, spoil) => {
   const folder = newFolder();
   const first = await readAll(folder, log);
   const rows = first.rows();
@@ -260,7 +263,7 @@ test.each([
   second.follower.close();
 });
 
-test('a view of another history is made anew', async () => {
+test('a view of another history is rebuilt', async () => {
   const folder = newFolder();
   (await readAll(folder, log)).follower.close();
   const texts = Array.from({ length: log.length - 1 }, (_, n) => says(n + 100, 1, `other ${n}`));
@@ -271,7 +274,7 @@ test('a view of another history is made anew', async () => {
   reader.follower.close();
 });
 
-test('what was deleted is in no file any more', async () => {
+test('a deleted text is in no file', async () => {
   const folder = newFolder();
   const written = [ada.says('Zanzibar'), ada.says('Timbuktu')] as const;
   const told = story([1], ...written);
@@ -288,7 +291,7 @@ test('what was deleted is in no file any more', async () => {
   reader.follower.close();
 });
 
-test('a crash right after a deletion leaves nothing of the text for longer than until the next start', async () => {
+test('after a crash right after a deletion, the next start purges the text', async () => {
   const [folder, crashed] = [newFolder(), newFolder()];
   const told = story([1], ada.says('Timbuktu'));
   (await readAll(folder, told)).follower.close();
@@ -307,13 +310,13 @@ test('a crash right after a deletion leaves nothing of the text for longer than 
   reader.follower.close();
 });
 
-test('what is said about a message later is in its row, in whatever order and pieces it comes', async () => {
+test('later changes of a message show in its row, in any order and batching', async () => {
   const [ada, ben] = [new Author(), new Author()];
   const first = ada.says('Zanzibar');
   const [wrong, right] = [ada.edits(first, 'Timbuktoo'), ada.edits(first, 'Timbuktu')];
   const told = story(
     [1],
-    // Ben's reaction has found its place before what he saw.
+    // Ben's reaction is ordered before the message that it targets.
     ben.reacts(first, '👍'),
     ...[first, ben.reacts(first, '🎉'), wrong, ben.edits(first, 'Mine!')],
     ...[right, ben.reacts(first, '🎉', false), ben.answers(first, 'There?')],
@@ -334,7 +337,7 @@ test('what is said about a message later is in its row, in whatever order and pi
   }
 });
 
-test('what an admin hides is in no row and no search until it is shown again, also if the hiding came first', async () => {
+test('a hidden message is absent from rows and search until it is unhidden, even if the hiding came first', async () => {
   const [ben, early] = [new Author(), new Author().says('Kiribati!')];
   const rude = ben.says('Vanuatu!');
   const hiding = [ada.hides(early), rude, early, ada.hides(rude), ada.hides(rude)];
@@ -369,7 +372,7 @@ test('what an admin hides is in no row and no search until it is shown again, al
   reader.follower.close();
 });
 
-test('with a message all of its texts leave the file, and with an edit that one alone', async () => {
+test('deleting a message erases all its versions from the file, and deleting an edit only that version', async () => {
   const folder = newFolder();
   const first = ada.says('Zanzibar');
   const [second, third] = [ada.edits(first, 'Timbuktu'), ada.edits(first, 'Casablanca')];
@@ -390,7 +393,7 @@ test('with a message all of its texts leave the file, and with an edit that one 
   reader.follower.close();
 });
 
-test('a thousand short changes of a long text hold nobody up', async () => {
+test('a thousand short edits of a long text are applied quickly', async () => {
   const eve = new Author();
   const text = eve.says(Array.from({ length: 9_000 }, (_, n) => `w${n}`).join(' '));
   const changes = Array.from({ length: 300 }, () => {
@@ -408,7 +411,7 @@ test('a thousand short changes of a long text hold nobody up', async () => {
   reader.follower.close();
 });
 
-test('so many people who react to a message count', async () => {
+test('the number of reactions to a message is limited', async () => {
   const text = ada.says('Who comes?');
   const crowd = Array.from({ length: 2_100 }, () => new Author().reacts(text, '👍'));
   const reader = await readAll(newFolder(), story([1], text, ...crowd));
@@ -417,7 +420,7 @@ test('so many people who react to a message count', async () => {
   reader.follower.close();
 });
 
-test('who is mentioned or answered is called', async () => {
+test('mentions of the user and replies to the user are counted', async () => {
   const [ada, ben] = [new Author(), new Author()];
   const first = ada.says('Who drives?');
   const told = story(
@@ -433,7 +436,7 @@ test('who is mentioned or answered is called', async () => {
   reader.follower.close();
 });
 
-test('of many rows at once only the newest are told, and how many messages others wrote before', async () => {
+test('a large batch emits only the newest rows, and the count of skipped messages by others', async () => {
   const texts = Array.from({ length: 300 }, (_, n) => says(n + 1, 1 + (n % 2), `message ${n + 1}`));
   const told = story([1], ...texts);
   let length = 1;
@@ -449,7 +452,7 @@ test('of many rows at once only the newest are told, and how many messages other
   reader.follower.close();
 });
 
-test('each message of others is told or counted once, however many pieces the log is read in', async () => {
+test('each message by others is emitted or counted exactly once, in any batching', async () => {
   const texts = Array.from({ length: 3_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`));
   const told = story([1], ...texts);
   let length = 1;
@@ -465,18 +468,18 @@ test('each message of others is told or counted once, however many pieces the lo
   expect(news.length).toBeGreaterThan(1);
   expect(news.reduce((sum, count) => sum + count, 0)).toBe(3_000);
   expect(reader.changes[known]?.skipped).toMatchObject({ first: 2 });
-  // The newest rows are there without another question.
+  // The newest rows are emitted without a query.
   expect(reader.changes.at(-1)?.rows).toHaveLength(200);
   reader.follower.close();
 });
 
-test('the newest messages are there while an old history is still being read', async () => {
+test('the newest messages are available while an old history is still being read', async () => {
   const told = story(
     [1],
     ...Array.from({ length: 6_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`)),
   );
   const folder = newFolder();
-  // An earlier start has not come far.
+  // An earlier run read only the beginning.
   (await readAll(folder, told.slice(0, 300))).follower.close();
   const reader = await readAll(folder, told);
   const [, newest] = reader.changes;
@@ -488,7 +491,7 @@ test('the newest messages are there while an old history is still being read', a
   reader.follower.close();
 });
 
-test('messages that nobody has read count also while an old history is still being read', async () => {
+test('unread messages are counted while an old history is still being read', async () => {
   const all = Array.from({ length: 6_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`));
   const told = story([1], ...all);
   const reader = new Reader(newFolder(), () => told);
@@ -506,7 +509,7 @@ test('messages that nobody has read count also while an old history is still bei
   reader.follower.close();
 });
 
-test('people find words from their beginnings, by whom and when they were written', async () => {
+test('search matches word prefixes, authors and dates', async () => {
   const day = (date: string) => ({ sentAt: new Date(`${date}T12:00`).getTime() });
   const reader = await readAll(
     newFolder(),
@@ -514,7 +517,7 @@ test('people find words from their beginnings, by whom and when they were writte
       [1, 2],
       { ...says(1, 1, 'The café at the lake'), ...day('2026-05-01') },
       { ...says(2, 2, 'See you at the Cafe'), ...day('2026-05-03') },
-      // Final long after it was written.
+      // Committed long after it was written.
       { ...says(3, 1, 'Which café?'), ...day('2026-04-30') },
       { ...says(4, 2, 'cafés everywhere'), ...day('2026-05-04') },
     ),
@@ -561,7 +564,7 @@ test('texts are found in every language', async () => {
   reader.follower.close();
 });
 
-test('a part that is in thousands of words finds the shorter ones', async () => {
+test('a substring of thousands of words matches the shorter ones', async () => {
   const words = Array.from({ length: 2_000 }, (_, i) => `n${'o'.repeat(i % 40)}${i}part`);
   const texts = [says(1, 1, 'apart'), says(2, 1, 'partly'), says(3, 1, words.join(' '))];
   const reader = await readAll(newFolder(), story([1], ...texts));
@@ -569,9 +572,9 @@ test('a part that is in thousands of words finds the shorter ones', async () => 
   reader.follower.close();
 });
 
-test('deleted words leave the file, however many others are there', async () => {
+test('deleted words are purged from the file, however large the vocabulary', async () => {
   const folder = newFolder();
-  // As words come in a conversation: in no order.
+  // Unsorted, like the words of a conversation.
   const word = (i: number): string => ((i * 7_919_317) % 1_000_003).toString(26).padStart(5, 'q');
   const texts = Array.from({ length: 2_000 }, (_, n) =>
     ada.says(
@@ -594,7 +597,7 @@ test('deleted words leave the file, however many others are there', async () => 
   expect(bytes.join('').split('zanz')).toHaveLength(1);
 });
 
-test('a number and a day lead to one row', async () => {
+test('searching for a seq or a date jumps to one row', async () => {
   const noon = (date: string) => ({ sentAt: new Date(`${date}T12:00`).getTime() });
   const reader = await readAll(
     newFolder(),
@@ -616,7 +619,7 @@ test('a number and a day lead to one row', async () => {
   reader.follower.close();
 });
 
-test('what somebody with a slow clock has written keeps its right time, and its signature', async () => {
+test('a message from a slow clock gets the corrected time and keeps a valid signature', async () => {
   const folder = newFolder();
   const ben = new Author();
   const said = story([1, 2], ben.says('just now'));
@@ -664,7 +667,7 @@ test('a file is found by its name and by its kind, also after its text was edite
   after.follower.close();
 });
 
-test('a link is found by the title of its page, until its address leaves the text', async () => {
+test("a link is found by its preview's title, until its URL is edited out of the text", async () => {
   const address = 'https://a.example/b';
   const text = ada.says(`See ${address}`);
   const said = [

@@ -1,7 +1,7 @@
 /**
- * One group's view as it follows the log. It hears which entries are final and asks for those that it lacks, one piece
- * after the other: so it never holds more than one, and history and live traffic come the same way. A view that is far
- * behind first shows the newest messages alone, from memory, until it has read all that came before.
+ * Projects one group's log into its view. Given the commit index, the projector requests the entries that it lacks, one
+ * chunk at a time: memory stays bounded, and history and live traffic take the same path. While the view is far behind,
+ * a second view in memory serves the newest messages.
  */
 import { runtime } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
@@ -17,60 +17,57 @@ import { removeView } from './view-file.ts';
 import { WaitingDeletions } from './pending-deletions.ts';
 import type { Answers, LogPart, Question, UnreadQuestion, ViewChange } from './view-messages.ts';
 
-/** Rows told at once: a few screens. */
+/** Rows per emitted change: a few screens. */
 const EMITTED_ROWS_MAX = 200;
 
-/** A view that lacks more entries than this is far behind: reading them takes longer than people like to wait. */
+/** A view that lacks more entries than this is far behind: catching up takes longer than a user should wait. */
 const FAR_BEHIND = 5_000;
 
-/** Meanwhile the newest messages are looked for in this many entries. */
+/** The in-memory view starts this many entries before the commit index. */
 const NEWEST = 500;
 
-/** Rows whose words are indexed before others get a turn. */
+/** Rows added to the search index before yielding to the event loop. */
 const INDEXED_AT_ONCE = 500;
 
-/** What a follower follows. */
+/** The log that a projector reads. */
 export interface ProjectorSource {
-  /** Data folder, which has the view as well. */
+  /** Data folder, which also holds the view. */
   readonly folder: string;
-  /** The group's id. */
   readonly group: Uint8Array;
-  /** Author of one's own messages. */
+  /** The local user. */
   readonly self: PersonKey;
-  /** The log was cut since this view was open: its rows may be of another history. */
+  /** The log was truncated since this view was last open, so its rows may be of another history. */
   readonly isCut?: boolean;
 }
 
-/** What a follower tells. */
 export interface ProjectorHandlers {
-  /** It wants final entries from this number on, for {@link Projector.take}. */
+  /** Requests final entries from this seq on, to be passed to {@link Projector.take}. */
   readonly wants: (from: Seq) => void;
   readonly changed: (change: ViewChange) => void;
-  /** The file was damaged, or is of another history: it is made anew. */
+  /** The file is corrupt or of another history, and is being rebuilt. */
   readonly rebuilds: (why: string) => void;
-  /** That did not help: the follower has ended. */
+  /** The rebuild failed too, and the projector has stopped. */
   readonly failed: (error: NodeError) => void;
 }
 
-/** Follows one log. */
 export class Projector {
   readonly #source: ProjectorSource;
   readonly #handlers: ProjectorHandlers;
-  /** Null before it begins and after it has ended. */
+  /** The view on disk; null before opening and after closing. */
   #whole: ViewDatabase | null = null;
   /** The newest messages, shown while the whole view is far behind. */
   #newest: ViewDatabase | null = null;
-  /** Entries up to here are final; null until that is known. */
+  /** The commit index; null until it is known. */
   #final: Seq | null = null;
-  /** Entries up to here were already final when this follower began: nobody knows since when. */
+  /** The commit index at the projector's start. When these entries became final is unknown. */
   #finalBefore: Seq = Infinity;
-  /** The view that has asked for entries, while they are on their way. */
+  /** The view whose read request is in flight. */
   #reading: ViewDatabase | null = null;
-  /** The view that was told last. */
+  /** The view of the last emitted change. */
   #shown: ViewDatabase | null = null;
-  /** Its rows up to here were told, or are too old for that. */
+  /** Rows up to this place were emitted, or skipped as too old. */
   #emitted: Place = 0;
-  /** Its messages up to here were told or counted. */
+  /** Messages up to this place were emitted or counted as skipped. */
   #counted: Place = 0;
   /** Null while no topic is shown. */
   #topicFilter: TopicLens | null = null;
@@ -88,14 +85,14 @@ export class Projector {
     });
   }
 
-  /** Entries up to this number are final. */
+  /** Advances the commit index. */
   final(upTo: Seq): void {
     if (this.#final === null) this.#finalBefore = upTo;
     this.#final = Math.max(this.#final ?? 0, upTo);
     this.#attempt(() => this.#advance());
   }
 
-  /** Carries out signed deletions that are not final yet. */
+  /** Applies signed deletions that are not final yet. */
   erase(deletions: readonly Deletion[]): void {
     this.#deletions.add(deletions);
     this.#attempt(() => {
@@ -107,7 +104,7 @@ export class Projector {
     });
   }
 
-  /** Takes the part of the log that the follower has asked for. */
+  /** Applies the chunk of the log that the projector has requested. */
   take({ arrivals, clocks, decided, packed }: LogPart): void {
     this.#attempt(() => {
       const view = this.#reading;
@@ -124,11 +121,11 @@ export class Projector {
       const due = this.#deletions.about(entries);
       const changed = due.length === 0 ? taken : [...new Set([...taken, ...view.erase(due)])];
       if (view === this.#whole) this.#deletions.forgetFinal(entries);
-      // Nobody needs news of what was final before this start.
+      // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#finalBefore);
       const turns = view.seq > since ? view.turnsFor(this.#source.self, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, turns);
-      // If the log has no more entries now, the next `final` asks again.
+      // If the log returned no new entries, the next call of `final` retries.
       if (view.seq > before || view.seq >= (this.#final ?? 0)) this.#advance();
     });
   }
@@ -139,7 +136,7 @@ export class Projector {
       const view = this.#newest ?? this.#whole;
       if (view === null) return;
       answer = this.#query(view, question);
-      // To answer, the view may have looked up who signed a message. That has to be saved.
+      // A query may have verified signatures, and the cached results must be committed.
       this.#advance();
     });
     return answer;
@@ -149,7 +146,7 @@ export class Projector {
     try {
       this.#whole?.close();
     } catch {
-      // The next start goes on from what the file has, or makes another one.
+      // The next start resumes from the file's last commit, or rebuilds it.
     }
     this.#end();
   }
@@ -161,7 +158,7 @@ export class Projector {
     this.#advance();
   }
 
-  /** Reads what is new; then indexes the words of it; then all of it goes to disk. */
+  /** Does the next piece of work, by priority: request new entries, index their words, commit. */
   #advance(): void {
     const [final, whole] = [this.#final, this.#whole];
     if (final === null || whole === null || this.#reading !== null) return;
@@ -171,10 +168,10 @@ export class Projector {
       this.#newest = ViewDatabase.inMemory(this.#source.group, viewAfter(final - NEWEST));
     }
     const newest = this.#newest;
-    // If a whole history comes while another is being read, it does not go into memory.
+    // The in-memory view is bounded, in case another long history arrives during the catch-up.
     const isFull = newest === null || newest.places >= FAR_BEHIND;
     const next = !isFull && newest.seq < final ? newest : whole;
-    // The first read also shows whether the log is still the one that the view knows.
+    // The first read also verifies that the log still matches the view.
     if (next.seq < final || (isFirst && next.seq > 0)) {
       this.#reading = next;
       this.#handlers.wants(Math.max(1, next.seq));
@@ -190,7 +187,7 @@ export class Projector {
     }
   }
 
-  /** After a view has read something. */
+  /** Emits the change after a read, and switches to the view on disk once it has caught up. */
   #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[]): void {
     const newest = this.#newest;
     if (newest === null) {
@@ -205,7 +202,7 @@ export class Projector {
     }
   }
 
-  /** While more is on its way, new rows are only counted. */
+  /** While the view is behind the commit index, new rows are only counted. */
   #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListTurn[] = []): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
@@ -257,8 +254,8 @@ export class Projector {
   }
 
   /**
-   * While only the newest messages are there, others that nobody has read may stand above them. They are not counted yet: it
-   * is assumed that as many entries are messages there as here.
+   * The in-memory view lacks older unread messages. Their number is extrapolated from the share of unread messages
+   * among the newest entries.
    */
   #unreadSince(question: UnreadQuestion, newest: ViewDatabase): Unread {
     const unread = newest.unread(question);
@@ -268,7 +265,7 @@ export class Projector {
     return { ...unread, count: Math.min(UNREAD_MAX, Math.max(unread.count, count)) };
   }
 
-  /** When SQLite or the disk refuses the file, for whatever reason, a new one is tried once. */
+  /** After any error of SQLite or the disk, the view is rebuilt, but only once. */
   #attempt(work: () => void): void {
     try {
       work();
@@ -302,7 +299,7 @@ export class Projector {
   }
 }
 
-/** The answer of a view without rows, or of one that is closed. */
+/** The answer for an empty or closed view. */
 export function nothingFor({ kind }: Question): Answers[Question['kind']] {
   switch (kind) {
     case 'rows':

@@ -1,4 +1,4 @@
-/** A row as its table has it, and back. */
+/** Converts between a `Row` and its record in the `rows` table. */
 import type { MessageId, PeerKey, TopicId } from '../../../shared/model.ts';
 import { KEY_BYTES, readKey, writeKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -17,12 +17,12 @@ export type RowRecord = [
   id: Uint8Array,
   kind: number,
   author: Uint8Array,
-  /** As the author's clock had it. */
+  /** By the author's clock. */
   sentAt: number,
-  /** The author's message before this one, and the record: both are signed. Of texts only. */
+  /** The id of the author's previous message, and the record's bytes: the signature covers both. Only for texts. */
   after: Uint8Array | null,
   body: Uint8Array | null,
-  /** 1 if the author has signed it, 0 if not; null until somebody looks at the row. */
+  /** 1 if the author's signature is valid, 0 if not; null until the row is first read. */
   isSigned: number | null,
   /** The rest of the row as JSON; null for most. */
   more: string | null,
@@ -31,7 +31,7 @@ export type RowRecord = [
 
 export const COLUMNS = 'place, seq, id, kind, author, sent_at, after, body, is_signed, more, topic';
 
-/** Kinds of rows, by the number that is stored. First come those that can be unread, then the other messages. */
+/** Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages. */
 const KINDS = [
   'text',
   'unknown',
@@ -47,17 +47,17 @@ const KINDS = [
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');
-/** Rows below this kind can be unread. One that an admin has hidden keeps its record: perhaps it is shown again. */
+/** Rows below this kind can be unread. A hidden row keeps its body, since it may be unhidden. */
 export const HIDDEN = KINDS.indexOf('hidden');
 /** Rows below this kind can be deleted. */
 export const ERASED = KINDS.indexOf('erased');
 
-/** Fields of every row. Each has a column, or is stored only where it says more than that. */
+/** Fields common to all rows. Each has a column, or goes into `more` only where it adds information. */
 const IN_COLUMNS: ReadonlySet<string> = new Set([
   ...['author', 'id', 'kind', 'place', 'protocol', 'sentAt', 'seq', 'topic'],
 ]);
 
-/** The record of a row that an entry has just made. `writtenAt`: when its author wrote it, by the clock of this computer. */
+/** The record of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
 export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number): RowRecord {
   const id = idBytes(entry.id);
   const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
@@ -83,12 +83,11 @@ export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: 
   ];
 }
 
-/** Null for an object without fields: most rows have no more than their columns. */
+/** Null for an empty object: most rows have no extra fields. */
 function jsonOf(fields: object): string | null {
   return Object.keys(fields).length === 0 ? null : JSON.stringify(fields);
 }
 
-/** The row of a record. */
 export function rowOf(record: RowRecord): Row {
   const [place, seq, id, kind, author, sentAt, , body, , more, topic] = record;
   const base = {
@@ -107,7 +106,7 @@ export function rowOf(record: RowRecord): Row {
 
 /** The text in the body of a message, or of an edit. */
 export function textOf(body: Uint8Array): string {
-  // Nearly all bodies are plain texts, and there may be a million of them.
+  // Fast path: nearly all bodies are plain texts, and there may be a million of them.
   const plain = textIn(body);
   const text = plain === null ? null : decodeUtf8(plain);
   if (text !== null) return text;
@@ -115,13 +114,13 @@ export function textOf(body: Uint8Array): string {
   return said.kind === 'text' || said.kind === 'edit' ? said.text : '';
 }
 
-/** The file or the list that a message brings. */
+/** The file or the list attached to a message. */
 export function thingsOf(body: Uint8Array): Pick<Text, 'file' | 'list'> {
   const said = body[0] === FILE || body[0] === LIST ? payloadOf(body) : null;
   return said?.kind === 'text' ? said : {};
 }
 
-/** The preview in a record that adds one to a link. */
+/** The preview in a link-preview record. */
 export function previewOf(body: Uint8Array): LinkPreview | undefined {
   const said = payloadOf(body);
   return said.kind === 'link-preview' ? said.preview : undefined;
@@ -143,7 +142,7 @@ export function keyBytes(key: PeerKey): Uint8Array {
   return bytes;
 }
 
-/** A leader whose program lies can give entries that are no messages any ids, so each has its number behind it. */
+/** A malicious leader can give non-message entries any id, so the seq is appended to make it unique. */
 function numberedId(id: Uint8Array, seq: number): Uint8Array {
   const column = new Uint8Array(id.length + 8);
   column.set(id);

@@ -28,9 +28,9 @@ const NO_PLACES: readonly Place[] = [];
 export interface Seen {
   readonly after: Seq;
   readonly at: number;
-  /** The clocks of their authors. */
+  /** Clock offsets of their authors. */
   readonly clocks: Clocks;
-  /** Left out, no message counts as late. */
+  /** If omitted, no message counts as late. */
   readonly arrivals?: Arrivals | undefined;
 }
 
@@ -76,7 +76,7 @@ export class RowWriter {
     );
   }
 
-  /** Stores a new row. Gives the places of older rows that are others now. */
+  /** Inserts a row. Returns the places of older rows that it affects. */
   #add(row: Row, entry: Entry, seen: Seen): readonly Place[] {
     const isNew = row.seq > seen.after;
     const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
@@ -89,7 +89,7 @@ export class RowWriter {
     return leaver === null ? NO_PLACES : this.#tables.lists.noteGone(leaver, row.seq);
   }
 
-  /** Gives the place of the row that is another one now; null if there is none. */
+  /** Returns the place of the affected row; null if there is none. */
   #change(change: MessageChange, entry: Entry): Place | null {
     const message = idBytes(change.message);
     switch (change.kind) {
@@ -110,7 +110,7 @@ export class RowWriter {
       case 'edit':
       case 'link-preview':
       case 'reaction':
-        // A deletion takes effect before it is final, so changes with lower numbers can still follow it.
+        // A deletion takes effect before it is final, so changes with lower seqs can still arrive after it.
         if (this.#isErased(message)) return null;
         if (change.kind !== 'reaction') this.#tables.search.beforeTextChange(message);
         this.#tables.changes.add(change, entry);
@@ -118,7 +118,7 @@ export class RowWriter {
     return this.placeOfMessage(message);
   }
 
-  /** A move that comes before its message counts for nothing. */
+  /** A move that precedes its message is ignored. */
   #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
     const record = this.#run.find.get(idBytes(move.message)) as RowRecord | undefined;
     if (record === undefined || record[3] > ERASED) return null;
@@ -127,7 +127,7 @@ export class RowWriter {
     return row.place;
   }
 
-  /** Takes away a change; only one that this author has made. */
+  /** Deletes a change, if `author` made it. */
   #eraseChange(id: Uint8Array, author: Uint8Array): Place | null {
     for (const table of [this.#tables.changes, this.#tables.lists]) {
       const message = table.messageOf(id, author);
@@ -140,7 +140,7 @@ export class RowWriter {
     return this.#tables.topics.remove(id, author);
   }
 
-  /** Takes away a message with all of its changes, or a change; only what its author may delete. */
+  /** Erases a message with all its changes, or a single change, if it is by `author`. */
   #erase(id: Uint8Array, author: Uint8Array): Place | null {
     const record = this.#run.find.get(id) as RowRecord | undefined;
     if (record === undefined) return this.#eraseChange(id, author);

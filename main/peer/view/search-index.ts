@@ -18,7 +18,7 @@ import { COLUMNS, previewOf, type RowRecord, textOf, thingsOf } from './row-reco
 import { queryFor } from './search-query.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
-/** The view holds at most this many changed texts before it tells the index of words; each may have 64 KiB. */
+/** Changed texts buffered before a flush; each may have 64 KiB. */
 const DIRTY_MAX = 500;
 
 const DAY_MS = 24 * 3_600_000;
@@ -67,9 +67,9 @@ export class SearchIndex {
     return found as RowRecord[];
   }
 
-  /** The first row that was written at this time or later; the place after the last row if there is none. */
+  /** The first row written at or after this time; null if there is none. */
   placeFrom(time: number): Place | null {
-    // Rows with a time in the future come from clocks that are ahead. They don't count.
+    // Rows with a time in the future come from fast clocks, and are ignored.
     const now = Date.now();
     const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as Place | undefined;
     return place ?? null;
@@ -80,7 +80,7 @@ export class SearchIndex {
     for (const row of this.#run.texts.all(from, to) as TextRecord[]) this.#addWords(row);
   }
 
-  /** A message is about to get other words, or none. */
+  /** Must be called before a message's searchable text is changed or removed. */
   beforeTextChange(id: Uint8Array): void {
     const name = hexOf(id);
     if (this.#dirty.has(name)) return;
@@ -89,14 +89,14 @@ export class SearchIndex {
   }
 
   /**
-   * Tells the index which words are others now, once for all changes of a message: to take a long text out of the index
-   * costs more than a thousand short edits.
+   * Reindexes the changed texts, once per message however often it changed: removing a long text from the index costs
+   * more than a thousand short edits.
    */
   flush(): void {
     const { removeWords, text } = this.#run;
     for (const [name, before] of this.#dirty) {
       const after = text.get(bytesOfHex(name)) as TextRecord | undefined;
-      // One that is not there, or is read later. Of a message that was hidden until now the index has no words.
+      // Skips messages that are missing or not indexed yet. `before` is undefined for one that was hidden until now.
       const [place] = before ?? after ?? [Infinity];
       if (place > this.#indexedUpTo()) continue;
       const words = before === undefined ? null : wordsToIndex(before);
@@ -107,7 +107,7 @@ export class SearchIndex {
     this.#dirty.clear();
   }
 
-  /** Returns the words. */
+  /** Returns the normalised text. */
   #addWords(record: TextRecord): string {
     const row = wordsToIndex(record);
     const [, words] = row;
@@ -128,7 +128,7 @@ export class SearchIndex {
   }
 }
 
-/** A text in the table, and what its author has changed last. */
+/** A text row with its author's latest changes. */
 type TextRecord = [
   place: Place,
   author: Uint8Array,
@@ -138,7 +138,7 @@ type TextRecord = [
   addedLabels: string | null,
 ];
 
-/** The row of a text in the index. To remove a text from the index, SQLite needs the same row again. */
+/** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(record: TextRecord): [Place, string, string, string] {
   const [place, author, body, edit, preview, labels] = record;
   const [things, linkPreview] = [thingsOf(body), preview === null ? undefined : previewOf(preview)];
@@ -154,10 +154,10 @@ function dayOf(time: number): number {
   return Math.floor(time / DAY_MS);
 }
 
-/** Texts as they read now. */
+/** Selects `TextRecord`s. */
 const TEXTS = `SELECT place, author, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
 
-/** Rows of the topics that a search names, or of all if it names none; without those whose hiding is not final yet. */
+/** Restricts a search to its topics, if it names any, and excludes rows with a pending hiding. */
 const IS_SEARCHED = `(@topics IS NULL OR topic IN (SELECT value FROM json_each(@topics)))
   AND place NOT IN (SELECT value FROM json_each(@hidden))`;
 
@@ -167,7 +167,7 @@ function prepare(db: SqlDatabase) {
       `INSERT INTO days (day, first, last) VALUES (?, ?, ?)
        ON CONFLICT (day) DO UPDATE SET last = excluded.last`,
     ),
-    // Everything that was written between two days lies between these places, perhaps with more.
+    // A range of places that covers all rows written between two days, and possibly others.
     placesIn: db
       .prepare(
         `SELECT (SELECT min(first) FROM days WHERE day >= ?), (SELECT max(last) FROM days WHERE day <= ?)`,
@@ -187,7 +187,7 @@ function prepare(db: SqlDatabase) {
          ORDER BY place LIMIT 1`,
       )
       .pluck(),
-    // The search goes from the index to the rows. The other way round it would read all rows.
+    // CROSS JOIN forces the index as the outer loop; the other order would scan all rows.
     withWords: db
       .prepare(
         `SELECT ${COLUMNS} FROM words CROSS JOIN rows ON place = words.rowid

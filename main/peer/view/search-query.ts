@@ -1,4 +1,4 @@
-/** What somebody looks for, in the words of SQLite. */
+/** Translates a parsed search into an FTS5 query and a time range. */
 import { type PersonKey, type Seq, TIME_MAX } from '../../../shared/model.ts';
 import {
   isCalled,
@@ -9,24 +9,21 @@ import {
   type SearchWord,
 } from '../../../shared/view/search-text.ts';
 
-/** Which texts are meant. */
 export interface SearchQuery {
-  /** For the index of words (FTS5); empty if every text matches. */
+  /** FTS5 MATCH expression; empty if every text matches. */
   readonly match: string;
-  /** Written from one time to before another, milliseconds since 1970. */
+  /** Half-open time range, milliseconds since 1970. */
   readonly since: number;
   readonly until: number;
 }
 
-/**
- * Parts of words lead to this many words in one search at most. Each of them costs 40 µs, however many texts have it.
- */
+/** Substrings expand to at most this many words per search. Each word costs 40 µs, however many texts contain it. */
 const WORDS_MAX = 500;
 
-/** Tells words that have a part, but don't begin with it; `limit` at most. */
+/** Returns up to `limit` words that contain `part` but don't begin with it. */
 type FindWords = (part: string, limit: number) => readonly string[];
 
-/** Null where nothing can be found: nothing was asked for, or none of these people is called like that. */
+/** Null if nothing can match: the search is empty, or no name matches its `from:` filter. */
 export function queryFor(
   wanted: SearchText,
   people: ReadonlyMap<PersonKey, string>,
@@ -57,12 +54,12 @@ function phraseFor(word: SearchWord, findWords: (part: string) => readonly strin
   return `(${[`${text} *`, ...others.map(quoted)].join(' OR ')})`;
 }
 
-/** What leads to one place, instead of being looked for: a number, or the beginning of a day. */
+/** A search that jumps to one row: a seq, or the start of a day. */
 export type Point =
   | { readonly kind: 'number'; readonly seq: Seq }
   | { readonly kind: 'day'; readonly time: number };
 
-/** Reads `#1042` and `2026-12-01`; null for anything else, also for the same in quotation marks. */
+/** Parses `#1042` and `2026-12-01`; null for anything else, including the same in quotation marks. */
 export function pointIn(typed: string): Point | null {
   const [, number, day] = /^\s*(?:#(\d{1,15})|(\d{4}-\d\d-\d\d))\s*$/.exec(typed) ?? [];
   if (number !== undefined) return { kind: 'number', seq: Number(number) };
@@ -74,7 +71,7 @@ function quoted(text: string): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** When a day began here, milliseconds since 1970. */
+/** Local midnight of a day, milliseconds since 1970. */
 function startOf(day: string): number {
   return new Date(`${day}T00:00`).getTime();
 }

@@ -1,4 +1,7 @@
-/** Tells how one topic of a view changes. Its rows are numbered by themselves, so a window treats it like a conversation. */
+/**
+ * Computes the changes of one topic from those of the view. A topic numbers its own rows, so the renderer treats it
+ * like a conversation.
+ */
 import type { TopicId } from '../../../shared/model.ts';
 import type { Place } from '../../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
@@ -7,17 +10,17 @@ import type { TopicChange } from './view-messages.ts';
 export class TopicLens {
   readonly #topic: TopicId;
   readonly #toldMax: number;
-  /** What was told last; null before the first time. */
+  /** The state at the last emitted change; null before the first. */
   #told: { readonly view: ViewDatabase; readonly places: Place; readonly shifts: number } | null =
     null;
 
-  /** `toldMax`: rows that are told at once. */
+  /** `toldMax`: rows per emitted change. */
   constructor(topic: TopicId, toldMax: number) {
     this.#topic = topic;
     this.#toldMax = toldMax;
   }
 
-  /** What is new since the last time. `changed`: the places of older rows that have changed, in the whole conversation. */
+  /** The change since the last call. `changed`: the places of modified older rows, in the whole conversation. */
   changeOf(view: ViewDatabase, changed: readonly Place[]): TopicChange {
     const [topic, told] = [this.#topic, this.#told];
     const [places, shifts] = [view.countIn(topic), view.shiftsIn(topic)];

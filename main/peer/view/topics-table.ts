@@ -1,7 +1,7 @@
 /**
- * Holds which rows belong to which topic, and numbers the rows of each topic from 1. No row has that number stored: a move
- * would change it for all rows behind. The table counts the rows of a topic in each block of places instead. So a row is found
- * by adding up blocks, and by counting within one.
+ * Assigns rows to topics, and numbers the rows of each topic from 1. That position is not stored, because a move would
+ * change it for all later rows. The table counts a topic's rows per block of places instead, so a lookup sums up blocks
+ * and then counts within one.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
@@ -10,12 +10,12 @@ import { type MessageChange, mayMove } from '../../../shared/view/changes.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import { idBytes, keyBytes } from './row-record.ts';
 
-/** Places in a block. A million rows have a thousand blocks, so neither part of a look-up takes long. */
+/** Places per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
 const BLOCK = 1_024;
 
 /**
- * Filings and moves stay, because their authors can delete them. Then the one before counts again. An admin's move is an
- * act and can't be deleted, so it has no author here.
+ * All filings and moves are stored, because an author can delete one, which restores the previous one. An admin's move
+ * is a control record and can't be deleted, so its `author` is null.
  */
 export const TOPICS_LAYOUT = `
 CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;
@@ -29,23 +29,23 @@ CREATE TABLE moves (
 ) STRICT, WITHOUT ROWID;
 `;
 
-/** In the database of a view. Places are those of the whole conversation, and positions those within a topic. */
+/** A place is a row's index in the whole conversation; a position is its index within a topic. */
 export class TopicsTable {
   readonly #run: ReturnType<typeof prepare>;
-  /** How often rows have come into each topic, or left it, by a move. */
+  /** Per topic, how often a move has added or removed a row. */
   readonly #shifts = new Map<TopicId, number>();
 
   constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
-  /** Notes a row that was just stored with its topic. `filing` is the id of the record that has named the topic. */
+  /** Registers a new row that has a topic. `filing` is the id of the record that named the topic. */
   add({ author, place, seq }: Row, topic: TopicId, filing: MessageId): void {
     this.#run.addMove.run(place, seq, idBytes(filing), keyBytes(author), topic);
     this.#run.count.run(topic, blockOf(place), 1);
   }
 
-  /** Moves a row, if the author of the move may do that. */
+  /** Moves a row, if the author of the move is allowed to. */
   move(
     row: Pick<Row, 'author' | 'place'>,
     move: Extract<MessageChange, { readonly kind: 'move' }>,
@@ -62,14 +62,14 @@ export class TopicsTable {
     this.#settle(row.place);
   }
 
-  /** Takes back a filing or a move. Gives the place of its row; null if this author has none with this id. */
+  /** Deletes a filing or a move. Returns the place of its row; null unless `author` made it. */
   remove(id: Uint8Array, author: Uint8Array): Place | null {
     const place = this.#run.removeMove.get(id, author) as Place | undefined;
     if (place !== undefined) this.#settle(place);
     return place ?? null;
   }
 
-  /** Gives a row the topic of its last move. */
+  /** Sets a row's topic to that of its last move. */
   #settle(place: Place): void {
     const [before, now] = this.#run.topics.get(place) as [TopicId | null, TopicId | null];
     if (before === now) return;
@@ -83,18 +83,18 @@ export class TopicsTable {
     this.#shifts.set(topic, this.shiftsIn(topic) + 1);
   }
 
-  /** Changes whenever rows of this topic may have got other positions. */
+  /** A counter that changes whenever the positions of this topic's rows may have changed. */
   shiftsIn(topic: TopicId): number {
     return this.#shifts.get(topic) ?? 0;
   }
 
-  /** How many rows of a topic stand before a place. */
+  /** The number of a topic's rows before a place. */
   countBefore(topic: TopicId, place: Place): number {
     const block = blockOf(place);
     return this.#run.before.get(topic, block, topic, block * BLOCK, place) as number;
   }
 
-  /** The places of a topic's rows from a position on, `limit` at most. */
+  /** The places of up to `limit` rows of a topic, from a position on. */
   placesFrom(topic: TopicId, position: number, limit: number): readonly Place[] {
     let skipped = position - 1;
     for (const [block, size] of this.#run.blocks.all(topic) as [number, number][]) {

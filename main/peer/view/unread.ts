@@ -1,6 +1,6 @@
 /**
- * Finds the messages that nobody has read: of a whole conversation, or of one topic. A message counts as read in a topic if it
- * was there when somebody read that topic. So a move may make one new again, and never hides one.
+ * Finds the unread messages of a conversation or of one topic. A message is read in a topic if it was in that topic
+ * when the user read it. So a move can make a message unread again, but never marks one as read.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
@@ -8,21 +8,23 @@ import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { HIDDEN, keyBytes } from './row-record.ts';
 import type { UnreadQuestion } from './view-messages.ts';
 
-/** A message that nobody has read, and whether its record can mention or answer somebody. */
+/** An unread message, and whether its record type can contain a mention or a reply. */
 export type UnreadRecord = [place: Place, refers: 0 | 1];
 
-/** In the database of a view. */
 export class UnreadRows {
   readonly #run: ReturnType<typeof prepare>;
   readonly #placeOf: (seq: Seq) => Place;
 
-  /** `placeOf` gives the first row from a number on. */
+  /** `placeOf` returns the first row at or after a seq. */
   constructor(db: SqlDatabase, placeOf: (seq: Seq) => Place) {
     this.#run = prepare(db);
     this.#placeOf = placeOf;
   }
 
-  /** The first unread messages, `limit` at most. For the whole conversation, muted topics give only those that may be calls. */
+  /**
+   * The first `limit` unread messages. For the whole conversation, muted topics yield only possible mentions and
+   * replies.
+   */
   find(
     { after, except, muted = [], readIn = {}, self, topic }: UnreadQuestion,
     limit = UNREAD_MAX,
@@ -45,7 +47,7 @@ export class UnreadRows {
 
 const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
 
-/** Messages of others that were not read while they waited. */
+/** SQL for messages by others, except those that the user read while they were pending. */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN} AND author <> @self

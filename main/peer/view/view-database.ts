@@ -43,13 +43,12 @@ import { UnreadRows } from './unread.ts';
 import { createViewSchema, openViewFile, type StoredViewState } from './view-file.ts';
 import type { SearchQuestion, UnreadQuestion } from './view-messages.ts';
 
-/** Marks of one text that a search tells: the list has room for a few lines of it. */
+/** Highlights per search hit: the result list shows only a few lines of each. */
 const MARKS_MAX = 150;
 
-/** A transaction ends after this many rows, even if more are coming. */
+/** A transaction is committed after this many rows, even if more are coming. */
 const TRANSACTION_ROWS = 20_000;
 
-/** An open view. */
 export class ViewDatabase {
   readonly #db: SqlDatabase;
   readonly #run: ReturnType<typeof prepare>;
@@ -102,7 +101,7 @@ export class ViewDatabase {
     return new ViewDatabase(db, createViewSchema(db, hexOf(group), EMPTY_VIEW));
   }
 
-  /** Number of the last entry that was read. */
+  /** Seq of the last applied entry. */
   get seq(): Seq {
     return this.#state.view.seq;
   }
@@ -112,14 +111,14 @@ export class ViewDatabase {
     return this.#state.view.places;
   }
 
-  /** Elections and changes of the voters since the last row. */
+  /** Elections and voter-set changes since the last row. */
   get end(): ProtocolRun | null {
     return this.#state.view.end;
   }
 
   /**
-   * Reads the entries after the last one. The last one itself comes first again, which shows that they are of the
-   * same history: `foreign` if not. Otherwise returns the places of older rows that have changed.
+   * Applies new entries. The batch starts with the last applied entry again, whose hash proves that the history is the
+   * same; if it differs, returns `foreign`. Otherwise returns the places of modified older rows.
    */
   take(
     entries: readonly Entry[],
@@ -132,7 +131,7 @@ export class ViewDatabase {
     const news = first?.seq === view.seq ? entries.slice(1) : entries;
     const last = news.at(-1);
     if (last === undefined) return [];
-    // A text is checked once somebody looks at its row: for a whole history that would take minutes.
+    // The signature of a text is verified lazily, when its row is read: verifying a whole history would take minutes.
     const isSigned = (message: Message): boolean =>
       !(isAct(message.body) || isChange(message.body)) || this.#signatures.isProven(message);
     const { changes, state } = foldEntries(view, news, isSigned, decided);
@@ -146,7 +145,7 @@ export class ViewDatabase {
     return [...changed].filter((place) => place <= view.places);
   }
 
-  /** Carries out deletions that are not final yet. Returns the places of the rows that have changed. */
+  /** Applies deletions that are not final yet. Returns the places of the modified rows. */
   erase(deletions: readonly Deletion[]): readonly Place[] {
     this.#begin();
     const places = this.#writer.erase(deletions);
@@ -154,7 +153,7 @@ export class ViewDatabase {
     return [...new Set(places)];
   }
 
-  /** Puts the words of the next rows into the index, of `limit` at most. False if there are none. */
+  /** Adds up to `limit` more rows to the search index. False if none were left. */
   index(limit: number): boolean {
     const { indexed } = this.#state;
     const to = Math.min(indexed + limit, this.places);
@@ -166,25 +165,25 @@ export class ViewDatabase {
     return true;
   }
 
-  /** Puts everything on disk. */
+  /** Commits the open transaction, if any, together with the fold's state. */
   commit(): void {
     if (!this.#db.inTransaction) return;
     this.#run.saveState.run(JSON.stringify(this.#state));
     this.#run.commit.run();
     this.#written = 0;
     if (!this.#writer.hasErased) return;
-    // Otherwise the text would stay in the write-ahead log until that part of it is written over.
+    // Otherwise the erased text would stay in the WAL until that part is overwritten.
     this.#writer.hasErased = false;
     this.#db.pragma('wal_checkpoint(TRUNCATE)');
   }
 
-  /** Rows from a place on, `limit` at most. */
+  /** Up to `limit` rows from a place on. */
   rows(from: Place, limit: number): Row[] {
     const found = this.#run.read.all(from, from + limit - 1) as RowRecord[];
     return found.map((record) => this.#read(record));
   }
 
-  /** The first row that an entry from this number on has made; the place after the last row if there is none. */
+  /** The place of the first row at or after this seq; one past the last row if there is none. */
   placeOf(seq: Seq): Place {
     return (this.#run.placeOf.get(seq) as Place | undefined) ?? this.places + 1;
   }
@@ -195,14 +194,14 @@ export class ViewDatabase {
     return record === undefined ? null : this.#read(record);
   }
 
-  /** Messages of others between two places. */
+  /** Counts the messages by others strictly between two places. */
   messagesBetween(after: Place, before: Place, self: PeerKey): Skipped | null {
     const found = this.#run.between.get(after, before, keyBytes(self));
     const [count, first] = found as [number, Place | null];
     return first === null ? null : { count, first };
   }
 
-  /** Messages of others that nobody has read. In a topic, the first one is told by its position there. */
+  /** Unread messages by others. For a topic, `first` is a position within it. */
   unread(question: UnreadQuestion): Unread {
     const { muted = [], self, topic } = question;
     const found = this.#unread.find(question).flatMap(([place, refers]) => {
@@ -216,7 +215,7 @@ export class ViewDatabase {
     return { count: found.length, first, calls: found.filter(({ isCall }) => isCall).length };
   }
 
-  /** How many messages nobody has read in each of these topics, up to {@link TOPIC_UNREAD_MAX}; without those that have none. */
+  /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
   unreadIn(topics: readonly TopicId[], question: UnreadQuestion): Record<TopicId, number> {
     const counts = topics.map(
       (topic) =>
@@ -225,19 +224,19 @@ export class ViewDatabase {
     return Object.fromEntries(counts.filter(([, count]) => count > 0));
   }
 
-  /** The rows of a topic from a position on, `limit` at most. Each has its position in the place of its place. */
+  /** Up to `limit` rows of a topic from a position on. Their `place` is their position in the topic. */
   rowsIn(topic: TopicId, from: Place, limit: number): Row[] {
     const places = JSON.stringify(this.#topics.placesFrom(topic, from, limit));
     const found = this.#run.readAt.all(places) as RowRecord[];
     return found.map((record, i) => ({ ...this.#read(record), place: from + i, protocol: null }));
   }
 
-  /** How many rows of a topic stand before a place, or in the whole conversation. */
+  /** The number of a topic's rows before a place; by default, all of them. */
   countIn(topic: TopicId, before: Place = this.places + 1): number {
     return this.#topics.countBefore(topic, before);
   }
 
-  /** Changes whenever rows of this topic may have got other positions. */
+  /** A counter that changes whenever the positions of this topic's rows may have changed. */
   shiftsIn(topic: TopicId): number {
     return this.#topics.shiftsIn(topic);
   }
@@ -253,7 +252,7 @@ export class ViewDatabase {
     return open;
   }
 
-  /** What somebody has to be told of the lists at these places, which have changed since a number. */
+  /** Notifications for `self` about the lists at these places, from their changes after seq `since`. */
   turnsFor(self: PersonKey, places: readonly Place[], since: Seq): ListTurn[] {
     return places.flatMap((place) => {
       const record = this.#run.list.get(place) as RowRecord | undefined;
@@ -279,7 +278,7 @@ export class ViewDatabase {
     return finalAt === undefined ? null : { finalAt, versions: this.#changes.versions(id) };
   }
 
-  /** The newest messages with what was typed, newest first; of a number or a day the one row that it leads to. */
+  /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
   search(question: SearchQuestion): Found {
     const { before, hiders = new Map(), limit, names = new Map(), topics = [], typed } = question;
     const point = pointIn(typed);
@@ -316,12 +315,12 @@ export class ViewDatabase {
     this.#db.close();
   }
 
-  /** Closes without writing anything more; does nothing if it is closed. */
+  /** Closes without committing; idempotent. */
   abandon(): void {
     this.#db.close();
   }
 
-  /** A row as it is now; a list as it was at the number `upTo`. */
+  /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
   #read(record: RowRecord, upTo = this.seq): Row {
     const row = this.#readSigned(record);
     if (row.kind === 'hidden') return { ...row, by: this.#hidden.hiderOf(record[2]) ?? '' };
@@ -330,7 +329,7 @@ export class ViewDatabase {
     return rowAfter(row, row.list ? [...changes, ...this.#lists.of(row, upTo)] : changes);
   }
 
-  /** Looks who has signed a text, once. */
+  /** Verifies a text's signature, and caches the result in its row. */
   #readSigned(record: RowRecord): Row {
     const row = rowOf(record);
     const [place, , , , , sentAt, after, body, known] = record;
@@ -345,7 +344,7 @@ export class ViewDatabase {
     return isSigned ? row : { ...row, isUnsigned: true };
   }
 
-  /** Whether a message mentions somebody, or answers what they have said. */
+  /** Whether a message mentions `self` or replies to one of their messages. */
   #isCall(row: Row, self: PeerKey): boolean {
     if (row.kind !== 'text' || row.isUnsigned === true) return false;
     if (row.mentions?.some(({ who }) => who === null || who === self) === true) return true;

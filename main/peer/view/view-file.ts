@@ -8,19 +8,18 @@ import { LISTS_LAYOUT } from './lists-table.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
 import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 
-/** Name of the database in its data folder. */
 export const VIEW_FILE = 'view.db';
 
-/** The version of the layout and of the fold. A view with another number is made anew. */
+/** Version of the schema and of the fold. A view with another version is rebuilt. */
 const VERSION = 14;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
 
-/** If the write-ahead log has grown beyond this, it is cut after use, bytes. */
+/** SQLite truncates the WAL to this size when it resets it, bytes. */
 const WAL_BYTES_KEPT = 16 * 1024 * 1024;
 
-/** Words that wait in memory before they go into the index, bytes: large pieces are merged less often. */
+/** FTS5's in-memory buffer, bytes: larger segments are merged less often. */
 const WORDS_BYTES = 16 * 1024 * 1024;
 
 const LAYOUT = `
@@ -55,14 +54,14 @@ ${VOCABULARY_LAYOUT}
 PRAGMA user_version = ${VERSION};
 `;
 
-/** The view's memory beside the rows. */
+/** The JSON value in the `state` table. */
 export interface StoredViewState {
   /** Group id, hex. */
   readonly group: string;
   readonly view: ViewState;
-  /** Chain hash of the entry that was read last, hex; empty where it is not known. */
+  /** Chain hash of the last applied entry, hex; empty if unknown. */
   readonly hash: string;
-  /** The words of rows up to here are in the index. */
+  /** Rows up to this place are in the search index. */
   readonly indexed: Place;
 }
 
@@ -98,7 +97,7 @@ export function removeView(folder: string): void {
   sql.remove(folder, VIEW_FILE);
 }
 
-/** Begins with an open database; if that fails it is closed, so that its file can be removed. */
+/** Closes the database if `begin` throws, so that its file can be deleted. */
 function use<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
   try {
     return begin(db);
@@ -110,16 +109,16 @@ function use<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
 
 function configure(db: SqlDatabase): void {
   db.pragma('journal_mode = WAL');
-  // A power cut may take the newest work back, but damages nothing.
+  // A power cut may lose the last commits, but corrupts nothing.
   db.pragma('synchronous = NORMAL');
   db.pragma(`journal_size_limit = ${WAL_BYTES_KEPT}`);
   db.pragma(`cache_size = -${CACHE_KIB}`);
   db.pragma('secure_delete = ON');
-  // A crash leaves the write-ahead log, and in it what was deleted just before.
+  // After a crash, the WAL may still contain text that was erased just before.
   db.pragma('wal_checkpoint(TRUNCATE)');
 }
 
-/** What an earlier run has left; null for a new file, and for one of another version. */
+/** Null for a new file, and for one of another version. */
 function storedState(db: SqlDatabase): StoredViewState | null {
   if (db.pragma('user_version', { simple: true }) !== VERSION) return null;
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;

@@ -1,4 +1,4 @@
-/** Messages between the main thread and the view thread. Both are this program, so nobody checks them. */
+/** Messages between `Views` and the view server. Both ends are in one process, so they are not validated. */
 import type {
   Found,
   ListTurn,
@@ -20,21 +20,20 @@ import type { Deletion, Hiders } from '../../../shared/view/changes.ts';
 import type { Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 
-/** Final entries, and what the peer knows about them. */
+/** A chunk of final entries, with the context that the fold needs. */
 export interface LogPart {
-  /** As the log packs them; none if it is closed. */
+  /** Packed entries (storage/write-codec.ts); empty if the log is closed. */
   readonly packed: Uint8Array;
   readonly decided: Decisions;
-  /** The clocks of their authors. */
+  /** Clock offsets of their authors. */
   readonly clocks: Clocks;
-  /** Left out, no message counts as late. */
+  /** If omitted, no message counts as late. */
   readonly arrivals?: Arrivals;
 }
 
-/** Which view it is about: a number that is used once. */
+/** Identifies an open view; never reused. */
 type ViewNumber = number;
 
-/** From the main thread. */
 export type ViewRequest =
   | {
       readonly kind: 'open';
@@ -44,11 +43,11 @@ export type ViewRequest =
       readonly self: PersonKey;
       readonly isCut: boolean;
     }
-  /** Entries up to this number are final. */
+  /** The commit index. */
   | { readonly kind: 'final'; readonly view: ViewNumber; readonly upTo: Seq }
   /** Signed deletions that are not final yet. */
   | { readonly kind: 'erase'; readonly view: ViewNumber; readonly deletions: readonly Deletion[] }
-  /** The part of the log that the view thread has asked for. */
+  /** The chunk of the log that the view server has requested. */
   | ({ readonly kind: 'part'; readonly view: ViewNumber } & LogPart)
   | {
       readonly kind: 'ask';
@@ -58,46 +57,45 @@ export type ViewRequest =
     }
   | { readonly kind: 'close'; readonly view: ViewNumber; readonly token: number };
 
-/** From the view thread. */
 export type ViewReply =
-  /** Wants final entries from this number on. */
+  /** Requests final entries from this seq on. */
   | { readonly kind: 'wants'; readonly view: ViewNumber; readonly from: Seq }
   | { readonly kind: 'changed'; readonly view: ViewNumber; readonly change: ViewChange }
-  /** The file is made anew, for this reason. */
+  /** The view's file is being rebuilt. */
   | { readonly kind: 'rebuilds'; readonly view: ViewNumber; readonly why: string }
   | { readonly kind: 'failed'; readonly view: ViewNumber; readonly error: NodeError }
   | { readonly kind: 'answered'; readonly token: number; readonly answer: unknown };
 
-/** How a view has changed. */
+/** An incremental update of a view. */
 export interface ViewChange {
-  /** Places have another meaning than before: rows that were read are worth nothing any more. */
+  /** Places were renumbered: all rows read earlier are invalid. */
   readonly isFresh: boolean;
-  /** Entries up to this number are in it. */
+  /** Seq of the last applied entry. */
   readonly seq: Seq;
   /** The place of the last row. */
   readonly places: Place;
-  /** Elections and changes of the voters since the last row. */
+  /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolRun | null;
-  /** Rows that are new or other than before. Of many new ones only the newest, up to the last. */
+  /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
-  /** New messages of others that are not among the rows; null if there are none. */
+  /** New messages by others that are not in `rows`; null if there are none. */
   readonly skipped: Skipped | null;
   /** The newest text; null without any. */
   readonly newest: Row | null;
-  /** News of lists for this app's user. */
+  /** List notifications for the local user. */
   readonly turns: readonly ListTurn[];
   /** The same change in the topic that is shown; null while none is. */
   readonly shown: TopicChange | null;
 }
 
-/** How a topic has changed. Its rows have their positions in the topic as their places. */
+/** An incremental update of a topic. The `place` of its rows is their position in the topic. */
 export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'places' | 'rows' | 'skipped'> {
   readonly topic: TopicId;
   /** A message was moved in or out: older rows may have other places now. */
   readonly isShifted: boolean;
 }
 
-/** Each question, and its answer. */
+/** The result type of each query. */
 export interface Answers {
   readonly rows: readonly Row[];
   readonly place: Place;
@@ -111,19 +109,19 @@ export interface Answers {
 }
 
 export type Question =
-  /** Rows from a place on. With a topic, here and below, places are those within it. */
+  /** Rows from a place on. With a topic, here and below, places are positions within it. */
   | {
       readonly kind: 'rows';
       readonly from: Place;
       readonly limit: number;
       readonly topic?: TopicId | undefined;
     }
-  /** The first row that an entry from this number on has made; the place after the last row if there is none. */
+  /** The place of the first row at or after this seq; one past the last row if there is none. */
   | { readonly kind: 'place'; readonly seq: Seq; readonly topic?: TopicId | undefined }
   | ({ readonly kind: 'unread' } & UnreadQuestion)
-  /** How many messages nobody has read in each of these topics. */
+  /** Unread counts per topic. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuestion)
-  /** From now on changes tell of this topic, too, or of none. The first one comes before the answer. */
+  /** Selects the topic for `ViewChange.shown`, or none. The first such change is emitted before the answer. */
   | { readonly kind: 'show'; readonly topic: TopicId | null }
   /** The newest lists that are not closed. */
   | { readonly kind: 'lists'; readonly limit: number }
@@ -133,31 +131,31 @@ export type Question =
   | { readonly kind: 'details'; readonly id: MessageId }
   | ({ readonly kind: 'search' } & SearchQuestion);
 
-/** The newest messages with what was typed, see `search` of the window's contract. */
+/** See `search` in shared/ipc/contract.ts. */
 export interface SearchQuestion {
   readonly typed: string;
-  /** Only those above this place; null for all. */
+  /** Only rows before this place; null for all. */
   readonly before: Place | null;
   readonly limit: number;
-  /** What the window calls people. Others are found by the names that the log has for them. */
+  /** Display names from the renderer. Other people are matched by their names in the log. */
   readonly names?: ReadonlyMap<PersonKey, string>;
   /** The topics of the group. */
   readonly topics?: readonly TopicView[];
-  /** These are not found. The view does not store them: a hiding that is not final may never count. */
+  /** Messages to exclude. The view does not store pending hidings, because they may never take effect. */
   readonly hiders?: Hiders;
 }
 
-/** Which messages nobody has read. */
+/** Defines which messages are unread. */
 export interface UnreadQuestion {
-  /** Those with a higher number than this one, … */
+  /** Only messages with a higher seq are unread. */
   readonly after: Seq;
-  /** by others … */
+  /** The local user, whose own messages are never unread. */
   readonly self: PersonKey;
-  /** but for these. */
+  /** Messages that are read despite their seq. */
   readonly except: readonly MessageId[];
-  /** How far topics were read by themselves. */
+  /** Read positions per topic. */
   readonly readIn?: Readonly<Record<TopicId, Seq>>;
-  /** Of these, only calls count for the whole conversation. */
+  /** In these topics, only mentions and replies count for the whole conversation. */
   readonly muted?: readonly TopicId[];
   /** Only the messages of this topic. */
   readonly topic?: TopicId;

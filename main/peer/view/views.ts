@@ -1,6 +1,6 @@
 /**
- * The main thread's side of the views, which share one thread. It gives that thread the entries of the logs, and carries
- * questions and answers.
+ * The client of the view server, which all groups share. It feeds the server log entries, and forwards queries and
+ * changes.
  */
 import { type ViewPort, workers } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
@@ -16,21 +16,20 @@ import type {
   ViewRequest,
 } from './view-messages.ts';
 
-/** The conversation that a view shows, and the functions that hear from it. */
+/** The conversation of a view, and its callbacks. */
 export interface ViewOptions {
-  /** Data folder, which exists. */
+  /** Data folder; must exist. */
   readonly folder: string;
-  /** The group's id. */
   readonly group: Uint8Array;
-  /** Author of one's own messages. */
+  /** The local user. */
   readonly self: PersonKey;
-  /** The log was cut since this view was open: its rows may be of another history. */
+  /** The log was truncated since this view was last open, so its rows may be of another history. */
   readonly isCut: boolean;
-  /** Reads final entries from this number on. */
+  /** Reads final entries from this seq on. */
   readonly read: (from: Seq) => Promise<LogPart>;
-  /** The first one comes by itself, with what the last run has left. */
+  /** The first change is emitted on opening, with the state that the last run left. */
   readonly onChange: (change: ViewChange) => void;
-  /** The disk refuses; the view shows nothing more. */
+  /** The view has stopped after a disk error. */
   readonly onFailed: (error: NodeError) => void;
 }
 
@@ -40,17 +39,17 @@ export class Views {
   readonly #port: ViewPort;
   readonly #open = new Map<number, ViewOptions>();
   readonly #answers = new Map<number, (answer: never) => void>();
-  /** Counts views and questions together, so that each has a number of its own. */
+  /** One counter for view numbers and request tokens. */
   #numbers = 0;
 
-  /** Starts the thread at once: it gets ready while the logs are being opened. */
+  /** Starts the server at once, so that it loads while the logs are being opened. */
   constructor(log: Logger) {
     this.#log = log;
     this.#port = workers.startViews();
     this.#port.listen((reply) => this.#onReply(reply));
   }
 
-  /** Opens the view of a group, or begins one. */
+  /** Opens or creates the view of a group. */
   open(options: ViewOptions): View {
     this.#numbers += 1;
     const view = this.#numbers;
@@ -68,7 +67,7 @@ export class Views {
     };
   }
 
-  /** Ends the thread. Close every view first: otherwise the next start reads again what it has read last. */
+  /** Stops the server. Close every view first, or the next start has to reapply the uncommitted entries. */
   async close(): Promise<void> {
     await this.#port.terminate();
   }
@@ -120,15 +119,15 @@ export class Views {
   }
 }
 
-/** One conversation as people see it. */
+/** A handle to one open view. */
 export interface View {
-  /** Entries up to this number are final: the view reads what it lacks. */
+  /** Advances the commit index; the view then reads the entries that it lacks. */
   readonly final: (upTo: Seq) => void;
-  /** Carries out signed deletions before they are final, as the log does. */
+  /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
   readonly ask: <Kind extends Question['kind']>(
     question: Extract<Question, { readonly kind: Kind }>,
   ) => Promise<Answers[Kind]>;
-  /** Resolves when the file is closed. Later questions have no answer. */
+  /** Resolves when the file is closed. Later queries return empty results. */
   readonly close: () => Promise<void>;
 }

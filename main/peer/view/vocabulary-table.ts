@@ -1,12 +1,12 @@
 /**
- * Holds every longer word of a view once, so that parts of words are found: this table tells which words have a part, and the
- * index of words tells in which texts they are.
+ * The vocabulary for substring search: every longer word of the view, once. It maps a substring to words, and the
+ * search index maps those to texts.
  */
 import type { SqlDatabase } from '#platform/sql';
 
 /**
- * An index (FTS5) in which each row is one word. In an ordinary table deleted words would stay on disk: when SQLite moves rows
- * between pages, it leaves copies behind, also with `secure_delete`.
+ * An FTS5 table with one word per row. In an ordinary table deleted words would stay on disk: when SQLite moves rows
+ * between pages it leaves copies behind, even with `secure_delete`.
  */
 export const VOCABULARY_LAYOUT = `
 CREATE VIRTUAL TABLE vocabulary USING fts5 (word, content = '', detail = 'none', tokenize = 'ascii');
@@ -14,24 +14,26 @@ INSERT INTO vocabulary (vocabulary, rank) VALUES ('secure-delete', 1);
 CREATE VIRTUAL TABLE vocabulary_words USING fts5vocab (vocabulary, row);
 `;
 
-/** Words in a text that `plainWords` has made. Shorter ones have no part that the index does not find as their beginning. */
+/**
+ * Matches words in normalised text (search-text.ts). Shorter words have no searchable substring that is not also a
+ * prefix.
+ */
 const LONGER_WORD = /[a-z0-9\u0080-\uffff]{4,}/g;
 
-/** The table remembers this many words that it has, at most. A few thousand make up most of all texts. */
+/** Size of the cache of words known to be in the table. A few thousand words make up most text. */
 const KNOWN_MAX = 50_000;
 
-/** In the database of a view. */
 export class VocabularyTable {
   readonly #run: ReturnType<typeof prepare>;
   readonly #known = new Set<string>();
-  /** All words, each between two line feeds; null until somebody looks for one. */
+  /** All words, delimited by line feeds; loaded at the first substring search. */
   #list: string | null = null;
 
   constructor(db: SqlDatabase) {
     this.#run = prepare(db);
   }
 
-  /** Adds the words of a text, which goes into the index. */
+  /** Adds the words of a text that is being indexed. */
   add(text: string): void {
     for (const word of text.match(LONGER_WORD) ?? []) {
       if (this.#known.has(word)) continue;
@@ -43,7 +45,7 @@ export class VocabularyTable {
     }
   }
 
-  /** Removes the words of a text that has left the index, except those that others have, like the text in its place. */
+  /** Removes the words of a text that has left the index, unless its replacement or another text contains them. */
   remove(text: string, inItsPlace: string): void {
     const kept = new Set(inItsPlace.match(LONGER_WORD));
     for (const word of new Set(text.match(LONGER_WORD))) {
@@ -54,7 +56,10 @@ export class VocabularyTable {
     }
   }
 
-  /** Words that have this part, but don't begin with it; the shortest, which are in most texts, if there are too many. */
+  /**
+   * Words that contain `part` but don't begin with it. Above `limit`, the shortest are preferred, since they occur in
+   * most texts.
+   */
   withPart(part: string, limit: number): readonly string[] {
     this.#list ??= `\n${this.#run.list.get() as string}\n`;
     const list = this.#list;

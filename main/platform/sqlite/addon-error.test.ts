@@ -1,4 +1,4 @@
-/** A program without its database says so, and blames no data. */
+/** A native SQLite addon that fails to load is reported as such, not as corrupt data. */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ vi.mock('better-sqlite3', () => ({
   },
 }));
 
-test('where the addon cannot be loaded, the data are not called damaged', () => {
+test('an addon that cannot be loaded is not reported as corrupt data', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-addon-'));
   const opened = LogDatabase.open(folder);
   expect(opened).toMatchObject({ ok: false, error: { code: 'INCOMPLETE' } });
@@ -20,7 +20,7 @@ test('where the addon cannot be loaded, the data are not called damaged', () => 
   rmSync(folder, { recursive: true });
 });
 
-test('an old glibc is named as the cause, and no virus scanner', () => {
+test('an old glibc is named as the cause, not a virus scanner', () => {
   const { message } = incomplete("/lib/libc.so.6: version `GLIBC_2.34' not found");
   expect(message).toContain('This Linux is too old');
   expect(message).not.toContain('virus');

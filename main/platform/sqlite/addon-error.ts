@@ -1,9 +1,9 @@
-/** The parts that are compiled for each system. They may be missing, or the system may not let them in. */
+/** Detects that SQLite's native addon is missing, or that the operating system refuses to load it. */
 import SqliteDatabase from 'better-sqlite3';
 import type { NodeError } from '../../../shared/model.ts';
 import { incomplete } from '../../peer/missing-addon.ts';
 
-/** Why this program can open no database at all; null if it can. */
+/** Null if the addon loads. */
 export function addonError(): NodeError | null {
   try {
     new SqliteDatabase(':memory:').close();

@@ -1,7 +1,7 @@
 /**
- * Copies the database of a data folder for a backup. In WAL mode only checkpoints write to the database file, so the file
- * is a consistent snapshot while checkpoints are held off. The process that makes the backup reads it: unlike SQLite's backup
- * API, this needs neither disk space nor rights of the running peer, and never stalls its writes.
+ * Copies the database of a data folder for a backup. In WAL mode only checkpoints write to the database file, so the
+ * file is a consistent snapshot while checkpoints are paused. The backup process reads the file itself: unlike SQLite's
+ * backup API, this needs neither the running peer's disk space nor its permissions, and never stalls its writes.
  */
 import SqliteDatabase from 'better-sqlite3';
 import { copyFileSync, existsSync } from 'node:fs';
@@ -40,7 +40,7 @@ export function copyClosedDatabase(folder: string, to: string): NodeError | null
     db = new SqliteDatabase(file, { timeout: LOCK_WAIT_MS, fileMustExist: true });
     configure(db);
     if (wal !== 'none' && lacksJournal(db, folder)) {
-      // Closing removes the write-ahead log, which alone shows that the journal had something. So the mark is made now.
+      // Closing deletes the WAL, the only evidence that the journal held writes. So the folder is marked as stale now.
       db.close();
       const marked = LogDatabase.open(folder, openLogFile(folder, wal));
       if (!marked.ok) return marked.error;
@@ -78,7 +78,7 @@ export function markAsBackup(folder: string): Result<Staleness | null, NodeError
   }
 }
 
-/** True for a folder of layout 10 or 11 whose journal is gone or cut short. */
+/** True for a folder of layout 10 or 11 whose journal is missing or truncated. */
 function lacksJournal(db: SqliteDatabase.Database, folder: string): boolean {
   const state = db.prepare('SELECT * FROM state').get() as Partial<StateRow>;
   return typeof state.journal_key === 'number' && readJournal(folder).length < JOURNAL_BYTES;

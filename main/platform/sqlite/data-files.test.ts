@@ -1,4 +1,4 @@
-/** Nothing is called stored that nobody finds again, and the message names the place that is at fault. */
+/** Writes to deleted or replaced files are not acknowledged, and errors name the right cause. */
 import { cpSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LogDatabase } from '../../peer/storage/database.ts';
 import { DATABASE_FILE } from './data-files.ts';
 
-/** Stands for a drive on which nothing can be locked. */
+/** Simulates a drive without file locking. */
 let isWithoutLocks = false;
 
 vi.mock('better-sqlite3', async (original) => {
@@ -16,7 +16,7 @@ vi.mock('better-sqlite3', async (original) => {
     default: function Database(...args: ConstructorParameters<typeof Real>) {
       const db = new Real(...args);
       if (isWithoutLocks) {
-        // SQLite makes this of ENOLCK, too.
+        // SQLite reports ENOLCK with the same code.
         const refuse = (): never => {
           throw Object.assign(new Error('database is locked'), { code: 'SQLITE_BUSY' });
         };
@@ -66,7 +66,7 @@ test.skipIf(process.platform === 'win32').each([
   db.close();
 });
 
-test('a drive without locks is not taken for another peer', () => {
+test('a drive without file locking is not mistaken for a running peer', () => {
   isWithoutLocks = true;
   const opened = LogDatabase.open(folder);
   expect(opened).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });

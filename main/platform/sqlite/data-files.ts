@@ -1,4 +1,4 @@
-/** The files in a data folder, and whether somebody has taken them away while they are open. */
+/** Detects that the database's files were deleted or replaced while they are open. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeError } from '../../../shared/model.ts';
@@ -7,8 +7,8 @@ import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 export { DATABASE_FILE };
 
 /**
- * The files of an open database. Most systems let anybody delete or replace them; SQLite then goes on writing to files
- * that nobody finds again.
+ * Remembers the inodes of an open database. Most systems allow deleting or replacing open files, and SQLite then keeps
+ * writing to the unlinked ones.
  */
 export class OpenFiles {
   readonly #identities: ReadonlyMap<string, string | null>;
@@ -17,19 +17,19 @@ export class OpenFiles {
     this.#identities = new Map(removableIn(folder).map((each) => [each, identityOf(each)]));
   }
 
-  /** Whether they are still where they were opened. */
+  /** Whether the paths still refer to the same files. */
   areThere(): boolean {
     return [...this.#identities].every(([file, identity]) => identityOf(file) === identity);
   }
 }
 
-/** Windows keeps files that are open. */
+/** Windows does not allow deleting open files. */
 function removableIn(folder: string): readonly string[] {
   const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`];
   return process.platform === 'win32' ? [] : names.map((name) => join(folder, name));
 }
 
-/** Which file has this name; null if there is none. */
+/** Device and inode; null if the file is missing. */
 function identityOf(file: string): string | null {
   try {
     const { dev, ino } = statSync(file, { bigint: true });
@@ -40,7 +40,6 @@ function identityOf(file: string): string | null {
   }
 }
 
-/** The error for files that are not there any more. */
 export function vanished(folder: string): NodeError {
   return {
     code: 'DISK',

@@ -1,4 +1,4 @@
-/** Drives that cannot lock files. SQLite does not tell them from a database that another process has. */
+/** Detects drives without file locking, which SQLite reports like a database locked by another process. */
 import SqliteDatabase from 'better-sqlite3';
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import type { NodeError } from '../../../shared/model.ts';
 import { retryWhileBusySync } from '../fs/retry-busy.ts';
 
-/** Whether the drive of a folder can lock files. Without locks SQLite says of every file that another process has it. */
+/** Probes whether the folder's drive supports file locks. */
 export function knowsLocks(folder: string): boolean {
-  // Nobody else can have a file with a new name.
+  // No other process can hold a lock on a file with a random name.
   const file = join(folder, `lock-test-${randomUUID()}`);
   try {
     const db = new SqliteDatabase(file, { timeout: 0 });
@@ -25,7 +25,7 @@ export function knowsLocks(folder: string): boolean {
   }
 }
 
-/** The error for a drive on which nothing keeps a second peer from the same data. */
+/** Without locks, nothing would stop a second peer from opening the same data. */
 export function withoutLocks(folder: string): NodeError {
   return {
     code: 'BAD_OPTION',

@@ -1,4 +1,6 @@
-/** The journal that a killed peer of 5cbec3fa has left is replayed once, wherever the replay is interrupted. */
+/**
+ * The journal left by a killed peer of release 5cbec3fa is replayed exactly once, wherever the replay is interrupted.
+ */
 import SqliteDatabase from 'better-sqlite3';
 import {
   cpSync,
@@ -30,7 +32,7 @@ describe('records', () => {
   const packed = record.subarray(16);
   const two = Buffer.concat([record, record]);
 
-  test('every operation is still packed as a journal has it', () => {
+  test('the packed encoding of every operation still matches the journal fixture', () => {
     const member = { id: 2, key: 'ab'.repeat(32), name: 'Bén', address: 'b:2' };
     const epoch = { number: 4, leader: 2 };
     const id = '01890000-0000-7000-8000-000000000002';
@@ -49,7 +51,7 @@ describe('records', () => {
     expect(writesIn(record, key)).toEqual(ok([packOps(ops)]));
   });
 
-  test('a crash at any byte of the last one leaves those before it', () => {
+  test('a crash at any byte of the last record leaves the earlier ones', () => {
     for (let end = record.length; end < two.length; end++) {
       expect(writesIn(Buffer.from(two).fill(0xee, end), key)).toEqual(ok([packed]));
     }
@@ -57,7 +59,7 @@ describe('records', () => {
     expect(writesIn(two, key + 1)).toEqual(ok([]));
   });
 
-  test('any changed bit before the last one is damage', () => {
+  test('any flipped bit before the last record is corruption', () => {
     const unnoticed = Array.from({ length: 8 * record.length }, (_, bit) => bit).filter((bit) => {
       const changed = Buffer.from(two);
       changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
@@ -82,7 +84,7 @@ describe('the folder of a killed peer', () => {
     return copy;
   }
 
-  /** Which of the messages that only the journal had are stored; or the code of the refusal. */
+  /** Which journal-only messages are stored, or the error code if opening fails. */
   function open(folder: string) {
     const opened = LogDatabase.open(folder);
     if (!opened.ok) return opened.error.code;
@@ -132,14 +134,14 @@ describe('the folder of a killed peer', () => {
     expect(existsSync(join(crashed, JOURNAL_FILE))).toBe(false);
   });
 
-  test('is refused with a damaged journal, which is kept', () => {
+  test('is refused if its journal is corrupt, and the journal is not deleted', () => {
     const folder = copyOf(killed);
     const file = join(folder, JOURNAL_FILE);
     writeFileSync(file, readFileSync(file, 'latin1').replace('item 3', 'item 4'), 'latin1');
     expect([open(folder), existsSync(file)]).toEqual(['CORRUPT', true]);
   });
 
-  test.each(['journal_key + 1', 'NULL'])('is refused by its seal when the key is %s', (key) => {
+  test.each(['journal_key + 1', 'NULL'])('fails the seal check when the key is %s', (key) => {
     const folder = copyOf(killed);
     const db = new SqliteDatabase(join(folder, DATABASE_FILE));
     db.exec(`UPDATE state SET journal_key = ${key}`);

@@ -1,9 +1,9 @@
 /**
- * Reads the journal that data layouts 10 and 11 kept beside the database. After a crash it holds acknowledged writes that
- * the database lacks; database.ts replays them once.
+ * Reads the journal that data layouts 10 and 11 kept beside the database. After a crash it holds acknowledged writes
+ * that the database lacks; `LogDatabase` replays them once.
  *
- * Records stand one behind the other from the start of the file: key 8 · length 4 · CRC 4 · packed operations. Only records
- * with the key that the database names count.
+ * Records are contiguous from the start of the file: key 8 · length 4 · CRC 4 · packed operations. Only records whose
+ * key matches the database's `journal_key` are valid.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,26 +14,26 @@ import { JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 
 export { JOURNAL_FILE };
 
-/** A whole journal always has this size. */
+/** The fixed size of a complete journal. */
 export const JOURNAL_BYTES = 256 * 1024;
 
 const KEY_BYTES = 8;
 const RECORD_HEAD_BYTES = KEY_BYTES + 8;
 
-/** The bytes of a folder's journal; none if it has no such file. */
+/** Empty if the folder has no journal. */
 export function readJournal(folder: string): Buffer {
   const file = join(folder, JOURNAL_FILE);
   return existsSync(file) ? readFileSync(file) : Buffer.alloc(0);
 }
 
-/** The database must no longer name the journal's key. */
+/** Call only after the database's `journal_key` is cleared. */
 export function removeJournal(folder: string): void {
   retryWhileBusySync(() => rmSync(join(folder, JOURNAL_FILE), { force: true }));
 }
 
 /**
- * The packed operations in a journal, or its damage in words. Each record is on disk before the next one begins. So a crash
- * can tear only the last one, and a bad record before another one is damage.
+ * The packed writes in a journal, or a description of its corruption. Each record was synced before the next one began,
+ * so a crash can tear only the last; a bad record followed by another is corruption.
  */
 export function writesIn(journal: Buffer, key: number): Result<readonly Uint8Array[], string> {
   const mark = Buffer.alloc(KEY_BYTES);
@@ -48,7 +48,7 @@ export function writesIn(journal: Buffer, key: number): Result<readonly Uint8Arr
   return goesOn ? err(`record ${writes.length + 1} of the journal does not hold`) : ok(writes);
 }
 
-/** The operations of the record at this place; null if no whole record with this key stands there. */
+/** The packed operations of the record at this offset; null unless a valid record with this key starts there. */
 function packedAt(journal: Buffer, at: number, mark: Buffer): Buffer | null {
   const from = at + RECORD_HEAD_BYTES;
   if (from > journal.length || !mark.equals(journal.subarray(at, at + KEY_BYTES))) return null;

@@ -16,16 +16,13 @@ import { knowsLocks, withoutLocks } from './file-locks.ts';
 import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './legacy-journal.ts';
 import { walBeside, walDamage } from './wal-check.ts';
 
-/** Page cache, KiB: writes touch the ends of three trees only. */
+/** Page cache, KiB: writes touch only the ends of three B-trees. */
 const CACHE_KIB = 2_048;
 
-/**
- * How long to wait for the lock, milliseconds: a process that was killed holds it until the system has
- * cleaned up after it.
- */
+/** How long to wait for the lock, milliseconds: a killed process holds it until the operating system has cleaned up. */
 export const LOCK_WAIT_MS = 1_500;
 
-/** Looks at a write-ahead log that seems damaged, and the pause between them, milliseconds. */
+/** Scans of a WAL that seems corrupt, and the pause between them, milliseconds. */
 const WAL_LOOKS = 3;
 const WAL_LOOK_MS = 50;
 
@@ -71,8 +68,8 @@ function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
 }
 
 /**
- * The damage that several looks agree on. Another process may be writing to this folder while we read: then each look
- * finds something wrong at another place.
+ * Reports WAL corruption only if several scans agree. If another process is writing to the folder, each scan finds a
+ * different bad frame.
  */
 export function lastingWalDamage(file: string): string | null {
   const damage = walDamage(file);
@@ -83,7 +80,7 @@ export function lastingWalDamage(file: string): string | null {
   return damage;
 }
 
-/** The database holds the keys of peer and group: nobody else may read it, whatever folder it lies in. */
+/** The database holds the keys of the peer and the group, so it is owner-only whatever the folder's permissions. */
 function keepPrivate(file: string): void {
   closeSync(openSync(file, 'a', 0o600));
   chmodSync(file, 0o600);
@@ -91,7 +88,7 @@ function keepPrivate(file: string): void {
 
 /** Takes the lock, and makes every commit durable. */
 export function configure(db: SqlDatabase): void {
-  // Before the first access: the WAL index then lives in memory, and the lock is taken for good.
+  // Must precede the first access: the WAL index then lives in memory, and the lock is held until closing.
   db.pragma('locking_mode = EXCLUSIVE');
   db.pragma('journal_mode = WAL');
   db.pragma('synchronous = FULL');
@@ -102,18 +99,18 @@ export function configure(db: SqlDatabase): void {
   db.pragma('wal_autocheckpoint = 0');
   db.pragma(`cache_size = -${CACHE_KIB}`);
   db.pragma('trusted_schema = OFF');
-  // What is deleted is gone from the file, too.
+  // Overwrites deleted content in the file.
   db.pragma('secure_delete = ON');
 }
 
-/** What the system says of a path where this user can keep nothing, whatever the state of the disk. */
+/** Error codes that mean an unusable path or missing permissions, rather than a failing disk. */
 const WRONG_PLACE =
   /^(ENOENT|ENOTDIR|EACCES|EPERM|EROFS|ELOOP|ENAMETOOLONG|EISDIR|SQLITE_(CANTOPEN|READONLY)\w*)$/;
 
-/** What SQLite says when it does not get a lock, whatever the reason. */
+/** SQLite's codes for a lock that it could not acquire. */
 const NOT_LOCKED = /^SQLITE_(BUSY|LOCKED|PROTOCOL|IOERR_\w*LOCK)/;
 
-/** {@link readingError}, or that the folder is no place for data. */
+/** Like {@link readingError}, but BAD_OPTION if the folder itself is unusable. */
 export function openingError(error: unknown, folder: string): NodeError {
   const code = errorCodeOf(error) ?? '';
   if (NOT_LOCKED.test(code) && !knowsLocks(folder)) return withoutLocks(folder);

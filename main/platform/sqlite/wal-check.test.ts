@@ -1,4 +1,4 @@
-/** A write-ahead log that a crash left: torn ends are normal, what is wrong before them is damage. */
+/** The WAL after a crash: a torn tail is normal, and a bad frame before it is corruption. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,14 +32,14 @@ beforeAll(async () => {
   driver.write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
   for (const entry of log.slice(1)) {
     driver.write({ kind: 'append', entries: [entry] });
-    // A question takes every write before it to the database.
+    // A read flushes all earlier writes.
     await driver.store.findIds([]);
   }
   cpSync(folder, crashed, { recursive: true });
   await driver.store.close();
 });
 
-/** The crashed folder, its write-ahead log changed. */
+/** A copy of the crashed folder with a modified WAL. */
 function withWal(change: (wal: Buffer) => Buffer): string {
   copies += 1;
   const folder = join(root, String(copies));
@@ -57,7 +57,7 @@ function flip(at: (size: number) => number): (wal: Buffer) => Buffer {
   };
 }
 
-/** The code of a refusal, or the last entry. */
+/** The error code if opening fails, or else the last seq. */
 function open(folder: string): string | number {
   const opened = LogDatabase.open(folder);
   if (!opened.ok) return opened.error.code;
@@ -75,14 +75,14 @@ test.each<[string, (size: number) => number]>([
   ['the first frame', () => 32 + 24 + 100],
   ['the salts of a frame', (size) => 32 + FRAME_BYTES * Math.floor(size / FRAME_BYTES / 2) + 9],
   ['the header', () => 17],
-])('one bit in %s is damage, and the folder is left as it is', (_what, at) => {
+])('a flipped bit in %s is corruption, and the folder is left unchanged', (_what, at) => {
   const folder = withWal(flip(at));
   const before = readFileSync(join(folder, `${DATABASE_FILE}-wal`));
   expect(open(folder)).toBe('CORRUPT');
   expect(readFileSync(join(folder, `${DATABASE_FILE}-wal`)).equals(before)).toBe(true);
 });
 
-test('an end that was torn off anywhere is none', () => {
+test('a tail torn at any point is not corruption', () => {
   const size = readFileSync(join(crashed, `${DATABASE_FILE}-wal`)).length;
   for (let length = 0; length < size; length += 997) {
     const folder = withWal((wal) => wal.subarray(0, length));
@@ -90,12 +90,12 @@ test('an end that was torn off anywhere is none', () => {
   }
 });
 
-test('a frame of the last transaction that is not whole is none', () => {
+test('a bad frame in the last transaction is not corruption', () => {
   const folder = withWal(flip((size) => size - 100));
   expect(open(folder)).toBe(COUNT - 1);
 });
 
-test('frames of an older generation behind the newest are none', () => {
+test('frames of an older generation after the newest are not corruption', () => {
   const folder = withWal((wal) => {
     const old = Buffer.from(wal.subarray(32, 32 + 8 * FRAME_BYTES));
     for (let at = 8; at < old.length; at += FRAME_BYTES) old.writeUInt32BE(0x01020304, at);
@@ -104,7 +104,7 @@ test('frames of an older generation behind the newest are none', () => {
   expect(open(folder)).toBe(COUNT);
 });
 
-test('what a crash tore off does not stay behind what is written next', () => {
+test('a torn tail does not remain behind later writes', () => {
   const folder = withWal(flip((size) => size - 100));
   const opened = LogDatabase.open(folder);
   if (!opened.ok) throw new Error(opened.error.message);
@@ -112,7 +112,7 @@ test('what a crash tore off does not stay behind what is written next', () => {
   opened.value.close();
 });
 
-test('who this is and which group it belongs to survives a lost write-ahead log', async () => {
+test("the peer's identity and group survive a lost WAL", async () => {
   const folder = withWal((wal) => wal);
   rmSync(join(folder, `${DATABASE_FILE}-wal`));
   const handlers = { persisted: () => {}, failed: () => {} };

@@ -1,29 +1,28 @@
 /**
- * Finds damage in a write-ahead log before SQLite opens it (https://sqlite.org/fileformat2.html, section
- * 4). SQLite takes the first frame whose checksum is wrong for a write that a crash tore off, and forgets
- * it with everything behind it, be it a thousand committed transactions. But every transaction here is
- * on disk before the next one begins, and a process that opens the database empties the log first: what
- * stands behind a whole transaction cannot be torn, only damaged. In the last transaction the two look the
- * same.
+ * Detects corruption in a write-ahead log (WAL) before SQLite opens it (https://sqlite.org/fileformat2.html, section
+ * 4). SQLite treats the first frame with a bad checksum as a torn write, and discards it with all later frames, even a
+ * thousand committed transactions. But here every transaction is synced before the next begins, and opening the
+ * database empties the WAL first. So a bad frame followed by a later transaction cannot be torn, only corrupt. In the
+ * last transaction the two cases are indistinguishable.
  */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import type { WalState } from '../../peer/platform/sql.ts';
 
 const HEADER_BYTES = 32;
 const FRAME_HEADER_BYTES = 24;
-/** First word of the file; its last bit tells the order of bytes in checksums. */
+/** First word of the file; its lowest bit selects the byte order of the checksums. */
 const MAGIC = 0x377f_0682;
 /** Frames read at once. */
 const FRAMES_AT_ONCE = 64;
 
-/** The salts of one generation of the file, and the sums so far. */
+/** The salts of one WAL generation, and the running checksum. */
 interface Chain {
   readonly littleEndian: boolean;
   readonly salts: readonly [number, number];
   sums: [number, number];
 }
 
-/** What is wrong with the write-ahead log of this database, in words; null if nothing is known to be. */
+/** Describes the corruption in this database's WAL; null if none is found. */
 export function walDamage(databaseFile: string): string | null {
   const fd = openIfThere(`${databaseFile}-wal`);
   if (fd === null) return null;
@@ -34,7 +33,6 @@ export function walDamage(databaseFile: string): string | null {
   }
 }
 
-/** What lies beside a database file. A log without a whole header is `empty`. */
 export function walBeside(databaseFile: string): WalState {
   const size = statSync(`${databaseFile}-wal`, { throwIfNoEntry: false })?.size;
   if (size === undefined) return 'none';
@@ -56,7 +54,7 @@ function damageIn(fd: number, size: number): string | null {
   const pageBytes = header.getUint32(8);
   const chain = chainOf(header);
   if (chain === null) {
-    // A header is written once and on disk before the first frame.
+    // The header is written once, and synced before the first frame.
     const torn = size <= HEADER_BYTES + FRAME_HEADER_BYTES;
     const empty = new Uint8Array(header.buffer).every((byte) => byte === 0);
     return torn || empty ? null : 'the header of the write-ahead log does not hold';
@@ -106,7 +104,7 @@ function chainOf(header: DataView): Chain | null {
   return holds ? chain : null;
 }
 
-/** Takes the next frame into the sums; false if it does not end in them. */
+/** Adds the frame to the running checksum; false if the frame's stored checksum differs. */
 function follows(
   chain: Chain,
   bytes: DataView,

@@ -1,4 +1,4 @@
-/** Many folders in one process: which of them share a thread, and what one of them can do to the others. */
+/** Many data folders in one process: thread sharing, and isolation between folders. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import { facts, group, wideTail } from '../../peer/storage/store.acceptance.ts';
 const root = mkdtempSync(join(tmpdir(), 'lockstep-threads-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** Why stores have failed. */
+/** The error codes of failed stores. */
 const failures: string[] = [];
 
 function tryOpen(name: string): ReturnType<typeof openSqliteLogStore> {
@@ -29,7 +29,7 @@ async function open(name: string): Promise<LogStore> {
   return must(opened.ok ? opened.value : null, 'the folder opens');
 }
 
-test('folders on one disk share a few threads, and none minds how another one ends', async () => {
+test('folders on one disk share a few threads, and one that fails or closes does not affect the others', async () => {
   const names = Array.from({ length: 2 * THREADS_A_DISK }, (_, at) => `healthy-${at}`);
   const healthy = await Promise.all(names.map(open));
   expect(countThreads()).toBe(THREADS_A_DISK);
@@ -39,7 +39,7 @@ test('folders on one disk share a few threads, and none minds how another one en
   expect(await tryOpen('damaged')).toMatchObject({ error: { code: 'CORRUPT' } });
   await (await open('abandoned')).abandon();
   const failing = await open('abandoned');
-  // Windows lets nobody remove a folder that is open.
+  // Windows does not allow deleting a folder with open files.
   if (process.platform !== 'win32') {
     rmSync(join(root, 'abandoned'), { recursive: true });
     await failing.saveMetadata(facts);

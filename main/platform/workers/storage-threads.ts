@@ -1,6 +1,6 @@
 /**
- * The storage threads of this process. The first folders on a disk get a thread each, and further ones share these threads.
- * Folders on different disks never share one, so a disk that is slow or hangs holds up only its own folders.
+ * The pool of storage threads. The first folders on a disk get a thread each, and further ones share these threads.
+ * Folders on different disks never share one, so a slow or hung disk blocks only its own folders.
  */
 import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -10,7 +10,10 @@ import type { Order } from './storage-worker.ts';
 import type { StoragePort } from '../../peer/platform/workers.ts';
 import { portOver, startWorker } from './worker-thread.ts';
 
-/** A thread takes 7 MB, and a tenth of a second of a processor to start. A few keep one busy group from delaying all others. */
+/**
+ * A thread costs 7 MB, and 0.1 s of CPU time to start. A few are enough to keep one busy group from delaying all
+ * others.
+ */
 export const THREADS_A_DISK = 4;
 
 /** Young generation of a thread's heap, MB: it handles packed bytes and makes few objects. */
@@ -24,15 +27,15 @@ interface Thread {
 }
 
 const threads = new Set<Thread>();
-/** Runs already, and has no disk yet. */
+/** A prestarted worker that is not assigned to a disk yet. */
 let spare: Worker | null = null;
 
-/** Starts the first thread, for a folder that is about to be opened. It gets ready while the caller does other work. */
+/** Prestarts a thread for a folder that is about to be opened, so that it loads while the caller does other work. */
 export function prepareThread(): void {
   spare ??= startWorker('storage-worker', WORKER_YOUNG_MB);
 }
 
-/** Lets a thread open a folder. `disk`: from {@link diskOf}. */
+/** Opens a folder on a thread of the pool. `disk`: from {@link diskOf}. */
 export function openStoragePort(folder: string, tail: TailLimits, disk: number): StoragePort {
   const thread = threadFor(disk);
   thread.folders += 1;
@@ -50,17 +53,17 @@ export function openStoragePort(folder: string, tail: TailLimits, disk: number):
   return { ...portOver(port), closed, terminate };
 }
 
-/** The number of the disk on which a folder is, or will be made. */
+/** The device id of a folder, or of its nearest existing ancestor. */
 export async function diskOf(folder: string): Promise<number> {
   try {
     return (await stat(folder)).dev;
   } catch {
-    // Opening the folder tells what is wrong with it.
+    // Any real problem with the folder is reported when it is opened.
     return dirname(folder) === folder ? 0 : diskOf(dirname(folder));
   }
 }
 
-/** How many storage threads take folders. */
+/** The size of the pool, without the spare worker. */
 export function countThreads(): number {
   return threads.size;
 }

@@ -5,7 +5,7 @@ import type { TailLimits } from '../../peer/storage/log-store.ts';
 import { serveStorage } from '../../peer/storage/storage-server.ts';
 import { portOver } from './worker-thread.ts';
 
-/** What the main thread tells this one. The requests of a folder come through a port of their own. */
+/** Control messages from the main thread. Each folder's requests come through a port of their own. */
 export type Order =
   | {
       readonly kind: 'open';

@@ -1,4 +1,4 @@
-/** Logs for tests of views, told in a few words. Nobody has signed anything in them. */
+/** Concise builders of logs for view tests. The records are unsigned. */
 import {
   chain,
   type Content,
@@ -31,9 +31,9 @@ import {
 
 const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
 
-/** Entries of peer 1 as the leader: messages, lists of voters by their ids, and elections. */
+/** A log led by peer 1: messages, voter sets (as arrays of peer ids) and elections. */
 export function story(...contents: readonly Content[]): Entry[] {
-  // As long as real hashes are.
+  // Trimmed to the length of real hashes.
   return chain(epoch(4, 1), contents).map((entry) => ({ ...entry, hash: entry.hash.slice(-32) }));
 }
 
@@ -42,17 +42,17 @@ export function says(n: number, author: number, text: string): Message {
   return record(n, author, TEXT, encodeUtf8(text));
 }
 
-/** Answers message number `re`. */
+/** A reply to message number `re`. */
 export function answers(n: number, author: number, re: number, text: string): Message {
   return record(n, author, REFERRING_TEXT, encodeText({ re: idOf(re), text }));
 }
 
-/** Gives message number `of` another text. */
+/** An edit of message number `of`. */
 export function edits(n: number, author: number, of: number, text: string): Message {
   return record(n, author, EDIT, encodeEdit({ message: idOf(of), text }));
 }
 
-/** Puts an emoji below message number `of`. */
+/** A reaction to message number `of`. */
 export function reacts(n: number, author: number, of: number, emoji: string): Message {
   return record(n, author, REACTION, encodeReaction({ message: idOf(of), emoji, isOn: true }));
 }
@@ -75,7 +75,7 @@ export function namesSelf(n: number, author: number, name: string): Message {
   return record(n, author, MEMBER_NAME, encodeUtf8(name));
 }
 
-/** Lets somebody in, with an invite of one's own. */
+/** An admission of `who`, with an invite made by the author. */
 export function lets(n: number, author: number, who: number): Message {
   const signature = new Uint8Array(SIGNATURE_BYTES);
   const invite = { maker: keyOf(author), key: keyOf(100 + n), until: 0, uses: 0, signature };

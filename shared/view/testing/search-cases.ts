@@ -1,11 +1,10 @@
-/** Texts in many languages, what finds them, and what is another word there. */
+/** Search fixtures in many languages: a text, queries that match it, and queries that must not. */
 
-/** What somebody types to find a text. */
 interface Find {
   readonly language: string;
   readonly text: string;
   readonly found: readonly string[];
-  /** Finds something else. */
+  /** Queries that must not match. */
   readonly other: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 /**
- * Brings a database to the newest layout, one numbered step after the other. A released step never
- * changes; each runs in one transaction with its number, so that a crash leaves the layout before or
- * after it. A database that a newer program wrote is refused, not guessed at.
+ * Schema migrations of the log's database. A released migration never changes. Each runs in one transaction that also
+ * sets the schema version, so a crash leaves either the old layout or the new one. A database from a newer program is
+ * refused.
  */
 import type { SqlDatabase } from '#platform/sql';
 import { layoutMigration } from './0001-layout.ts';
@@ -12,7 +12,7 @@ import { journalMigration } from './0005-journal.ts';
 import { indexesMigration } from './0006-indexes.ts';
 import { copiesMigration } from './0007-copies.ts';
 
-/** In order; each leads to the next layout number. */
+/** In order; each increments the schema version. */
 const migrations: readonly string[] = [
   layoutMigration,
   filesMigration,
@@ -23,18 +23,18 @@ const migrations: readonly string[] = [
   copiesMigration,
 ];
 
-/** Layouts up to this number were never released, and are not brought forward. */
+/** Schema versions up to this one were never released, and are not migrated. */
 export const UNRELEASED = 5;
 
 /** The layout that this program writes. */
 export const SCHEMA_VERSION = UNRELEASED + migrations.length;
 
-/** Layout number of an open database; 0 for an empty one. */
+/** 0 for an empty database. */
 export function schemaVersion(db: SqlDatabase): number {
   return db.pragma('user_version', { simple: true }) as number;
 }
 
-/** Runs the steps that are missing. The version must be at most {@link SCHEMA_VERSION}. */
+/** Runs the missing migrations. The version must be at most {@link SCHEMA_VERSION}. */
 export function migrate(db: SqlDatabase): void {
   for (let version = schemaVersion(db) || UNRELEASED; version < SCHEMA_VERSION; version++) {
     const step = migrations[version - UNRELEASED] ?? '';

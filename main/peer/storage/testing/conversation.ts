@@ -1,4 +1,4 @@
-/** People who write real records, and a log of them, for tests of what becomes of messages on a disk. */
+/** Authors of signed records, and logs built from them, for tests of stored messages. */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { groupHash } from '../../../../shared/protocol/wire/codec.ts';
 import type { WriteOp } from '../../../../shared/protocol/ready.ts';
@@ -9,16 +9,16 @@ import { RecordWriter } from '../../record/record-writer.ts';
 import type { LogDatabase } from '../database.ts';
 import { packOps } from '../write-codec.ts';
 
-/** When everything is written, milliseconds since 1970. */
+/** The timestamp of all messages, milliseconds since 1970. */
 const SENT_AT = 1_800_000_000_000;
 
-/** Somebody who writes one message after the other. */
+/** Writes a chain of signed messages. */
 export class Author {
   readonly key: PeerKey;
   readonly #writer: RecordWriter;
   #last: MessageId | null;
 
-  /** `name`: in whose name it writes, if not in its own; `last`: the message before. */
+  /** `name`: the author to claim, if not its own; `last`: the previous message. */
   constructor(
     group: Uint8Array,
     identity: Identity,
@@ -29,7 +29,6 @@ export class Author {
     this.#last = last;
   }
 
-  /** The next message. */
   write(type: number, content: Uint8Array): Message {
     const [made] = this.#writer.write([{ sentAt: SENT_AT, type, content }]);
     if (made === undefined) throw new Error('one wish makes one record');
