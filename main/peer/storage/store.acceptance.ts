@@ -158,7 +158,7 @@ async function reopen(open: OpenStore, before: Driver, tail = wideTail): Promise
 export function testStore(fresh: () => OpenStore): void {
   test('a fresh folder holds nothing', async () => {
     const { store } = await drive(fresh());
-    expect(store.stored).toEqual({ facts: null, group: null, durable: null });
+    expect(store.stored).toEqual({ metadata: null, group: null, durable: null });
     await store.close();
   });
 
@@ -167,15 +167,15 @@ export function testStore(fresh: () => OpenStore): void {
     const first = await drive(open);
     await first.store.saveMetadata(facts);
     const second = await reopen(open, first);
-    expect(second.store.stored).toEqual({ facts, group: null, durable: null });
+    expect(second.store.stored).toEqual({ metadata: facts, group: null, durable: null });
     await second.store.saveGroup(group, null);
     const third = await reopen(open, second);
     expect(third.store.stored).toEqual({
-      facts,
+      metadata: facts,
       group,
       durable: {
         promised: { number: 0, leader: 0 },
-        mark: 0,
+        commitIndex: 0,
         tail: [],
         tailPrev: {
           position: { epoch: { number: 0, leader: 0 }, seq: 0 },
@@ -214,7 +214,7 @@ export function testStore(fresh: () => OpenStore): void {
     const { durable } = second.store.stored;
     expect(durable).toEqual({
       promised: { number: 1, leader: 3 },
-      mark: 30,
+      commitIndex: 30,
       tail: log,
       tailPrev: {
         position: { epoch: { number: 0, leader: 0 }, seq: 0 },

@@ -29,7 +29,7 @@ describe('records', () => {
   const record = readFileSync(
     new URL('../../peer/storage/testdata/record.journal', import.meta.url),
   );
-  const packed = record.subarray(16);
+  const packed = new Uint8Array(record.subarray(16));
   const two = Buffer.concat([record, record]);
 
   test('the packed encoding of every operation still matches the journal fixture', () => {

@@ -118,7 +118,7 @@ test("the peer's identity and group survive a lost WAL", async () => {
   const handlers = { persisted: () => {}, failed: () => {} };
   const opened = await openSqliteLogStore({ folder, tail: wideTail, handlers });
   expect(opened.ok && opened.value.stored).toMatchObject({
-    facts: { ...facts, stale: 'no-wal' },
+    metadata: { ...facts, stale: 'no-wal' },
     group,
   });
   if (opened.ok) await opened.value.close();
