@@ -75,7 +75,7 @@ test.each([
   [['--invite', 'lockstep://x'], true],
   [['lockstep://x'], false],
   [['--id', '3'], false],
-])('%j acts by itself: %s', (words, expected) => {
+])('%j starts or joins without the form: %s', (words, expected) => {
   expect(actsByItself(readCommandLine(words))).toBe(expected);
 });
 

@@ -1,4 +1,4 @@
-/** The groups of an app, on nodes whose every word the test speaks. */
+/** The group manager and window session together, on fake peers that the test scripts. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -58,11 +58,11 @@ let sent: PageEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
 let node: FakeNode;
-/** What might be announced. */
+/** Messages passed to the notifier. */
 let news: News[];
-/** What became of it. */
+/** Edits, deletions and hidings passed to the notifier. */
 let corrections: Correction[];
-/** What the groups are called that have let this user in. */
+/** Titles of the groups that have admitted the user. */
 let entered: string[];
 let manager: GroupManager;
 let windowSession: WindowSession;
@@ -86,7 +86,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true });
 });
 
-/** An app on what this machine remembers. */
+/** Starts an app on the stored settings. */
 function begin(): void {
   ({ manager, windowSession } = createGroupFixture(node.open, groups, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
@@ -101,19 +101,19 @@ function begin(): void {
   }));
 }
 
-/** The app shows what it shows first, with these words on its command line. */
+/** Runs the startup action with these arguments. */
 function showFirst(...words: readonly string[]): Promise<void> {
   const readClipboard = (): Promise<string> => Promise.resolve('');
   return takeFirstStep({ manager, windowSession, groups, readClipboard }, readCommandLine(words));
 }
 
-/** An app that knows these groups already. */
+/** Starts an app with these stored groups. */
 function know(...records: readonly Partial<GroupRecord>[]): void {
   for (const one of records) groups.rememberGroup({ ...record, ...one });
   begin();
 }
 
-/** A promise, and what resolves it. */
+/** A promise with its resolver. */
 function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
   let open: () => void = () => undefined;
   const passed = new Promise<void>((resolve) => {
@@ -122,7 +122,7 @@ function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
   return { open, passed };
 }
 
-/** What is on screen: the selected group's phase, or the first card. */
+/** The selected group's phase, or the start screen. */
 function shown(): object {
   const { selected, start } = windowSession.view();
   return selected === null ? { kind: 'start', ...start } : (manager.get(selected)?.phase ?? {});
@@ -161,7 +161,7 @@ describe('starting', () => {
     expect(windowSession.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
   });
 
-  test('a group that does not start leaves no folder, and names the field to mend', async () => {
+  test('a group that fails to start leaves no folder, and the error names the field', async () => {
     node.refusal = 'PORT_IN_USE';
     const refused = await windowSession.startGroup(beginning);
     expect(refused).toMatchObject({ error: { field: 'port' } });
@@ -171,7 +171,7 @@ describe('starting', () => {
     await openGroup();
   });
 
-  test('a port that the app chose itself is changed without a word when somebody else has taken it', async () => {
+  test('a proposed port that is in use is replaced silently', async () => {
     const { port } = windowSession.view().start.proposed;
     node.early = [ready];
     node.taken = port;
@@ -181,7 +181,7 @@ describe('starting', () => {
   });
 
   test.each([null, 'DISK'] as const)(
-    'what is left while its node starts leaves nothing behind, whatever becomes of it: %s',
+    'a group that is left while its peer starts leaves nothing behind, whatever the outcome: %s',
     async (refusal) => {
       const starting = gate();
       node.started = starting.passed;
@@ -202,8 +202,8 @@ describe('starting', () => {
   );
 });
 
-describe('groups of this machine', () => {
-  test('are opened as they were, but for what the command line says of the first', async () => {
+describe('stored groups', () => {
+  test('reopen with their stored values, and the command line overrides those of the first', async () => {
     know({ openedAt: 2 }, { ref: 'other', id: 9, name: 'A.' });
     node.status = (commit) => statusAt(commit, 'Ada L.');
     node.early = [{ ...ready, port: 6011 }];
@@ -213,13 +213,13 @@ describe('groups of this machine', () => {
     const { host } = ada;
     expect(node.opened).toMatchObject([
       { data: groups.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
-      // The folder's name and port, or a free one.
+      // The stored name and port, or a free port.
       { data: groups.folderOf('other'), id: 9, name: null, host, port: 0 },
     ]);
     expect(groups.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
   });
 
-  test('open together', async () => {
+  test('open concurrently', async () => {
     know({}, { ref: 'second' }, { ref: 'third' });
     const starting = gate();
     node.started = starting.passed;
@@ -235,7 +235,7 @@ describe('groups of this machine', () => {
     await opening;
   });
 
-  test('do not mind a damaged one, which says so and can be tried again or left', async () => {
+  test('are unaffected by a corrupt one, which shows its error and can be retried or left', async () => {
     know({ openedAt: 2 }, { ref: 'damaged', group: 'bb' });
     node.refusals.set('damaged', 'CORRUPT');
     node.early = [ready];
@@ -261,7 +261,7 @@ describe('groups of this machine', () => {
     expect(forgotten).toEqual(['bb']);
   });
 
-  test('data that was left for good is gone after the next start, whatever came in between', async () => {
+  test('the data of a permanently left group is gone after the next start, even after an interruption', async () => {
     know({});
     mkdirSync(groups.folderOf('left'), { recursive: true });
     await setAside(groups.folderOf('left'));
@@ -270,7 +270,7 @@ describe('groups of this machine', () => {
     expect(readdirSync(groups.folder)).toEqual(['known']);
   });
 
-  test('one whose folder was emptied is not taken for the new group that a node makes there', async () => {
+  test('a group whose folder was emptied is not confused with the new group that a peer founds there', async () => {
     know({});
     node.early = [{ ...ready, group: 'bb' }];
     await showFirst();
@@ -279,7 +279,7 @@ describe('groups of this machine', () => {
     expect(node.closed).toBe(1);
   });
 
-  test('all stay open while another one is on screen, which is told in full', async () => {
+  test('all stay open while another is selected, and only that one sends all its events', async () => {
     know({ openedAt: 2 }, { ref: 'other' });
     node.early = [ready];
     await showFirst();
@@ -310,7 +310,7 @@ describe('groups of this machine', () => {
   });
 });
 
-test('two windows look at different groups of one user', async () => {
+test('two windows can select different groups', async () => {
   know({ openedAt: 2 }, { ref: 'other' });
   node.early = [ready];
   await showFirst();
@@ -325,7 +325,7 @@ test('two windows look at different groups of one user', async () => {
   expect(sent.filter(isAboutRows)).toEqual([]);
 });
 
-test('what others have said since this user came is announced once', async () => {
+test('each message of another member since the user joined notifies once', async () => {
   const members = [{ id: 7, key: keyOf(7), name: 'Ada', address: '', voter: true, joined: 1 }];
   node.status = (commit) => ({ ...statusAt(commit), members });
   await openGroup();
@@ -348,7 +348,7 @@ test('what others have said since this user came is announced once', async () =>
   ]);
 });
 
-test('a message with an old time was missed only if this peer had to catch up: the clock may be slow', async () => {
+test('a message with an old timestamp counts as missed only during a catch-up, since clocks may be slow', async () => {
   const ben = { id: 2, key: keyOf(2), connected: true, suspected: false, phi: 0, rttMs: 1 };
   node.status = (commit) => ({ ...statusAt(commit), peers: [{ ...ben, commit: 2 }] });
   await openGroup();
@@ -364,11 +364,11 @@ test('a message with an old time was missed only if this peer had to catch up: t
   });
 });
 
-describe('a wrong clock', () => {
+describe('a clock skew warning', () => {
   const error = { code: 'CLOCK', message: 'for the log', fatal: false } as const;
   const words = { code: 'CLOCK', message: expect.stringMatching(/^The clock of this computer/) };
 
-  test('is told by whichever group is on screen', async () => {
+  test('is shown in whichever group is selected', async () => {
     know({ openedAt: 2 }, { ref: 'other' });
     node.early = [ready];
     await showFirst();
@@ -379,7 +379,7 @@ describe('a wrong clock', () => {
     expect(told()).toMatchObject([{ payload: words }]);
   });
 
-  test('is told when the group has let somebody in, though it was noticed before', async () => {
+  test('is shown after admission even if it was raised while joining', async () => {
     await windowSession.joinGroup(form);
     node.tell({ kind: 'error', error });
     node.tell(ready);
@@ -388,7 +388,7 @@ describe('a wrong clock', () => {
   });
 });
 
-test('an answer that is deleted at once is not announced, though its question has to be looked up', async () => {
+test('a reply that is deleted during the lookup of its parent does not notify', async () => {
   await openGroup();
   const ben = { author: keyOf(2), sentAt: Date.now() + 1 };
   const { id } = entryAt(2);
@@ -406,7 +406,7 @@ test('an answer that is deleted at once is not announced, though its question ha
 describe('joining', () => {
   const noAnswer = { code: 'UNREACHABLE', message: 'for the log', fatal: false } as const;
 
-  test('says what does not answer, goes on trying, and opens when it does', async () => {
+  test('reports an unreachable address, keeps retrying, and opens when it answers', async () => {
     expect(await windowSession.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
     const error = { ...noAnswer, about: 'home:6001' };
@@ -417,14 +417,14 @@ describe('joining', () => {
     });
     node.tell(ready);
     await untilShown({ kind: 'open' });
-    // From now on the list of people says who is away.
+    // From now on the member list shows who is offline.
     node.tell({ kind: 'error', error });
     expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
     expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
   });
 
   test.each([form.seed, `7:${'a'.repeat(64)}.dht.alt:1`])(
-    'needs no other click after a member nearby has let somebody in: %s',
+    'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
       await windowSession.enterNearby(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
@@ -433,7 +433,7 @@ describe('joining', () => {
     },
   );
 
-  test('has the name in the list that the invitation gives it', async () => {
+  test('lists the group under the name in the invite', async () => {
     const group = new Uint8Array(16).fill(1);
     const to = { group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
@@ -442,7 +442,7 @@ describe('joining', () => {
     expect(windowSession.view().groups).toMatchObject([card]);
   });
 
-  test('tells who has invited, and that the group has let this user in', async () => {
+  test('shows the inviter, and notifies on admission', async () => {
     const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
     const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
     await windowSession.joinGroup({ ...form, seed: '', invite });
@@ -466,7 +466,7 @@ describe('joining', () => {
     expect(entered).toEqual(['Old friends']);
   });
 
-  test('says what did not answer while the node was starting, too', async () => {
+  test('also reports addresses that were unreachable while the peer was starting', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
     node.early = [{ kind: 'error', error }];
     expect(await windowSession.joinGroup(form)).toEqual(ok(null));
@@ -476,7 +476,7 @@ describe('joining', () => {
     });
   });
 
-  test('says of several addresses what the likeliest one leads to', async () => {
+  test('reports the most promising of several unreachable addresses', async () => {
     await windowSession.joinGroup(form);
     const lead = (about: string, deadEnd: DeadEnd): void =>
       node.tell({ kind: 'error', error: { ...noAnswer, about, deadEnd } });
@@ -491,7 +491,7 @@ describe('joining', () => {
     expect(shown()).toMatchObject({ notice, deadEnd: 'silent' });
   });
 
-  test('an invitation that leads through the internet is not given up for a stranger nearby', async () => {
+  test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
     await windowSession.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
@@ -500,7 +500,7 @@ describe('joining', () => {
     expect(shown()).toMatchObject({ kind: 'joining', notice: null });
   });
 
-  test('the first reason why a node fails while it starts goes back to the form', async () => {
+  test('the first error of a starting peer is shown in the form', async () => {
     node.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
@@ -510,7 +510,7 @@ describe('joining', () => {
     expect(existsSync(node.options?.data ?? '')).toBe(false);
   });
 
-  test('a cancelled join leaves nothing behind and is not heard again', async () => {
+  test('a cancelled join leaves nothing behind and its later events are ignored', async () => {
     await windowSession.joinGroup(form);
     await windowSession.cancelJoin({ group: selected() });
     await untilShown({ kind: 'start', error: null, proposed: ada });
@@ -533,13 +533,13 @@ describe('joining', () => {
     await showFirst();
   }
 
-  test('goes on at the next start, and is forgotten once the group has answered', async () => {
+  test('resumes at the next start, and its record is removed once the group opens', async () => {
     await windowSession.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
     const { host, name } = ada;
     expect(node.opened).toHaveLength(2);
-    // The folder's port, or a free one.
+    // The stored port, or a free one.
     expect(node.options).toMatchObject({ host, name, port: 0, seeds: [form.seed], code: 'K7QF' });
     node.tell(ready);
     await untilShown({ kind: 'open' });
@@ -548,14 +548,14 @@ describe('joining', () => {
     expect(windowSession.view().groups).toHaveLength(1);
   });
 
-  test('goes on waiting where another program has taken its port meanwhile', async () => {
+  test('resumes even if its port is in use by then', async () => {
     await windowSession.joinGroup(form);
     node.taken = form.port;
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
   });
 
-  test.each(['cancelled', 'refused'])('does not go on after it was %s', async (how) => {
+  test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
     await windowSession.joinGroup(form);
     if (how === 'cancelled') await windowSession.cancelJoin({ group: selected() });
     else node.fail('INVITE_USED');
@@ -567,7 +567,7 @@ describe('joining', () => {
     }
   });
 
-  describe('with messages that were written meanwhile', () => {
+  describe('with early messages', () => {
     const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: [form.seed] };
     const invited = {
       ...form,
@@ -596,7 +596,7 @@ describe('joining', () => {
       await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
     });
 
-    test('sends them with the next invitation if the first one is refused', async () => {
+    test('sends them with the next invite if the first is refused', async () => {
       await windowSession.joinGroup(invited);
       windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
       node.fail('INVITE_EXPIRED');
@@ -615,7 +615,7 @@ describe('joining', () => {
     });
   });
 
-  test('goes on with the newest invite to a group, and with that alone', async () => {
+  test('resumes only the newest invite to a group', async () => {
     const to = { group: Buffer.alloc(16, 0xaa), name: '' };
     const [old, newer] = ['old:1', 'new:1'].map((seed) =>
       formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
@@ -626,7 +626,7 @@ describe('joining', () => {
     expect(groups.joins()).toMatchObject([{ invite: newer }]);
   });
 
-  test('who starts a group leads it; who joins is lower, and goes on under another id if it has to', async () => {
+  test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
     await windowSession.startGroup({ ...beginning, id: null });
     const founder = node.options?.id ?? 0;
     await windowSession.joinGroup({ ...form, id: null });
@@ -642,7 +642,7 @@ describe('joining', () => {
     expect(phases()).not.toContain('ended');
   });
 
-  test('an old copy of the data is opened again, under the id that it has then', async () => {
+  test('a rolled-back data folder is reopened under its new id', async () => {
     await windowSession.startGroup(beginning);
     node.tell(ready);
     await untilShown({ kind: 'open' });
@@ -652,7 +652,7 @@ describe('joining', () => {
     expect(phases()).not.toContain('ended');
   });
 
-  test('an invite to a group of this app shows that group, unless it has stopped', async () => {
+  test("an invite to one of the user's groups selects it, unless the membership has ended", async () => {
     const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: ['h:1'] };
     const link = formatInvite({ ...to, ticket: ticketBy(founder) });
     const group = 'aa'.repeat(16);
@@ -661,7 +661,7 @@ describe('joining', () => {
     windowSession.select(null);
     await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect([selected(), manager.knownBy(link)?.ref]).toEqual(['known', 'known']);
-    // Nobody was reached there: the addresses in the link may be newer.
+    // No member was connected, and the link's addresses may be newer.
     expect(node.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
     const { id, key } = statusAt(1);
     const self = { id, key, name: 'Ada', address: '', voter: false, removed: true } as const;
@@ -680,7 +680,7 @@ describe('joining', () => {
     ['NOT_INVITED', 'code'],
     ['ID_TAKEN', 'id'],
     ['VERSION', 'seed'],
-  ] as const)('%s goes back to the form, at %s', async (code, field) => {
+  ] as const)('%s returns to the form, at the field %s', async (code, field) => {
     await windowSession.joinGroup(form);
     node.fail(code);
     await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
@@ -688,7 +688,7 @@ describe('joining', () => {
     expect(phases()).not.toContain('ended');
   });
 
-  test('what fails while another group is on screen is told on its card, and then by the form', async () => {
+  test('a failure while another group is selected shows on the card, and then in the form', async () => {
     const ref = await openGroup();
     await windowSession.joinGroup(form);
     const failing = selected();
@@ -708,7 +708,7 @@ describe('joining', () => {
 });
 
 describe('an open group', () => {
-  test('is the only door for people who are invited, until somebody else is here', async () => {
+  test('is the only peer that can admit invitees until another member is online', async () => {
     const started = windowSession.startGroup(beginning);
     await vi.waitFor(() => expect(node.opened).toHaveLength(1));
     node.tell({ ...ready, host: '0.0.0.0' });
@@ -739,7 +739,7 @@ describe('an open group', () => {
     ]);
   });
 
-  test('a message waits until its row is there, and is told to be accepted before that', async () => {
+  test('a message is reported as accepted, and stays pending until its row exists', async () => {
     const ref = await openGroup();
     await windowSession.getSnapshot({ group: ref });
     sent.length = 0;
@@ -765,7 +765,7 @@ describe('an open group', () => {
     expect(told).toEqual(['accepted', id]);
   });
 
-  test('what was read while it waited is no news when it is final', async () => {
+  test('a message read while pending stays read when it is final', async () => {
     know({ readTo: 1 });
     node.stored = [entryAt(1)];
     node.early = [{ ...ready, commit: 1 }];
@@ -788,7 +788,7 @@ describe('an open group', () => {
     expect(unread()).toBe(2);
   });
 
-  test('a muted topic is neither announced nor counted, and a topic is read by itself', async () => {
+  test('a muted topic neither notifies nor counts, and topics are marked read separately', async () => {
     const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
     const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
     node.status = (commit) => ({ ...statusAt(commit), topics });
@@ -820,7 +820,7 @@ describe('an open group', () => {
     expect(group?.card().unread).toBe(0);
   });
 
-  test('whoever has written something is alive, whoever brings it and whenever it was written', async () => {
+  test('a message marks its author as alive, whoever relayed it and whenever it was written', async () => {
     const before = Date.now();
     const member = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
     const cleo = { ...member, id: 3, key: keyOf(3), name: 'Cleo', heard: true } as const;
@@ -836,7 +836,7 @@ describe('an open group', () => {
     }
   });
 
-  test('says which messages mention the reader, or answer what they have said', async () => {
+  test('flags messages that mention or reply to the user', async () => {
     const ref = await openGroup();
     const own = entryAt(1, { sentAt: Date.now() });
     node.finalise([own]);
@@ -860,7 +860,7 @@ describe('an open group', () => {
     expect(manager.get(ref)?.card()).toMatchObject({ unread: 5, calls: 3 });
   });
 
-  test('keeps a text that the node has not accepted as the draft, until it has', async () => {
+  test('keeps a text in the draft until the peer has accepted it', async () => {
     let settle: (outcome: SendOutcome) => void = () => undefined;
     node.outcome = new Promise((resolve) => {
       settle = resolve;
@@ -877,7 +877,7 @@ describe('an open group', () => {
     expect(openSettingsStore(root, log).draft(ref)).toBe('');
   });
 
-  test('a fatal error ends it in the words of the node, once', async () => {
+  test("a fatal error ends it once, with the peer's message", async () => {
     await openGroup();
     node.fail('DISK');
     node.tell({ kind: 'closed' });
@@ -885,7 +885,7 @@ describe('an open group', () => {
     expect(phases().filter((kind) => kind === 'ended')).toHaveLength(1);
   });
 
-  test('can be opened to other computers, and stays so', async () => {
+  test('can listen on all interfaces, and keeps doing so', async () => {
     const ref = await openGroup();
     const opening = manager.get(ref)?.opener.reopen({ host: '0.0.0.0' });
     await vi.waitFor(() => expect(node.opened).toHaveLength(2));
@@ -897,7 +897,7 @@ describe('an open group', () => {
     expect(phases()).not.toContain('opening');
   });
 
-  test('is opened to where the friends are, and remembers that', async () => {
+  test('becomes reachable from where the friends are, and stores the choice', async () => {
     const ref = await openGroup();
     const place = (friends: 'here' | 'elsewhere') => manager.get(ref)?.placeFriends({ friends });
     for (const [friends, options] of [
@@ -913,13 +913,13 @@ describe('an open group', () => {
       expect(node.options).toMatchObject(options);
       expect(manager.get(ref)?.card().friends).toBe(friends);
     }
-    // They get in already.
+    // They can already connect.
     await place('here');
     expect(node.opened).toHaveLength(3);
     expect(groups.groups()).toMatchObject([{ friends: 'here' }]);
   });
 
-  test('is read no further by what the window shows while it is opened again', async () => {
+  test('ignores markRead from the stale view while it is reopened', async () => {
     know({ readTo: 1 });
     node.stored = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
     node.early = [{ ...ready, commit: 3 }];
@@ -937,7 +937,7 @@ describe('an open group', () => {
     expect(group?.view().unread?.count).toBe(2);
   });
 
-  test('says so when it does not open again', async () => {
+  test('reports a failure to reopen', async () => {
     const ref = await openGroup();
     node.refusal = 'PORT_IN_USE';
     expect((await manager.get(ref)?.opener.reopen())?.ok).toBe(false);
@@ -945,7 +945,7 @@ describe('an open group', () => {
     expect(existsSync(groups.folderOf(ref))).toBe(true);
   });
 
-  test('asks for its status again and again while it is on screen, for nobody tells of latencies', async () => {
+  test('polls its status while it is selected, since latencies have no event', async () => {
     const ref = await openGroup();
     const polls = new Set<() => void>();
     const add = (poll: () => void) => {
@@ -976,7 +976,7 @@ describe('an open group', () => {
     expect(polls.size).toBe(0);
   });
 
-  test('one that cannot be left in time is given up, and holds up no other', async () => {
+  test('a leave that times out is abandoned and blocks no other group', async () => {
     const leaving = gate();
     await openGroup();
     await openGroup();
@@ -994,14 +994,14 @@ describe('an open group', () => {
     await leave;
   });
 
-  test('a leave under way is waited for before the app may end', async () => {
+  test('quitting waits for a leave in progress', async () => {
     const ref = await openGroup();
     const gone = gate();
     node.left = gone.passed;
     const order: string[] = [];
     const parting = windowSession.leaveGroup({ group: ref });
     const leaving = manager.leave().then(() => order.push('may end'));
-    // Whatever does not wait for the node is through by then.
+    // Everything that does not wait for the peer has finished by then.
     await new Promise((resolve) => setImmediate(resolve));
     order.push('node has left');
     gone.open();
@@ -1009,7 +1009,7 @@ describe('an open group', () => {
     expect(order).toEqual(['node has left', 'may end']);
   });
 
-  test('one whose history differs says so for good, and offers its invite', async () => {
+  test('a diverged group stays marked as such, and offers an invite to rejoin', async () => {
     const ref = await openGroup();
     node.tell({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(groups.group(ref)).toMatchObject({ diverged: true });

@@ -1,6 +1,4 @@
-/**
- * Which pages may ask the main process, with which requests, and what a bug in it gives away.
- */
+/** Which frames may send requests, how they are validated, and what an exception reveals. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
 import { type Answerers, sendEvent, serveRequests } from './ipc-server.ts';
@@ -38,7 +36,7 @@ beforeEach(() => {
   serveRequests({ computer, windowSession, groups: { get: () => null } }, log);
 });
 
-/** Asks as a frame of a page whose top frame is at `top`. */
+/** Sends a request from `frame`, in a page whose top frame is `mainFrame`. */
 function ask(frame: unknown, args: unknown, mainFrame: unknown = frame): Promise<unknown> {
   const listener = served.get('openLink') as Listener;
   return listener({ senderFrame: frame, sender: { mainFrame } }, args);
@@ -58,14 +56,14 @@ test.each<[string, unknown, unknown]>([
   ['an origin that begins alike', { url: 'lockstep-app://app.example/index.html' }, undefined],
   ['a file', { url: 'file:///index.html' }, undefined],
   ['a frame that is gone', null, null],
-])('%s is not', async (_what, frame, mainFrame) => {
+])('%s is refused', async (_what, frame, mainFrame) => {
   const asked = ask(frame, link, mainFrame === undefined ? frame : mainFrame);
   await expect(asked).rejects.toThrow('Lockstep could not do that. The log says why.');
   expect(opened).toEqual([]);
   expect(logged.join()).toContain('request-from-stranger');
 });
 
-test('a group that this user is not in is answered for', async () => {
+test('a request for an unknown group gets the fallback answer', async () => {
   const listener = served.get('nameGroup') as Listener;
   const args = { group: 'gone', name: 'Lake weekend' };
   expect(await listener({ senderFrame: page, sender: { mainFrame: page } }, args)).toMatchObject({
@@ -76,7 +74,7 @@ test('a group that this user is not in is answered for', async () => {
 test.each([
   ['what the contract does not know', { url: 7 }, 'request-refused'],
   ['what the handler cannot stand', { url: 'https://example.org/broken' }, 'request-failed'],
-])('%s is answered without a reason, which the log has', async (_what, args, event) => {
+])('%s fails with a generic error, and the reason is logged', async (_what, args, event) => {
   const asked = ask(page, args);
   await expect(asked).rejects.toThrow(/^Lockstep could not do that. The log says why.$/);
   expect(opened).toEqual([]);

@@ -30,7 +30,7 @@ afterAll(() => {
   }
 });
 
-/** A window whose user has invited others into a group with nobody else in it. Answers what closes it. */
+/** Opens a window whose user is alone in a group with an open invite. Returns a function that closes it. */
 function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
   story.length = 0;
   const window = Object.assign(new EventEmitter(), {
@@ -70,7 +70,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
   return () => void window.emit('close', { preventDefault: nothing });
 }
 
-test('whoever has invited people is asked once before nobody can let them in', async () => {
+test('closing warns once that invitees cannot join', async () => {
   const close = inviteAndOpen({ isTaken: false });
   close();
   await vi.waitFor(() => expect(story).toContain('stay'));
@@ -80,13 +80,13 @@ test('whoever has invited people is asked once before nobody can let them in', a
   expect(story.slice(3)).toEqual(['hide', 'end the thread', 'end', 'quit']);
 });
 
-test('a new version takes over without a question, and lets them in', async () => {
+test('restarting for an update skips that warning', async () => {
   inviteAndOpen({ isTaken: true })();
   await vi.waitFor(() => expect(story).toContain('quit'));
   expect(story).toEqual(['hide', 'end the thread', 'end', 'quit']);
 });
 
-test('Windows ends the session: the goodbye is said and everything is written when it asks', async () => {
+test('on Windows query-session-end the app leaves its groups and flushes its settings', async () => {
   story.length = 0;
   const page = {
     isDestroyed: () => false,

@@ -1,4 +1,4 @@
-/** What a command line leads to, on a machine that knows a group and on one that knows none. */
+/** The startup action for various command lines, with and without stored groups. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ let groups: SettingsStore;
 let node: FakeNode;
 let manager: GroupManager;
 let windowSession: WindowSession;
-/** What is on the clipboard, and how often the app has looked. */
+/** The clipboard's text, and how often the app has read it. */
 let copied: string;
 let timesRead: number;
 
@@ -42,7 +42,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true });
 });
 
-/** Makes this machine know groups, each in a folder of this name. */
+/** Stores groups, each in a folder named `ref`. */
 function know(...known: { readonly id: number; readonly ref: string; readonly at: number }[]) {
   for (const { id, ref, at } of known) {
     const seen = {
@@ -71,7 +71,7 @@ async function start(...words: string[]): Promise<void> {
   await takeFirstStep({ manager, windowSession, groups, readClipboard }, line);
 }
 
-test('a port that the command line does not name is replaced when another app is quicker', async () => {
+test('a default port is replaced if another app takes it first', async () => {
   node.taken = await nextFreePort('0.0.0.0', FIRST_PORT + 1);
   // This group has the first port.
   know({ id: 5, ref: 'other', at: 1 });
@@ -107,7 +107,7 @@ test.each<[string, object]>([
   ['--start-group --seed h:1', { invite: null, seeds: [] }],
   [`--invite ${link}`, { invite: link, seeds: [] }],
   ['--seed h:1', { invite: null, seeds: ['h:1'] }],
-])('another id makes another member in a folder of its own with “%s”', async (words, options) => {
+])('a different id creates another member in its own folder with “%s”', async (words, options) => {
   know({ id: 7, ref: 'aa', at: 1 });
   await start('--id', '8', ...words.split(' '));
   expect(node.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
@@ -125,24 +125,24 @@ test.each<[string, readonly string[], readonly number[], object]>([
     [7],
     { error: { field: null, code: 'BAD_OPTION', message: expect.stringMatching(/^--port takes/) } },
   ],
-])('%s leads to the first card', async (_what, words, known, card) => {
+])('%s leads to the start screen', async (_what, words, known, card) => {
   know(...known.map((id) => ({ id, ref: 'aa', at: 1 })));
   await start(...words);
   await vi.waitFor(() =>
     expect(windowSession.view()).toMatchObject({ selected: null, start: card }),
   );
-  // The groups of this machine open all the same.
+  // The stored groups open anyway.
   expect(node.opened).toHaveLength(known.length);
 });
 
-test('a group that does not start leads to the first card with the reason', async () => {
+test('a group that fails to start leads to the start screen with the error', async () => {
   node.refusal = 'PORT_IN_USE';
   await start('--start-group');
   const { selected, start: card } = windowSession.view();
   expect([selected, card.error?.code]).toEqual([null, 'PORT_IN_USE']);
 });
 
-test('a person who has turned to another group meanwhile stays there', async () => {
+test('a group that the user has selected meanwhile stays selected', async () => {
   know({ id: 7, ref: 'aa', at: 1 });
   let begin = (): void => undefined;
   node.started = new Promise((resolve) => {
@@ -156,7 +156,7 @@ test('a person who has turned to another group meanwhile stays there', async () 
   expect(windowSession.view()).toMatchObject({ selected: null, groups: [{}, {}] });
 });
 
-describe('an invitation on the clipboard', () => {
+describe('an invite on the clipboard', () => {
   const invitation = formatInvite({
     ...{ group: new Uint8Array(16).fill(1), ticket: ticketBy(founder) },
     ...{ name: 'Lake weekend', seeds: ['1:10.0.0.1:6001'] },
@@ -173,7 +173,7 @@ describe('an invitation on the clipboard', () => {
     ['alone', invitation],
     ['in a message', `My PIN is 1234. Come along: ${invitation}\nSee you!`],
     ['behind the address of a site', `https://chat.example/join/#${invitation}`],
-  ])('is on the first card at the first start, %s, and never again', async (_, text) => {
+  ])('prefills the start screen at the first start, %s, and never again', async (_, text) => {
     copied = text;
     await start();
     expect(windowSession.view()).toMatchObject({
@@ -188,7 +188,7 @@ describe('an invitation on the clipboard', () => {
     expect(kept).not.toMatch(/lockstep:|PIN/);
   });
 
-  test('is not looked for by an app that knows a group or was told what to do', async () => {
+  test('is not read if the app has a group or the command line gives an action', async () => {
     copied = invitation;
     await start('--port', 'many');
     await startAgain();
@@ -198,7 +198,7 @@ describe('an invitation on the clipboard', () => {
     expect(timesRead).toBe(0);
   });
 
-  test('is none where the clipboard has other words', async () => {
+  test('other clipboard text is ignored', async () => {
     copied = 'The chat is called lockstep://';
     await start();
     expect(windowSession.view().start).toMatchObject({ invite: '', isCopied: false });

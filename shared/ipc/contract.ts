@@ -1,6 +1,6 @@
 /**
- * What crosses between the page and the app: everything that the page draws, and everything that it hears. What it may ask
- * stands in requests.ts. The app is in all of its groups at once, so whatever concerns a conversation names its group.
+ * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
+ * All groups are open at once, so everything about a conversation names its group.
  */
 import type { Command } from '../ui-commands.ts';
 import type {
@@ -21,10 +21,10 @@ import type { Place, ProtocolRun, Row } from '../view/row.ts';
 import type { Mark } from '../view/search-text.ts';
 import type { Turn } from '../view/seats.ts';
 
-/** Which group of this app: the name of its data folder. It stays whatever happens to ids and names. */
+/** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
 
-/** A form field that an error belongs to; null when it concerns the whole card. */
+/** The form field that an error belongs to; null for the whole form. */
 export type FormField =
   | 'seed'
   | 'invite'
@@ -53,7 +53,7 @@ export interface Identity {
   readonly port: number;
 }
 
-/** What both ways of the first card ask for. */
+/** The fields that starting and joining have in common. */
 export interface NewIdentity extends Omit<Identity, 'id'> {
   /** Null: the app picks one. */
   readonly id: PeerId | null;
@@ -61,85 +61,88 @@ export interface NewIdentity extends Omit<Identity, 'id'> {
 
 /** Starting a group. */
 export interface StartForm extends NewIdentity {
-  /** What the group is called, for everybody; empty if it has no name yet. */
+  /** The group's name; empty if it has none yet. */
   readonly groupName: string;
 }
 
-/** Joining needs either an invite link, or a seed address with a code unless an own peer on this machine belongs to the group. */
+/**
+ * Joining needs an invite link, or a seed address with a code. The code is not needed if another of the user's peers on
+ * this machine is a member.
+ */
 export interface JoinForm extends NewIdentity {
   /** `host:port` or `id:host:port`; empty when an invite is given. */
   readonly seed: string;
   /** Invite link; empty when a seed is given. */
   readonly invite: string;
-  /** A code that a member has read out; empty if another peer of this user on this machine belongs to the group. */
+  /** A short code that a member has read out; empty if another of the user's peers on this machine is a member. */
   readonly code: string;
 }
 
-/** What the first card shows. */
+/** The state of the start screen. */
 export interface StartView {
   readonly proposed: NewIdentity;
   /** Invite that came from outside the app (a `lockstep://` link); empty if none. */
   readonly invite: string;
-  /** It was found on the clipboard, when the app started for the first time. */
+  /** The invite was found on the clipboard at the app's first start. */
   readonly isCopied: boolean;
-  /** Why the last attempt came back to this card. */
+  /** Why the last attempt failed. */
   readonly error: FormError | null;
   readonly version: string;
 }
 
-/** Where the people are whom this app's user invites: in the same network, or anywhere else. */
+/** Where the user's invitees are: on the local network, or elsewhere. */
 export type Friends = 'here' | 'elsewhere';
 
-/** A group as the list of groups shows it. */
+/** A group's entry in the group list. */
 export interface GroupCard {
   readonly ref: GroupRef;
   /** Group id, hex, the same for all members; empty before it is known. */
   readonly group: string;
-  /** Without a name of its own, the names of the others in it. */
+  /** For an unnamed group, the other members' names. */
   readonly name: string;
   readonly state: Phase['kind'];
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
-  /** Messages of others that nobody has looked at here. The page itself knows better for the selected group. */
+  /** The number of unread messages. For the selected group the renderer's own count is more current. */
   readonly unread: number;
-  /** So many of them call the reader. */
+  /** How many of them mention or reply to the user. */
   readonly calls: number;
-  /** Which of its messages the system announces; null: as the settings say. */
+  /** The group's notification level; null for the global setting. */
   readonly announced: Announced | null;
   readonly hasDraft: boolean;
-  /** The topics with unsent text, null for the view of all topics; missing without any. */
+  /** The topics with a draft, null being the all-topics view; absent if there are none. */
   readonly draftTopics?: readonly (TopicId | null)[];
-  /** The topic that comes on screen with the group; missing for the view of all topics. */
+  /** The selected topic; absent for the all-topics view. */
   readonly shownTopic?: TopicId;
-  /** Messages that go out when the group has let this user in; missing without any. */
+  /** Messages queued until the user is admitted; absent if there are none. */
   readonly early?: readonly string[];
   /** Missing while the group has no topics. */
   readonly topics?: TopicsHere;
-  /** Whom its invitations have to reach; null before somebody has said it. */
+  /** Where the group's invites must be usable; null until the user has said. */
   readonly friends: Friends | null;
   /** When this app first opened it, milliseconds since 1970. */
   readonly joinedAt: number;
 }
 
-/** The topics of a group, as this user reads them. */
+/** The user's read state for a group's topics. */
 export interface TopicsHere {
   /** Unread messages, for those topics that have any. */
   readonly unread: Readonly<Record<TopicId, number>>;
-  /** Their messages count for the group, and are announced, only if they call the reader. */
+  /** In muted topics, only mentions and replies count as unread for the group and notify. */
   readonly muted: readonly TopicId[];
 }
 
-/** News of a list for this app's user. */
+/** An event on a list that concerns the user. */
 export interface ListTurn {
-  /** The list, and its number. */
+  /** The list's message id and sequence number. */
   readonly message: MessageId;
   readonly seq: Seq;
   readonly question: string;
   readonly turn: Turn;
 }
 
-/** The last thing that was said in a group. */
+/** A group's most recent message. */
 export interface NewestMessage {
   readonly author: string;
   readonly isSelf: boolean;
@@ -148,25 +151,25 @@ export interface NewestMessage {
   readonly sentAt: number;
 }
 
-/** What the app knows of others in the same network. */
+/** The state of local discovery. */
 export interface NearbyView {
   /** Groups that can be asked to join. */
   readonly groups: readonly { readonly id: string; readonly name: string }[];
   /**
-   * The system asks people before a program may hear others in the network. So Lockstep looks for groups when somebody wants
-   * that. Null: it looks for them by itself.
+   * Set where the operating system prompts before an app may listen on the local network, so that discovery starts only
+   * on request. Null where it starts automatically.
    */
   readonly search: 'possible' | 'running' | null;
-  /** The group that was asked last. `number` stands on the member's screen, too; empty until somebody answers. */
+  /** The latest join request. `number` is also shown on the member's screen; it is empty until a member answers. */
   readonly asked: {
     readonly id: string;
     readonly name: string;
     readonly number: string;
     readonly state: 'waiting' | 'refused' | 'no-answer';
   } | null;
-  /** Groups of this app that others in this network see, and until when, milliseconds since 1970. */
+  /** The groups that this app advertises, and until when, milliseconds since 1970. */
   readonly visible: readonly { readonly group: GroupRef; readonly until: number }[];
-  /** Somebody who wants to join one of them. */
+  /** An incoming join request for one of them. */
   readonly asker: {
     readonly id: number;
     readonly group: GroupRef;
@@ -183,11 +186,11 @@ export const NOBODY_NEARBY: NearbyView = {
   asker: null,
 };
 
-/** What the whole app shows, whichever group is selected. */
+/** App-wide state, independent of the selected group. */
 export interface AppView {
-  /** All groups of this app, the one where something was said last first. */
+  /** All groups, most recently active first. */
   readonly groups: readonly GroupCard[];
-  /** Whose conversation is on screen; null for the first card. */
+  /** The selected group; null for the start screen. */
   readonly selected: GroupRef | null;
   readonly settings: Settings;
   /** The locale of the system's regional settings, like `de-DE`. */
@@ -196,161 +199,164 @@ export interface AppView {
   readonly isTile?: true;
   readonly start: StartView;
   readonly nearby: NearbyView;
-  /** Null while none is known. */
+  /** Null unless an update is known. */
   readonly update: Update | null;
 }
 
 /** A version of the app that is newer than this one. */
 export interface Update {
   readonly version: string;
-  /** What is new in it, in a few lines. */
+  /** The first points of the release notes. */
   readonly news: readonly string[];
-  /** The app can start it. Else somebody has to fetch it. */
+  /** The app can install it; otherwise the user must download it. */
   readonly isReady: boolean;
 }
 
-/** What an invite link says. */
+/** The contents of an invite link. */
 export interface Invitation {
   /** Group id, hex. */
   readonly group: string;
-  /** What the group is called, as the link says; empty if it says nothing. */
+  /** The group's name according to the link; may be empty. */
   readonly name: string;
-  /** Who has made it, as the link says; empty if it says nothing. */
+  /** The inviter's name according to the link; may be empty. */
   readonly by: string;
   readonly seeds: readonly string[];
-  /** The group of this app that it leads to; null if this app is not in it, or has to join it anew. */
+  /** The user's group that it is for; null if they are not a member, or must rejoin. */
   readonly known: GroupRef | null;
 }
 
-/** How far one group is. */
+/** A group's lifecycle phase. */
 export type Phase =
   | { readonly kind: 'opening' }
   | {
       /** Dialling a seed; `notice` says what is not answering. Cancel is possible. */
       readonly kind: 'joining';
       readonly target: string;
-      /** Who has made the invitation, and what it calls the group; each empty if it does not say. It ends at `until`, or never if that is 0. */
+      /**
+       * The inviter and the group name from the invite, each possibly empty. It expires at `until`, or never if that is
+       * 0.
+       */
       readonly invited?: { readonly by: string; readonly to: string; readonly until?: number };
       readonly notice: string | null;
-      /** Where that address leads; missing while nothing is known of one. */
+      /** Why dialling that address failed; absent until a failure is known. */
       readonly deadEnd?: DeadEnd;
-      /** What `notice` says is wrong with this computer or its network. So no member can help. */
+      /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isHere?: true;
     }
   | {
       readonly kind: 'open';
       readonly self: Identity;
-      /** The author of one's own messages. */
+      /** The user's public key, the author of their messages. */
       readonly key: PeerKey;
       readonly group: string;
-      /** This member has gone on with the group and without this peer, which may come along. */
+      /** The member who has forked the group without this peer, which may follow the fork. */
       readonly goneOnBy?: PersonKey;
     }
   | { readonly kind: 'ended'; readonly error: NodeError | null };
 
 export type Joining = Extract<Phase, { readonly kind: 'joining' }>;
 
-/** Whether an address leads to this computer or to a stranger. Many networks have the same addresses. */
+/** Whether an address leads to this computer or to an unrelated peer. Private addresses repeat across networks. */
 export function isAstray(deadEnd: DeadEnd | undefined): boolean {
   return deadEnd === 'itself' || deadEnd === 'others';
 }
 
-/** Whether an invitation is for another network than that of this computer. */
+/** Whether an invite is for a different network than this computer's. */
 export function isTooFar({ deadEnd, invited, isHere }: Joining): boolean {
   return invited !== undefined && isHere !== true && isAstray(deadEnd);
 }
 
-/** Whether something else is in the way than that no member has the app open. */
+/** Whether joining is blocked by something other than all members being offline. */
 export function isStuck({ deadEnd = 'silent', isHere }: Joining): boolean {
   return isHere === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
 }
 
-/** Where the final part of a conversation ends, and some of its rows. */
+/** The end of a conversation's final part, with some of its rows. */
 export interface ConversationView {
-  /** Places mean something within one numbering only. A new one comes with a snapshot of its own. */
+  /** Row positions are valid only within one numbering. A new numbering comes with its own snapshot. */
   readonly numbering: number;
-  /** It has only the rows of this topic, with places of their own. Missing where it has everything. */
+  /** The view has only this topic's rows, with their own positions. Absent in the all-topics view. */
   readonly topic?: TopicId;
-  /** Entries up to this number are in it. */
+  /** The last sequence number that the view covers. */
   readonly seq: Seq;
-  /** The place of the last row; 0 without any. */
+  /** The position of the last row; 0 if there is none. */
   readonly places: Place;
-  /** What has happened in the protocol since the last row. */
+  /** Protocol events since the last row. */
   readonly end: ProtocolRun | null;
-  /** By their places. */
+  /** Ordered by position. */
   readonly rows: readonly Row[];
 }
 
-/** Final messages of others that nobody has seen here. */
+/** Unread final messages from other members. */
 export interface Unread {
   readonly count: number;
-  /** The first of them; null without any. */
+  /** The position of the first; null if there is none. */
   readonly first: Place | null;
-  /** So many of them call the reader: they mention them, or answer what they have said. */
+  /** How many of them mention or reply to the user. */
   readonly calls: number;
 }
 
 /** What is known of a final message beyond its row. */
 export interface MessageDetails {
-  /** Since when it is final on this computer, milliseconds since 1970; null if that was not seen. */
+  /** When it became final on this computer, milliseconds since 1970; null if unknown. */
   readonly finalAt: number | null;
-  /** Every text that it had, the first one first. */
+  /** Its edit history, oldest first. */
   readonly versions: readonly Version[];
 }
 
-/** One text of a message, and when that was written by its author's clock, milliseconds since 1970. */
+/** One version of a message's text. `sentAt` is by the author's clock, milliseconds since 1970. */
 export interface Version {
   readonly text: string;
   readonly sentAt: number;
 }
 
-/** What a search finds. */
+/** A search result. */
 export interface Found {
   /** The newest first. */
   readonly hits: readonly Hit[];
-  /** False while older messages are still being read: there may be more. */
+  /** False while older messages are still being indexed, so there may be more hits. */
   readonly isComplete: boolean;
 }
 
-/** One of them, and where in its text that stands which was looked for. */
+/** A matching row, with the matching ranges in its text. */
 export interface Hit {
   readonly row: Row;
   readonly marks: readonly Mark[];
 }
 
-/** What the others in a group do just now, as far as they show it. */
+/** The other members' presence, as far as they share it. */
 export interface PresenceView {
   readonly writing: readonly PersonKey[];
-  /** The last number that each of them has seen. */
+  /** Read receipts: each member's read position. */
   readonly readTo: Readonly<Record<PersonKey, Seq>>;
-  /** What is known of them from when they were here last, also from earlier starts of this app. */
+  /** Each member's last-seen state, persisted across restarts. */
   readonly lastSeen: Readonly<Record<PeerKey, LastSeen>>;
-  /** Members who see just now how this app takes part in the protocol. */
+  /** The members that currently receive this peer's protocol trace. */
   readonly seenBy: readonly PersonKey[];
 }
 
-/** When somebody was here last, and what they had then. */
+/** When a member was last connected, and how much of the log they had. */
 export interface LastSeen {
   /** Milliseconds since 1970. */
   readonly at: number;
-  /** Their disk had everything up to this number. */
+  /** The last sequence number that they had persisted. */
   readonly storedTo: Seq;
   /**
-   * When this app last had a sign of life of them: from themselves, from a member who heard them, or by something that they
-   * had written at any time. Milliseconds since 1970; missing if there was none.
+   * When this app last had evidence of them: directly, through another member, or by receiving a message that they
+   * wrote at any time. Milliseconds since 1970; absent if there was none.
    */
   readonly aliveAt?: number | undefined;
 }
 
-/** What is being written, if it is more than a message by itself. */
+/** The target of a draft: a message that it replies to or edits. */
 export type Aim =
   | { readonly kind: 'reply'; readonly message: MessageId }
   | {
       readonly kind: 'edit';
       readonly message: MessageId;
-      /** What the message says now. */
+      /** The message's current text. */
       readonly text: string;
-      /** What it is to say, as far as that is typed. The unsent text of a new message lies below it. */
+      /** The edited text so far. The draft of a new message is kept separately. */
       readonly typed: string;
     };
 
@@ -360,38 +366,38 @@ export interface Snapshot {
   readonly status: NodeStatus | null;
   /** With the newest rows. */
   readonly conversation: ConversationView;
-  /** Messages held and not final, in their present order. */
+  /** The pending messages, in their current order. */
   readonly waiting: readonly WaitingMessage[];
   readonly presence: PresenceView;
-  /** Members whose keys somebody has compared with them, on this computer. */
+  /** The members whose keys the user has verified on this computer. */
   readonly compared: readonly PersonKey[];
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
   readonly aim: Aim | null;
-  /** Null before anybody has looked at this group here. */
+  /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
-  /** A warning that came while another group was on screen; it is told once. */
+  /** A warning that arrived while another group was selected; it is delivered once. */
   readonly notice: NodeError | null;
 }
 
-/** Forms of an exported conversation: a web page that works alone, plain text, JSON that proves itself. */
+/** Export formats: a self-contained web page, plain text, or verifiable JSON. */
 export type ExportForm = 'page' | 'text' | 'json';
 
-/** Messages that the system announces: none, those that call the reader, or all. */
+/** Notification level: none, mentions and replies only, or all messages. */
 export type Announced = 'off' | 'calls' | 'all';
 
 export type Theme = 'system' | 'light' | 'dark';
 
-/** Sizes of everything in the window, percent. */
+/** Zoom levels, percent. */
 export const TEXT_SIZES = [75, 90, 100, 110, 125, 150, 175, 200] as const;
 
-/** What the files of all groups may take together, gigabytes. */
+/** Choices for the disk quota of all groups' files, gigabytes. */
 export const FILE_ROOMS = [1, 5, 10, 50, 100, 500] as const;
 
-/** What they take, as the settings show it. */
+/** The disk usage of files, as the settings show it. */
 export interface FileRoom {
   readonly bytes: number;
-  /** New files come only if somebody asks for them, because none can go. */
+  /** Nothing can be evicted, so new files are downloaded only on request. */
   readonly isFull: boolean;
 }
 
@@ -399,47 +405,49 @@ export interface Settings {
   readonly language: LanguageChoice;
   readonly theme: Theme;
   readonly statusPanel: boolean;
-  /** Elections and changes of the voters are lines in the conversation. */
+  /** Shows elections and voter set changes as rows in the conversation. */
   readonly protocol: boolean;
-  /** Which messages the system announces, of groups that nobody looks at. Each group may say otherwise. */
+  /** The default notification level, for groups that the user is not looking at. Each group can override it. */
   readonly notifications: Announced;
-  /** Notifications show what was said and by whom, not only that something was. */
+  /** Notifications show the author and the text. */
   readonly previews: boolean;
-  /** Others see when this app's user is writing, and the reverse. */
+  /** Sends and shows typing indicators. */
   readonly showWriting: boolean;
-  /** Others see how far this app's user has read, and the reverse. */
+  /** Sends and shows read receipts. */
   readonly showReading: boolean;
-  /** Members who look at the protocol see what happens at this app's peer. */
+  /** Shares this peer's protocol trace with members who open the inspector. */
   readonly shareProtocol: boolean;
-  /** The app finds members and visible groups in the same network, and is found there. */
+  /** Local discovery: finds members and advertised groups on the local network, and can be found there. */
   readonly nearby: boolean;
-  /** Words that no dictionary has are marked while they are typed. */
+  /** Spell checking in the composer. */
   readonly spelling: boolean;
-  /** Whoever writes a link is offered a preview of the page. For that the app asks the site, after a click. */
+  /** Offers a link preview when the user types a link. The site is contacted only after a click. */
   readonly linkPreviews: boolean;
-  /** Closing the window leaves no group: the app goes on in the tray, where the system has one. */
+  /** Closing the window keeps the app running in the tray, where the system has one. */
   readonly keepRunning: boolean;
-  /** The app starts with the computer, without a window. */
+  /** Starts the app at login, without a window. */
   readonly startAtLogin: boolean;
   /**
-   * The app does both of these, and keeps the computer awake while that has power: then the group has somebody who is always
-   * there. Null before this was explained to anybody.
+   * Implies the two settings above, and blocks sleep while on mains power, so that the group has a peer that is always
+   * online. Null until the user has been offered it.
    */
   readonly alwaysOn: boolean | null;
   readonly textSize: (typeof TEXT_SIZES)[number];
   readonly fileRoom: (typeof FILE_ROOMS)[number];
 }
 
-/** How a page looks in the preview of a link. */
+/** The data for a link preview. */
 export interface PageLook {
   readonly title: string;
-  /** What the site calls itself; empty if it does not say. */
+  /** The site's name; empty if the page gives none. */
   readonly site: string;
-  /** As the site has it, at most 5 MB; empty if there is none. Only what the window draws of it is sent. */
+  /**
+   * The site's original image, at most 5 MB; empty if there is none. Members receive only the renderer's redrawn copy.
+   */
   readonly picture: Uint8Array;
 }
 
-/** Before anybody has chosen anything. */
+/** The default settings. */
 export const FIRST_SETTINGS: Settings = {
   language: 'system',
   theme: 'system',
@@ -460,26 +468,28 @@ export const FIRST_SETTINGS: Settings = {
   fileRoom: 10,
 };
 
-/** The conversation as it is now, with the rows that are new or other than before. Of many new ones only the newest. */
+/**
+ * The conversation's current state with its new and changed rows. Of a large batch only the newest rows are included.
+ */
 export interface RowsChange extends ConversationView {
-  /** What waited and is final now. */
+  /** Messages that were pending and are now final. */
   readonly settled: readonly MessageId[];
-  /** New messages of others that are not among the rows; null if there are none. */
+  /** New messages from other members that are omitted from `rows`; null if there are none. */
   readonly skipped: Skipped | null;
-  /** Entries up to this number had become final among the others before this peer was in step with them again. */
+  /** Entries up to this sequence number became final before this peer had caught up. */
   readonly missedTo: Seq;
-  /** A message was moved into the topic or out of it: all rows that are not among these have to be loaded again. */
+  /** A message was moved into or out of the topic, so all rows not included here must be reloaded. */
   readonly isShifted?: boolean;
 }
 
-/** Messages that came with so many others that only their number is told. */
+/** Messages of a large batch for which only a count is sent. */
 export interface Skipped {
   readonly count: number;
-  /** The place of the first of them. */
+  /** The position of the first of them. */
   readonly first: Place;
 }
 
-/** What happens in the selected group: kind → what. Of the others only the cards are told. */
+/** The selected group's events, as kind → payload. For other groups only the cards are updated. */
 interface GroupEvents {
   'phase-changed': Phase;
   /** Own message stored; shown as pending at once. */
@@ -488,11 +498,11 @@ interface GroupEvents {
   'rows-changed': RowsChange;
   'status-changed': NodeStatus;
   'presence-changed': PresenceView;
-  /** More of a file has come, or it is gone. */
+  /** A file's download has progressed, or the file was removed. */
   'file-changed': FileState;
   'list-turned': ListTurn;
   'error-reported': NodeError;
-  /** Somebody wants to see this message: they have clicked on its notification. */
+  /** The user has clicked this message's notification. */
   'message-wanted': MessageId;
 }
 
@@ -504,10 +514,10 @@ export type GroupEvent = {
   };
 }[keyof GroupEvents];
 
-/** Everything that the page hears. */
+/** Every event that the renderer receives. */
 export type PageEvent =
   /** At most once a frame. */
   | { readonly kind: 'app-changed'; readonly payload: AppView }
-  /** In the app's menu; the page carries it out. */
+  /** A command from the native menu, which the renderer runs. */
   | { readonly kind: 'command-chosen'; readonly payload: Command }
   | (GroupEvent & { readonly group: GroupRef });

@@ -1,15 +1,18 @@
-/** Files that wait in a draft, as the app stores them so that they survive quitting. */
+/** A draft's attachments, as the main process persists them across restarts. */
 import * as v from 'valibot';
 import { FILE_BYTES_MAX } from '../files/pieces.ts';
 import { PREVIEW_BYTES_MAX } from '../record/attachment.ts';
 import { integer, line, listOf, place, topic } from './schemas.ts';
 
-/** The app copies this many bytes of all waiting files together, and recordings beyond that. Of the others it keeps the names. */
+/**
+ * Total bytes of draft attachments that are persisted; voice recordings may exceed it. Of other files only the name is
+ * kept.
+ */
 export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
 
-/** What is stored beside the bytes. */
+/** The metadata stored with the content. */
 export const draftFile = {
-  /** Chosen by the page. Later files have higher keys. */
+  /** Chosen by the renderer. Later files have higher keys. */
   key: place,
   topic: v.optional(topic),
   name: line,

@@ -1,19 +1,19 @@
 /**
- * The contract of a window that shows the protocol of real peers at work. Such a window can look, save what it saw, and
- * in a lab do things to peers. It can reach nothing else of the app.
+ * The IPC contract of the inspector, lab and recording windows. Such a window can read trace events, save them, and
+ * control the lab's peers. It has no other access to the app.
  */
 import type { MessageId, PeerId } from '../model.ts';
 import type { Fact, WayState } from '../trace/events.ts';
 import type { Language } from '../i18n/texts.ts';
 
-/** What can be done to the peers of a lab. */
+/** An action on the lab's peers. */
 export type LabAct =
   | { readonly kind: 'say'; readonly peer: PeerId; readonly text: string }
-  /** `cross`: to the other side of a split network, or back. */
+  /** `cross` moves the peer to the other side of a network partition, or back. */
   | { readonly kind: 'kill' | 'start' | 'pause' | 'resume' | 'cross'; readonly peer: PeerId }
-  /** What `from` says reaches `to` like this from now on; the way back is another one. */
+  /** Sets the network condition from `from` to `to`; the opposite direction is separate. */
   | { readonly kind: 'treat'; readonly from: PeerId; readonly to: PeerId; readonly how: WayState }
-  /** Somebody new joins the group. */
+  /** Adds a new peer to the group. */
   | { readonly kind: 'join' }
   | { readonly kind: 'play'; readonly scenario: Scenario };
 
@@ -27,24 +27,27 @@ export const SCENARIOS = [
   'one-seat',
 ] as const;
 
-/** People that a lab has at most. It begins with three. */
+/** Maximum peers in a lab, which starts with three. */
 export const LAB_PEERS_MAX = 10;
 
 export type Scenario = (typeof SCENARIOS)[number];
 
-/** What a window shows. */
+/** A window's initial state. */
 export interface SightView {
   readonly kind: 'inspector' | 'lab' | 'recording';
   readonly language: Language;
-  /** What the group is called. */
+  /** The group's name. */
   readonly title: string;
   /** Windows has no way to pause a process. */
   readonly canPause: boolean;
-  /** Everything that was seen already. */
+  /** The trace events so far. */
   readonly facts: readonly Fact[];
-  /** What stands in the file of a recording, else null. Anybody may have made it, so the page reads it, and not the app. */
+  /**
+   * The content of a recording file, otherwise null. It is untrusted, so the sandboxed renderer parses it and not the
+   * main process.
+   */
   readonly recording: string | null;
-  /** The message whose way somebody wants to see. */
+  /** The message to follow through the trace. */
   readonly message: MessageId | null;
 }
 
@@ -52,12 +55,12 @@ export interface SightView {
 export interface SightBridge {
   readonly look: () => Promise<SightView>;
   readonly act: (act: LabAct) => Promise<void>;
-  /** Asks where to, and saves everything that was seen, for the playground and for others. */
+  /** Saves the trace through a save dialog, as a recording that the playground can also open. */
   readonly save: () => Promise<void>;
-  /** Asks for a recording, and shows it in a window of its own. */
+  /** Lets the user pick a recording, and opens it in a new window. */
   readonly open: () => Promise<void>;
   readonly onFacts: (listener: (facts: readonly Fact[]) => void) => void;
-  /** Somebody wants to see the way of this message. */
+  /** Subscribes to the user's requests to follow a message. */
   readonly onMessage: (listener: (message: MessageId) => void) => void;
 }
 

@@ -1,4 +1,4 @@
-/** What the checks of requests let through unchanged, and what they refuse. */
+/** Which request arguments pass validation unchanged, and which are refused. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { PEER_ID_MAX } from '../model.ts';
@@ -8,21 +8,21 @@ import { fieldsOf, rightArgs } from './testing/valid-args.ts';
 
 const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 
-/** Longer than anything that may be said or copied. */
+/** Longer than every text limit. */
 const ENDLESS = 'x'.repeat(COPIED_LENGTH_MAX + 1);
 
 describe.each(REQUEST_NAMES)('%s', (name) => {
   const right = rightArgs(name);
   const refused = { ok: false, error: expect.stringMatching(new RegExp(`^${name}`)) };
 
-  test('accepts what it asks for, and nothing beside it', () => {
+  test('accepts valid arguments and refuses unknown fields', () => {
     expect(checkArgs(name, right)).toEqual({ ok: true, value: right });
     for (const args of [null, undefined, 'x', { ...right, extra: 1 }]) {
       expect(checkArgs(name, args)).toEqual(refused);
     }
   });
 
-  test('refuses a field that is missing, of another kind or endless', () => {
+  test('refuses a field that is missing, of the wrong type or oversized', () => {
     for (const [field, schema] of Object.entries(fieldsOf(name))) {
       const { [field]: _left, ...others } = right;
       if (!v.is(schema, undefined)) expect(checkArgs(name, others)).toEqual(refused);
@@ -55,7 +55,7 @@ test.each<[RequestName, object]>([
   ['makeInvite', { uses: 65_536 }],
   ['removeMember', { who: 'AB'.repeat(32) }],
   ['noteCompared', { digits: Array.from({ length: 7 }, () => '12345') }],
-  // Another kind of id, which no message has.
+  // A UUID of a version that message ids do not use.
   ['deleteMessage', { message: '01890a5d-ac96-474b-bcce-b302099a8057' }],
   ['findMessages', { messages: Array.from({ length: 101 }, () => message) }],
   ['loadRows', { limit: 501 }],

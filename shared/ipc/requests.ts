@@ -1,9 +1,9 @@
 /**
- * Everything that a page may ask, once: a name, what the arguments must be, and the type of the answer. The functions of
- * the bridge, the checks of the main process and the bridge of tests follow from it.
+ * The single table of IPC requests: each has a name, an argument schema and an answer type. The preload bridge, the
+ * main process's validation and the fake bridge of the tests are derived from it.
  *
- * Answers are values, because only an error's text would survive the bridge. Each request also says what the page takes
- * for the answer if there is none: the app is no longer in that group, or could not do it.
+ * Errors are values, because only an exception's message would survive IPC. Each request also defines its fallback
+ * answer, used when the user is no longer in the group or the request cannot be handled.
  */
 import * as v from 'valibot';
 import { PIECE_BYTES } from '../files/pieces.ts';
@@ -60,16 +60,16 @@ import type {
 } from './contract.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
 
-/** A picture on the clipboard has at most this many. */
+/** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;
 const COPIED_BYTES_MAX = 4 * COPIED_PIXELS_MAX;
 
-/** Longest text that can be copied, UTF-16 units: long conversations are. */
+/** Longest text that can be copied, UTF-16 units; enough for a long conversation. */
 export const COPIED_LENGTH_MAX = 16_000_000;
 
 interface Request<Args, Answer> {
   readonly args: v.GenericSchema<unknown, Args>;
-  /** The arguments name the group that it is about. */
+  /** The arguments include a `group`. */
   readonly isInGroup: boolean;
   readonly unanswered: (why: string) => Answer;
 }
@@ -88,58 +88,61 @@ function inGroup<Fields extends v.ObjectEntries, Answer>(
   return { ...ask({ group, ...fields }, unanswered), isInGroup: true };
 }
 
-// The types of answers stand in the table alone, as `orNull<GroupCode>`.
+// An answer's type appears only as a type argument in the table, as in `orNull<GroupCode>`.
 /* oxlint-disable typescript/no-unnecessary-type-parameters */
-/** There is nothing to say. */
+/** For requests without a result. */
 const done = (): null => null;
 const orNull = <Answer>(): Answer | null => null;
 const orNone = <Item>(): readonly Item[] => [];
-/** A value, or why not, in words for people. */
+/** A value, or an error worded for the user. */
 const outcome = <Value>(why: string): Result<Value, NodeError> =>
   err({ code: 'NOT_READY', message: why, fatal: false });
-/** The same for a form, which shows the words at a field. */
+/** The same for a form, which shows the error at a field. */
 const formOutcome = <Value>(why: string): Result<Value, FormError> =>
   err({ field: null, code: 'NOT_READY', message: why });
-/** Without an answer the page can't go on: it says so, and asks again if somebody wants that. */
+/** For answers that the renderer cannot do without: it shows the error and offers a retry. */
 const always = <Answer>(why: string): Answer => {
   throw new Error(why);
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** About a group, whether it is open or not: main/peer/groups/open-group.ts answers. */
+/** Requests about a group, open or not; handled by main/peer/groups/open-group.ts. */
 export const GROUP_REQUESTS = {
-  /** Tries once more to open a group that has ended. */
+  /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
-  /** Which messages of this group the system announces; null: as the settings say. */
+  /** Sets the group's notification level; null for the global setting. */
   announceGroup: inGroup({ announced: v.nullable(announced) }, done),
-  /** This user has said where their friends are. If an invitation could not reach them there, the group is opened anew so that it does. */
+  /** Stores where the user's friends are. If an invite could not reach them there, reopens the group so that it can. */
   placeFriends: inGroup({ friends }, formOutcome<null>),
-  /** Opens the group anew so that other computers reach it, from now on at every start. */
+  /** Reopens the group listening on all interfaces. The choice persists. */
   listenEverywhere: inGroup({}, formOutcome<null>),
-  /** Opens the group anew so that people elsewhere reach it, or no longer do, from now on at every start. */
+  /** Reopens the group with access over the internet on or off. The choice persists. */
   reachAnywhere: inGroup({ isOn: v.boolean() }, formOutcome<null>),
-  /** Why others are not reached, and whether they reach this computer. It takes a few seconds. */
+  /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
   testWays: inGroup({}, orNone<Finding>),
-  /** Goes on without members who never come back, or comes along with somebody who has done so. The group is opened anew. */
+  /**
+   * Forks the group without members who never return (`alone`), or follows another member's fork (`along`). Reopens the
+   * group.
+   */
   goOn: inGroup({ how: v.picklist(['alone', 'along']) }, formOutcome<null>),
 };
 
 /** Read state of a group; handled by main/peer/groups/read-state.ts. */
 export const READ_STATE_REQUESTS = {
-  /** Somebody has seen everything up to this number, and all that waits; with a topic, only its messages. */
+  /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
   markRead: inGroup({ seq: place, topic: v.optional(topic) }, done),
-  /** The conversation has only the rows of this topic from now on, or with null all of them. */
+  /** Restricts the conversation to one topic; null shows all. */
   showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** What this user says in an open group: main/peer/node/commands/message-commands.ts answers. */
+/** Message commands in an open group; handled by main/peer/node/commands/message-commands.ts. */
 export const SPEECH_REQUESTS = {
-  /** Gives the group another name, for everybody. */
+  /** Renames the group for all members. */
   nameGroup: inGroup({ name: line }, outcome<MessageId>),
-  /** Gives this app's user another name in the group, for everybody. */
+  /** Changes the user's name in the group. */
   nameSelf: inGroup({ name: line }, outcome<MessageId>),
-  /** Says here what was said in another group. The names in it call nobody. */
+  /** Forwards a text from another group. Names in it do not become mentions. */
   forwardText: inGroup({ text }, outcome<MessageId>),
   /** Sends a list; the text is its question. */
   sendList: inGroup(
@@ -152,189 +155,191 @@ export const SPEECH_REQUESTS = {
     },
     outcome<MessageId>,
   ),
-  /** Gives one of this user's messages another text, for everybody. */
+  /** Edits one of the user's messages. */
   editMessage: inGroup({ message, text }, outcome<MessageId>),
-  /** Adds a preview for a link to one of this user's messages. */
+  /** Adds a link preview to one of the user's messages. */
   addLinkPreview: inGroup({ message, preview: linkPreview }, outcome<MessageId>),
-  /** Puts an emoji below a message, or takes it back. */
+  /** Adds or removes an emoji reaction. */
   react: inGroup({ message, emoji: line, isOn: v.boolean() }, outcome<MessageId>),
-  /** Deletes one of this user's messages for everybody. */
+  /** Deletes one of the user's messages for all members. */
   deleteMessage: inGroup({ message }, outcome<MessageId>),
-  /** Hides a message for everybody, or shows it again; admins can. */
+  /** Hides or unhides a message for all members. Admins only. */
   hideMessage: inGroup({ message, isHidden: v.boolean() }, outcome<MessageId>),
 };
 
-/** What this user does with a list in an open group: main/peer/node/commands/list-commands.ts answers. */
+/** List commands in an open group; handled by main/peer/node/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
-  /** Puts this user on an option, or takes them off. */
+  /** Selects or deselects an option for the user. */
   pick: inGroup({ message, option, isOn: v.boolean() }, outcome<MessageId>),
-  /** Gives one of this user's lists one more option. */
+  /** Adds an option to one of the user's lists. */
   addOption: inGroup({ message, ...newOption }, outcome<MessageId>),
-  /** Closes a list for everybody; its author and admins can. */
+  /** Closes a list. Its author or an admin only. */
   closeList: inGroup({ message }, outcome<MessageId>),
 };
 
-/** What this user does with the topics of an open group: main/peer/node/commands/topic-commands.ts answers. */
+/** Topic commands in an open group; handled by main/peer/node/commands/topic-commands.ts. */
 export const TOPIC_REQUESTS = {
-  /** The topic with this name. If the group has none, this opens it. */
+  /** Returns the topic with this name, creating it if necessary. */
   openTopic: inGroup({ name: line }, outcome<TopicId>),
-  /** Admins can do these two, and the member who has opened the topic. */
+  /** Renaming and closing are for admins and the topic's creator only. */
   renameTopic: inGroup({ topic, name: line }, outcome<MessageId>),
   closeTopic: inGroup({ topic, isClosed: v.boolean() }, outcome<MessageId>),
-  /** Moves a message to a topic, or with null out of all; its author and admins can. */
+  /** Moves a message to a topic, or out of any for null. Its author or an admin only. */
   moveMessage: inGroup({ message, topic: v.nullable(topic) }, outcome<MessageId>),
 };
 
-/** What this user does about who belongs to an open group: main/peer/node/commands/membership-commands.ts answers. */
+/** Membership commands in an open group; handled by main/peer/node/commands/membership-commands.ts. */
 export const BELONGING_REQUESTS = {
-  /** Takes back an invite; its maker and admins can. */
+  /** Revokes an invite. Its creator or an admin only. */
   revokeInvite: inGroup({ invite: key }, outcome<MessageId>),
-  /** Makes a code that one person can join with, by the address of this computer. */
+  /** Creates a single-use join code, which is used together with this computer's address. */
   makeCode: inGroup({}, outcome<JoinCode>),
   /**
-   * Removes somebody for good; admins can. With `endsInvites` it takes back all open invites, because a member may have
-   * any of them; else only the one that they came with.
+   * Removes a member permanently. Admins only. With `endsInvites` it revokes all open invites, since the member may
+   * hold any of them; otherwise only the one that they joined with.
    */
   removeMember: inGroup({ who: key, endsInvites: v.optional(v.boolean()) }, outcome<MessageId>),
-  /** Makes somebody an admin, or takes that back; admins can. */
+  /** Grants or revokes the admin role. Admins only. */
   appoint: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
 };
 
-/** Invites for others, and what this user looks up in an open group: main/peer/groups/user-commands.ts answers. */
+/** Invites and queries in an open group; handled by main/peer/groups/user-commands.ts. */
 export const PARTICIPANT_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
     outcome<InviteView>,
   ),
-  /** Everybody's invites with which somebody can still join, the oldest first; null while the group is not open. */
+  /** All members' valid invites, oldest first; null while the group is not open. */
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
-  /** What people compare to be sure of each other; null while the group is not open. */
+  /** The code that members compare to verify each other's keys; null while the group is not open. */
   getGroupCode: inGroup({}, orNull<GroupCode>),
   /**
-   * These digits were the same on another screen: everybody who is a member now is noted as compared. The keys of all who
-   * are; null if the group's code is another one by now.
+   * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
+   * their keys; null if the group's code has changed meanwhile.
    */
   noteCompared: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
-  /** Final rows from a place on; with a topic, its rows by their places in it. */
+  /** Final rows from a position on; with `topic`, by their positions within that topic. */
   loadRows: inGroup({ from: place, limit: integer(1, 500), topic: v.optional(topic) }, orNone<Row>),
   /** The newest final lists that are not closed, the newest first. */
   getLists: inGroup({ limit: integer(1, 100) }, orNone<Row>),
-  /** Rows of messages; nothing for those that are not final. */
+  /** The rows of these messages; messages that are not final are omitted. */
   findMessages: inGroup({ messages: listOf(message, 100) }, orNone<Row>),
   /** Null for a message that is not final. */
   getDetails: inGroup({ message }, orNull<MessageDetails>),
-  /** What took the numbers from one to another, between two rows; null while the group is not open. */
+  /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
   getGap: inGroup({ from: place, to: place }, orNull<Gap>),
   /**
-   * The newest messages with what was typed (shared/view/search-text.ts); with `before` only those above that place.
-   * `#1042` finds what has this number, `2026-12-01` what was said first on that day.
+   * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that position.
+   * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.
    */
   search: inGroup(
     { typed: line, before: v.nullable(place), limit: integer(1, 200) },
     (): Found => ({ hits: [], isComplete: true }),
   ),
-  /** The place of what has this number, else of what comes next: not every number has a row. */
+  /** The position of the row with this sequence number, or of the next row: not every entry has one. */
   findPlace: inGroup({ seq: place, topic: v.optional(topic) }, (): Place => 1),
 };
 
-/** Files that this user sends in an open group, and those that came: main/peer/groups/group-files.ts answers. */
+/** Sending and downloading attachments in an open group; handled by main/peer/groups/group-files.ts. */
 export const FILE_REQUESTS = {
-  /** Begins to take in a file of this size. One that was begun before and not sent is dropped. */
+  /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
   beginFile: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
-  /** The next bytes of it. The page hands them over: it never names a path. */
+  /** Appends bytes to the import. The renderer sends content, never a path. */
   addToFile: inGroup({ bytes: bytes(PIECE_BYTES) }, outcome<null>),
-  /** Nobody wants to send it any more. */
+  /** Discards the import. */
   dropFile: inGroup({}, done),
-  /** Says something with the file that was taken in, as an answer to the message `re` if that is not null. */
+  /** Sends a message with the imported file, as a reply to `re` unless that is null. */
   sendFile: inGroup(
     { ...fileFacts, text, re: v.nullable(message), topic: v.optional(topic) },
     outcome<MessageId>,
   ),
-  /** How much of a message's file is here; null if it has none. */
+  /** The download state of a message's file; null if it has none. */
   getFile: inGroup({ message }, orNull<FileState>),
-  /** Fetches a message's file from whoever has it, or stops with that. */
+  /** Starts or stops downloading a message's file from the peers that have it. */
   fetchFile: inGroup({ message, isOn: v.boolean() }, done),
-  /** This user has played the sound of a message. Nobody else learns it. */
+  /** Records that the user has played an audio message. This stays local. */
   hearFile: inGroup({ message }, done),
   /**
-   * Takes a message's file off this computer until somebody wants it again. False if nobody else who is here has it, or only
-   * newcomers: then it goes only with `evenLast`.
+   * Evicts a message's file until the user requests it again. False if no other online peer has it, or only recently
+   * joined ones; it is then evicted only with `evenLast`.
    */
   freeFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
 /** Sending and drafts; handled by main/peer/groups/window/composer-state.ts. */
 export const COMPOSER_REQUESTS = {
-  /** Says something, as an answer to the message `re` if that is not null. */
+  /** Sends a text, as a reply to `re` unless that is null. */
   sendMessage: inGroup(
     { text, re: v.nullable(message), topic: v.optional(topic) },
     outcome<MessageId>,
   ),
-  /** Says something as soon as the group has let this user in. */
+  /** Queues a text to be sent once the user is admitted. */
   sendEarly: inGroup({ text }, done),
-  /** Deletes such a message before it is sent; the first one has the index 0. */
+  /** Deletes a queued text by its zero-based index. */
   deleteEarly: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
-  /** Each topic has its own draft, and so has the view of all topics. */
+  /** Each topic has its own draft, and so has the all-topics view. */
   saveDraft: inGroup({ text, topic: v.optional(topic) }, done),
   saveAim: inGroup({ aim: v.nullable(aim), topic: v.optional(topic) }, done),
-  /** Puts the caption of files that were not sent above a draft that is no longer on screen. */
+  /** Prepends the caption of unsent files to a draft that is no longer on screen. */
   returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
 };
 
-/** What a window looks at: main/peer/groups/window/window-session.ts answers. */
+/** Navigation, starting and joining; handled by main/peer/groups/window/window-session.ts. */
 export const VIEWER_REQUESTS = {
   getApp: ask({}, always<AppView>),
-  /** Shows a group's conversation, or with null the first card. No group is left by that. */
+  /** Selects a group, or the start screen for null. All groups stay open. */
   selectGroup: ask({ group: v.nullable(group) }, done),
   /** Null for a group that this app is no longer in. */
   getSnapshot: inGroup({}, always<Snapshot | null>),
-  /** Says in another group what was sent in one, with its file. */
+  /** Forwards a message with its file to another group. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
   startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
   joinGroup: ask({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
-  /** Ends the search for a group that has not answered yet, and goes back to the first card. */
+  /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: inGroup({}, done),
-  /** Shows the first card with this group's own invite filled in. */
+  /** Shows the start screen prefilled with an invite to rejoin this group. */
   joinAgain: inGroup({}, done),
-  /** Says goodbye for good: the group's data and keys are removed from this machine. */
+  /** Leaves permanently, and deletes the group's local data and keys. */
   leaveGroup: inGroup({}, done),
   readInvite: ask({ link }, formOutcome<Invitation>),
-  /** Others in the same network see the group for a while and can ask to join, or no longer. */
+  /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   showNearby: inGroup({ isOn: v.boolean() }, done),
-  /** Asks to join a group in the same network, as somebody with this name; with null gives that up. */
+  /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
   askNearby: ask({ id: v.nullable(line), name: line }, done),
-  /** Looks for groups in the same network, where that waits until somebody wants it. */
+  /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
-  /** Lets somebody in who has asked, or sends them away. */
+  /** Accepts or rejects a join request. */
   answerAsker: ask({ asker: place, isWelcome: v.boolean() }, done),
 };
 
-/** For the computer that the app runs on, so not for a page that is open elsewhere: main/app/system-requests.ts answers. */
+/**
+ * Requests that involve the local machine, and so are not for a remote page; handled by main/app/system-requests.ts.
+ */
 export const COMPUTER_REQUESTS = {
-  /** Asks where to, and saves the whole conversation there. The path; null if somebody thought better of it. */
+  /** Exports the whole conversation through a save dialog. Returns the path; null if the user cancels. */
   exportConversation: inGroup(
     { form: v.picklist(['page', 'text', 'json']) },
     outcome<string | null>,
   ),
-  /** Asks where to, and saves the file of a message there. The path; null if somebody thought better of it. */
+  /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
   saveFile: inGroup({ message }, outcome<string | null>),
-  /** Whether the file of a message is a picture of several frames. */
+  /** Whether a message's file is an animated image. */
   isAnimated: inGroup({ message }, (): boolean => false),
-  /** Has another program open a copy of the file of a message, to which nobody can write. */
+  /** Opens a read-only copy of a message's file in the default application. */
   openFile: inGroup({ message }, outcome<null>),
   /** Starts to drag such a copy out of the window, if the mouse button is still down when the copy is made. */
   dragFile: inGroup({ message }, outcome<null>),
-  /** Stores the description of a file that waits in a draft, or a newer one. False if the disk refuses. */
+  /** Stores or updates the metadata of a draft's attachment. False if the write fails. */
   keepDraftFile: inGroup(draftFile, (): boolean => false),
-  /** Appends the next bytes of it. False if they are too many, or the disk is nearly full. */
+  /** Appends bytes to a draft's attachment. False if they exceed the limit, or the disk is nearly full. */
   addToDraftFile: inGroup({ key: place, bytes: bytes(PIECE_BYTES) }, (): boolean => false),
-  /** A piece of it, from this offset on. */
+  /** Reads one chunk of a draft's attachment from this offset. */
   readDraftFile: inGroup(
     { key: place, at: integer(0, Number.MAX_SAFE_INTEGER) },
     orNull<Uint8Array>,
   ),
   dropDraftFile: inGroup({ key: place }, done),
-  /** Those of all groups, the oldest first. */
+  /** The draft attachments of all groups, oldest first. */
   getDraftFiles: ask({}, orNone<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */
   copyPicture: ask(
@@ -348,26 +353,26 @@ export const COMPUTER_REQUESTS = {
   /** Shows the file that was saved last, in its folder. */
   showExported: ask({}, done),
   saveSettings: ask(settings.entries, done),
-  /** Starts the newer version of the app that is here, or opens the page that has it. */
+  /** Installs the available update, or opens its release page. */
   takeUpdate: ask({}, done),
-  /** How much the files of all groups take. */
+  /** The disk usage of all groups' files. */
   getFileRoom: ask({}, orNull<FileRoom>),
-  /** Whether this desktop shows icons of apps whose window is closed. */
+  /** Whether the desktop has a tray. */
   hasTray: ask({}, orNull<boolean>),
-  /** True once others can paste it. */
+  /** True once the text is on the clipboard. */
   copyText: ask({ text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) }, (): boolean => false),
-  /** Opens a window that shows the protocol of an open group at work. */
+  /** Opens the inspector for an open group. */
   watchProtocol: inGroup({ message: v.nullable(message) }, done),
-  /** Opens a window with a few real peers that people can play with. */
+  /** Opens the lab: a window with a few real peers to experiment on. */
   openLab: ask({}, done),
   /**
-   * Opens an http(s) or mailto link in the system's browser, after main has checked it. An invitation is for the app itself:
-   * its group comes on screen, or the first card with the link in it.
+   * Opens an http(s) or mailto link in the system's browser after the main process has checked it. An invite link is
+   * handled in the app: it selects its group or prefills the start screen.
    */
   openLink: ask({ url: link }, done),
   /**
-   * Asks a site how its page looks in a preview, once for each click and only if the settings say so. Null if the page
-   * does not tell, or must not be asked.
+   * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
+   * not be fetched.
    */
   lookAtPage: ask({ url: link }, orNull<PageLook>),
 };
@@ -394,14 +399,14 @@ export type Args<Name extends RequestName> =
   Requests[Name] extends Request<infer Value, unknown> ? Value : never;
 export type Answer<Name extends RequestName> = ReturnType<Requests[Name]['unanswered']>;
 
-/** The methods that answer the requests of a table. Expected failures are part of the answer; they throw only for bugs. */
+/** The handler methods for a request table. Expected failures are part of the answer; handlers throw only for bugs. */
 export type Answers<Table extends Partial<Requests>> = {
   readonly [Name in keyof Table & RequestName]: (
     args: Args<Name>,
   ) => Answer<Name> | Promise<Answer<Name>>;
 };
 
-/** Arguments as a group gets them: it knows which one it is. */
+/** A request's arguments without `group`, as that group's handler gets them. */
 export type Asked<Name extends RequestName> = Omit<Args<Name>, 'group'>;
 
 type AnswersInGroup<Table> = {
@@ -419,18 +424,18 @@ export type BelongingAnswers = AnswersInGroup<typeof BELONGING_REQUESTS>;
 export type FileAnswers = AnswersInGroup<typeof FILE_REQUESTS>;
 export type ParticipantAnswers = AnswersInGroup<typeof PARTICIPANT_REQUESTS>;
 
-/** What the preload exposes as `window.lockstep`: a function for each request, and what happens. */
+/** What the preload exposes as `window.lockstep`: one function per request, and an event subscription. */
 export type LockstepBridge = {
   readonly [Name in RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
 } & {
-  /** Calls the listener for each event; the returned function ends that. */
+  /** Subscribes to events; returns the function that unsubscribes. */
   readonly hear: (listener: (event: PageEvent) => void) => () => void;
 };
 
-/** The channel of events. */
+/** The IPC channel for events. */
 export const EVENTS = 'events';
 
-/** The checked arguments of a request, or one line that says which field is wrong and how. */
+/** Validates a request's arguments. The error is one line that names the field and the problem. */
 export function checkArgs(name: RequestName, args: unknown): Result<object, string> {
   const decoded = v.safeParse(REQUESTS[name].args, args, { abortEarly: true });
   if (decoded.success) return ok(decoded.output);

@@ -1,6 +1,6 @@
 /**
- * What the arguments of requests are made of, with their bounds. Some of it is also checked when the app reads what it
- * has kept. An unknown field is an error: nothing rides along.
+ * The bounded schemas that request arguments are built from. Some also validate the settings file. Unknown fields are
+ * errors.
  */
 import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
@@ -10,8 +10,8 @@ import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
 import { FILE_ROOMS, TEXT_SIZES } from './contract.ts';
 
 /**
- * Longest text of a message or draft, in UTF-16 units. Four times what the node accepts, so that a text
- * that is merely too long gets the node's own TOO_LONG answer; beyond it the request is refused.
+ * Longest text of a message or draft, in UTF-16 units. Four times the peer's limit, so that a moderately long text gets
+ * the peer's own TOO_LONG error; beyond this the request is refused.
  */
 export const TEXT_LENGTH_MAX = 256 * 1024;
 
@@ -29,10 +29,10 @@ export function integer(min: number, max: number) {
   return v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 }
 
-/** Places, numbers of entries, and whatever else counts from one. */
+/** A positive integer, such as a row position or a sequence number. */
 export const place = integer(1, Number.MAX_SAFE_INTEGER);
 
-/** Bytes that cross the bridge in one piece. */
+/** A byte array sent in one IPC message. */
 export function bytes(max: number) {
   return v.pipe(v.instance<typeof Uint8Array<ArrayBufferLike>>(Uint8Array), v.maxLength(max));
 }
@@ -48,10 +48,9 @@ export const identity = {
   port: integer(0, 65_535),
 };
 
-/** The name of a group's data folder becomes a part of paths: nothing in it may lead elsewhere. */
+/** A group's folder name. It becomes part of paths, so it must not allow traversal. */
 export const group = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 
-/** The id of a message. */
 export const message = v.pipe(v.string(), v.regex(MESSAGE_ID));
 
 export const topic = v.pipe(v.string(), v.regex(TOPIC_ID));
@@ -61,14 +60,14 @@ export const option = integer(1, OPTIONS_MAX);
 
 export const newOption = { label: line, seats: integer(0, SEATS_MAX) };
 
-/** A member's, or an invite's. */
+/** The public key of a member or an invite. */
 export const key = v.pipe(v.string(), v.regex(PEER_KEY));
 
-/** What this user says of a file, beside its bytes. */
+/** A file's metadata, as the sender states it. */
 export const fileFacts = {
   name: line,
   media: v.picklist(MEDIA),
-  /** Pixels as the picture is shown; 0 where that is not known. */
+  /** Display size in pixels; 0 if unknown. */
   width: integer(0, PIXELS_MAX),
   height: integer(0, PIXELS_MAX),
   preview: bytes(PREVIEW_BYTES_MAX),
@@ -102,7 +101,7 @@ export const settings = v.strictObject({
   shareProtocol: v.boolean(),
   nearby: v.boolean(),
   spelling: v.boolean(),
-  /** Settings that an earlier version has written don't have it. */
+  /** Older versions did not write it. */
   linkPreviews: v.optional(v.boolean(), false),
   keepRunning: v.boolean(),
   startAtLogin: v.boolean(),

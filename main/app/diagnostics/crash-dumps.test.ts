@@ -24,6 +24,6 @@ test('dumps are kept for a week, and nothing else is touched', () => {
   rmSync(folder, { recursive: true });
 });
 
-test('a computer on which nothing has crashed has nothing to forget', () => {
+test('a missing dump folder is not an error', () => {
   expect(() => forgetOldDumps(join(tmpdir(), 'lockstep-no-such-folder'), 0)).not.toThrow();
 });

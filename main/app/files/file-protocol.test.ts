@@ -1,10 +1,10 @@
-/** What the page gets of the group's files: types by their bytes, and the parts that players ask for. */
+/** Serving attachments to the renderer: content sniffing and range requests. */
 import { expect, test } from 'vitest';
 import { answerFile, type FindFile } from './file-protocol.ts';
 
 const text = (words: string): Uint8Array => Uint8Array.from(words, (sign) => sign.charCodeAt(0));
 
-/** The beginning of a PNG picture with sides of so many pixels. */
+/** The header of a square PNG with this side length. */
 function png(side: number): Uint8Array {
   const bytes = new Uint8Array(40);
   bytes.set(text('\x89PNG\r\n\x1a\n\0\0\0\rIHDR'));
@@ -42,7 +42,7 @@ test.each([
   ['image/gif', text('GIF89a\x01\0\x01\0 and more')],
   ['video/mp4', text('\0\0\0\x20ftypisom and more')],
   ['audio/mpeg', text('ID3 and more, and more')],
-])('%s is shown by its first bytes', async (type, bytes) => {
+])('%s is served with the sniffed type', async (type, bytes) => {
   expect(await ask(bytes)).toMatchObject({ status: 200, type, body: bytes });
 });
 
@@ -54,24 +54,24 @@ test.each([
   ['a picture of a phone that Chromium can’t show', text('\0\0\0\x20ftypheic and more')],
   ['a picture that would take all memory', png(30_000)],
   ['nothing', new Uint8Array(0)],
-])('%s is not shown', async (_what, bytes) => {
+])('%s is not served', async (_what, bytes) => {
   expect(await ask(bytes)).toBeNull();
 });
 
-test('a picture that moves stands still, unless the page wants it to move', async () => {
+test('an animated image is served as a still unless the renderer asks for the animation', async () => {
   const frame = [0x2c, 0, 0, 0, 0, 1, 0, 1, 0, 0, 2, 2, 0x44, 1, 0];
   const gif = Uint8Array.from([...text('GIF89a\x01\0\x01\0\0\0\0'), ...frame, ...frame, 0x3b]);
   expect((await ask(gif))?.body).toEqual(Uint8Array.from([...gif.subarray(0, 28), 0x3b]));
   expect((await ask(gif, null, '/lake/m1?moving'))?.body).toEqual(gif);
 });
 
-test('the viewer alone shows a very large picture', async () => {
+test('a very large image is served only to the image viewer', async () => {
   expect(await ask(png(8_000))).toBeNull();
   expect(await ask(png(8_000), null, '/lake/m1?large')).toMatchObject({ status: 200 });
   expect(await ask(png(15_000), null, '/lake/m1?large')).toBeNull();
 });
 
-test('there is nothing elsewhere', async () => {
+test('an unknown path is not served', async () => {
   for (const path of ['/', '/lake', '/lake/m2', '/other/m1']) {
     expect(await ask(png(1), null, path)).toBeNull();
   }
@@ -86,7 +86,7 @@ test.each([
   ['bytes=9-8', 416, 'bytes */40', 0],
   ['bytes=-', 416, 'bytes */40', 0],
   ['bytes=0-1,4-5', 416, 'bytes */40', 0],
-])('a player that asks for %s gets %i', async (range, status, place, length) => {
+])('the range %s gets status %i', async (range, status, place, length) => {
   const whole = png(100);
   const from = Number(/^bytes (\d+)/.exec(place)?.[1] ?? 0);
   expect(await ask(whole, range)).toMatchObject({

@@ -4,7 +4,7 @@ import { openPath } from './open-path.ts';
 
 vi.mock('electron', () => ({ shell: { openPath: vi.fn() } }));
 
-test('Linux is not waited for, and other systems tell what went wrong', async () => {
+test('the result is not awaited on Linux, and other systems report errors', async () => {
   shell.openPath.mockReturnValueOnce(new Promise(() => undefined));
   expect(await openPath('/a.pdf', 'linux')).toBe('');
   expect(shell.openPath.mock.calls).toEqual([['/a.pdf']]);

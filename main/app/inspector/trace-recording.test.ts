@@ -1,4 +1,4 @@
-/** What a window hears of a group that its user looks into. */
+/** Which trace events reach an inspector window. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Fact, Telling } from '../../../shared/trace/events.ts';
 import { record } from './trace-recording.ts';
@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('it looks away while more happens than anybody can follow, and looks again', async () => {
+test('recording pauses during a flood of events, and resumes', async () => {
   const story: string[] = [];
   let witness = (_told: readonly (Telling | Fact)[]): void => undefined;
   const recording = record(

@@ -1,4 +1,4 @@
-/** What the page may not do, by what Electron is told to answer for it. */
+/** The renderer's restrictions, tested through the handlers registered with a fake Electron. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { takePress } from './user-activation.ts';
@@ -15,10 +15,10 @@ import {
   SIGHT_URL,
 } from './hardening.ts';
 
-/** What Electron was told, by the name of the method or event. */
+/** The registered handlers, by method or event name. */
 const told = vi.hoisted(() => new Map<string, (...args: unknown[]) => unknown>());
 const opened = vi.hoisted((): string[] => []);
-/** What somebody answers who is asked about a link: 1 opens it. */
+/** The scripted dialog answers (1 confirms), and the links that were asked about. */
 const asked = vi.hoisted(() => ({ answers: [] as number[], links: [] as string[] }));
 
 vi.mock('electron', () => {
@@ -65,11 +65,11 @@ beforeEach(() => {
   opened.length = 0;
   asked.links.length = 0;
   asked.answers.length = 0;
-  // Nothing is left of the clicks of other tests.
+  // Consumes clicks left over from other tests.
   takePress(contents);
 });
 
-/** What the page is answered when it asks for something. */
+/** The result of a permission request. */
 function askFor(permission: string, details: object): Promise<unknown> {
   limitPermissions();
   const asked = { isMainFrame: true, requestingUrl: PAGE_URL, ...details };
@@ -79,7 +79,7 @@ function askFor(permission: string, details: object): Promise<unknown> {
 }
 
 test.each(['notifications', 'clipboard-read', 'anything to come'])(
-  'the page is not granted %s, neither when it asks nor when it looks',
+  'the renderer is denied %s, both on request and on check',
   async (permission) => {
     const answers = [await askFor(permission, {})];
     answers.push(told.get('permission-check')?.({}, permission));
@@ -102,14 +102,14 @@ test.each<[string, object, boolean]>([
   expect(asked.links).toEqual([]);
 });
 
-test('the space bar presses the microphone, and opens no link', async () => {
+test('the space bar permits recording but does not open a link', async () => {
   confine(contents, PAGE_URL, log);
   press(' ');
   await openExternalLink('https://one.example/', contents, log);
   expect([await askFor('media', { mediaTypes: ['audio'] }), opened]).toEqual([true, []]);
 });
 
-test('the mouse that is held down on the microphone records, and opens no link when it is let go', async () => {
+test('holding the mouse on the microphone permits recording, and the release opens no link', async () => {
   confine(contents, PAGE_URL, log);
   told.get('input-event')?.({}, { type: 'mouseDown' });
   const isGranted = await askFor('media', { mediaTypes: ['audio'] });
@@ -118,7 +118,7 @@ test('the mouse that is held down on the microphone records, and opens no link w
   expect([isGranted, opened]).toEqual([true, []]);
 });
 
-test('a click is for one recording, and somebody is asked about others', async () => {
+test('a click permits one recording, and further ones need a confirmation', async () => {
   confine(contents, PAGE_URL, log);
   click();
   const answers = [await askFor('media', { mediaTypes: ['audio'] })];
@@ -139,7 +139,7 @@ test.each([
   ['file:///etc/passwd', false],
   ['lockstep-app://application/index.html', false],
   ['lockstep-app://app.example/index.html', false],
-])('whether the page may ask for %s: %s', (url, may) => {
+])('whether the renderer may request %s: %s', (url, may) => {
   denyNetwork(log);
   const answers: unknown[] = [];
   told.get('before-request')?.({ url }, (answer: unknown) => answers.push(answer));
@@ -153,7 +153,7 @@ test.each([
   ['mainFrame', false],
   ['script', false],
   ['xhr', false],
-])('whether the page gets a file that came with a message as %s: %s', (resourceType, may) => {
+])('whether the renderer may load an attachment as %s: %s', (resourceType, may) => {
   denyNetwork(log);
   const answers: unknown[] = [];
   const asked = { url: 'lockstep-app://files/lake/m1', resourceType };
@@ -162,7 +162,7 @@ test.each([
 });
 
 test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])(
-  'the page stays where it is at %s, but may load itself again',
+  '%s is blocked, except for a reload',
   (name) => {
     denyNavigation(contents, log);
     const prevented: string[] = [];
@@ -173,7 +173,7 @@ test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])(
   },
 );
 
-/** What the system tells of a person's hands. */
+/** Simulated user input. */
 const click = () => told.get('input-event')?.({}, { type: 'mouseUp' });
 const press = (key: string, isAutoRepeat = false) =>
   told.get('before-input-event')?.({}, { type: 'keyDown', key, isAutoRepeat });
@@ -197,7 +197,7 @@ test.each<[string, () => unknown, boolean]>([
   ['a space', () => press(' '), false],
   ['the mouse that moves', () => told.get('input-event')?.({}, { type: 'mouseMove' }), false],
   ['nothing', () => undefined, false],
-])('%s opens one link at most, and somebody is asked about others', async (_what, act, opens) => {
+])('%s opens at most one link, and further ones need a confirmation', async (_what, act, opens) => {
   confine(contents, PAGE_URL, log);
   act();
   await openExternalLink('https://one.example/', contents, log);
@@ -206,14 +206,14 @@ test.each<[string, () => unknown, boolean]>([
   expect(asked.links.at(-1)).toBe('https://two.example/?words');
 });
 
-test('who agrees needs no click, and is asked about one link at a time', async () => {
+test('a confirmation replaces the click, with one dialog at a time', async () => {
   asked.answers.push(1);
   const links = ['https://one.example/', 'https://two.example/', 'https://three.example/'];
   await Promise.all(links.map((link) => openExternalLink(link, contents, log)));
   expect([asked.links, opened]).toEqual([links.slice(0, 1), links.slice(0, 1)]);
 });
 
-test('each preview takes a click of its own, or an answer', async () => {
+test('each link preview needs its own click or confirmation', async () => {
   confine(contents, PAGE_URL, log);
   click();
   expect(await isPreviewWanted('https://one.example/', contents)).toBe(true);
@@ -223,7 +223,7 @@ test('each preview takes a click of its own, or an answer', async () => {
   expect(asked.links).toEqual(['https://two.example/', 'https://three.example/']);
 });
 
-test('the page saves no file', () => {
+test('the renderer cannot download files', () => {
   denyDownloads(log);
   let prevented = 0;
   const event = { preventDefault: () => (prevented += 1) };

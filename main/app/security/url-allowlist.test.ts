@@ -19,7 +19,7 @@ test.each([
   ['smb://host/share', null],
   ['not a link', null],
   [`https://example.org/${'a'.repeat(5000)}`, null],
-])('%s leaves the app as %s', (text, expected) => {
+])('%s opens externally as %s', (text, expected) => {
   expect(externalLink(text)).toBe(expected);
 });
 
@@ -32,10 +32,10 @@ test.each([
   ['/%00', null],
   ['/%', null],
   ['/', null],
-])('%s names the file %s', (path, expected) => {
+])('%s resolves to the file %s', (path, expected) => {
   expect(pageFile('/page', path)).toBe(expected);
 });
 
-test('the log has nothing of an invitation that was dropped on the window', () => {
+test('an invite link dropped on the window is redacted in the log', () => {
   expect(loggable('lockstep://join?group=x&invite=secret')).toBe('lockstep://join?…');
 });

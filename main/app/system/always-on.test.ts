@@ -1,4 +1,4 @@
-/** When a computer stays awake for the others. */
+/** When always-on mode blocks system sleep. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { isDischarging, Wakefulness } from './always-on.ts';
 
 afterEach(() => vi.useRealTimers());
 
-test('a computer stays awake while that is wanted and it has power', () => {
+test('sleep is blocked while the setting is on and the computer is on mains power', () => {
   vi.useFakeTimers();
   let [isWanted, isOnBattery] = [false, false];
   const blocks = new Set<number>();

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { Notifications } from './notifications.ts';
 
-/** The texts that stand on the desktop or in the list that the system keeps of them. */
+/** The notifications on the desktop or in the system's notification centre. */
 const { standing, made } = vi.hoisted(() => ({
   standing: new Set<string>(),
   made: [] as { emit: (event: string, ...words: unknown[]) => boolean }[],
@@ -31,10 +31,10 @@ const written: string[] = [];
 const log = createLogger({ level: 'info', write: (line) => written.push(line) });
 const words = { title: 'Lake weekend', message: null, isSummary: false };
 
-test('a text can be taken back after its time on the screen is over, and nothing stays when the app ends', () => {
+test('a notification can be withdrawn after it has timed out, and none remains after quitting', () => {
   const notifications = new Notifications(() => undefined, log);
   notifications.show({ ...words, group: 'a', body: 'Ben: a secret' });
-  // So Windows says that the text has moved to the Action Center.
+  // Windows emits `close` when a notification moves to the Action Center.
   made.at(-1)?.emit('close', {});
   notifications.hide('a');
   expect([...standing]).toEqual([]);
@@ -44,7 +44,7 @@ test('a text can be taken back after its time on the screen is over, and nothing
   expect([...standing]).toEqual([]);
 });
 
-test('the log says why the system shows none', () => {
+test('a failure to show a notification is logged with its reason', () => {
   new Notifications(() => undefined, log).show({ ...words, group: 'a', body: 'Ben: hello' });
   made.at(-1)?.emit('failed', {}, 'not allowed');
   expect(written.at(-1)).toContain('not allowed');

@@ -1,4 +1,4 @@
-/** What the environment says about the region. */
+/** Reading the regional locale from the environment. */
 import { expect, test, vi } from 'vitest';
 import { localeOf, regionIn } from './region.ts';
 

@@ -1,11 +1,11 @@
-/** What the system says about sleep, and when the group is left and the system let go. */
+/** How power events suspend the peers and release the delay lock. */
 import { EventEmitter } from 'node:events';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { leaveForSleep } from './sleep.ts';
 
 let monitor: EventEmitter;
-/** Seconds since somebody used the computer. */
+/** Seconds since the last user input. */
 let idle: number;
 let story: string[];
 let left: () => void;
@@ -36,12 +36,12 @@ beforeEach(() => {
   );
 });
 
-/** Lets promises that have been kept go on. */
+/** Runs the callbacks of resolved promises. */
 async function settle(): Promise<void> {
   await vi.advanceTimersByTimeAsync(0);
 }
 
-test('the computer may sleep when the group is left, and has to wait again the next time', async () => {
+test('the delay lock is released after the leave, and taken again on wake', async () => {
   monitor.emit('suspend');
   await settle();
   expect(story).toEqual(['rest']);
@@ -56,7 +56,7 @@ test('the computer may sleep when the group is left, and has to wait again the n
   expect(story).toEqual(['rest', 'release 2']);
 });
 
-test('a sleep that is cancelled does not let go of the lock for the next one', async () => {
+test('a cancelled sleep does not release the lock for the next one', async () => {
   monitor.emit('suspend');
   monitor.emit('resume');
   expect(story.splice(0)).toEqual(['rest', 'release 1', 'wake']);
@@ -65,7 +65,7 @@ test('a sleep that is cancelled does not let go of the lock for the next one', a
   expect(story).not.toContain('release 2');
 });
 
-test('where the sleep never comes, the group is open again once somebody uses the computer', async () => {
+test('if the announced sleep never happens, user input resumes the peers', async () => {
   monitor.emit('suspend');
   left();
   idle = 60;

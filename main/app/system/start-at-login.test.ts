@@ -12,11 +12,11 @@ test.each([
   ['/home/ada/My Apps/lockstep', '"/home/ada/My Apps/lockstep"'],
   ['100% $HOME', String.raw`"100%% \\$HOME"`],
   ['a"b\\c', String.raw`"a\\"b\\\\c"`],
-])('a desktop reads %s as one word', (word, expected) => {
+])('%s is quoted as one argument in the desktop entry', (word, expected) => {
   expect(desktopEntry([word, '--hidden'])).toContain(`\nExec=${expected} "--hidden"\n`);
 });
 
-test('Windows starts the app on the same data', () => {
+test('the Windows login item uses the same data folder', () => {
   const command = ['C:\\Lockstep.exe', '--data', 'D:\\', '--hidden'];
   expect(loginItem(command)).toEqual({
     path: 'C:\\Lockstep.exe',
@@ -24,7 +24,7 @@ test('Windows starts the app on the same data', () => {
   });
 });
 
-test('the entry follows a renamed AppImage, and keeps what the user has done to it', () => {
+test("the autostart entry follows a renamed AppImage and keeps the user's changes", () => {
   const settings = mkdtempSync(join(tmpdir(), 'lockstep-autostart-'));
   onTestFinished(() => {
     vi.unstubAllEnvs();

@@ -24,7 +24,7 @@ async function releases() {
   };
 }
 
-test('a redirect comes as the event that partial downloads wait for', async () => {
+test('a redirect is emitted as the event that differential downloads expect', async () => {
   const { options, port } = await releases();
   const outcome = await new Promise((resolve) => {
     const request = new UpdaterRequests().createRequest(options, () => resolve('a response'));
@@ -33,7 +33,7 @@ test('a redirect comes as the event that partial downloads wait for', async () =
   expect(outcome).toEqual([302, 'GET', `http://127.0.0.1:${port}/store/app`]);
 });
 
-test('the library follows it, and no request tells which computer asks', async () => {
+test('the library follows the redirect, and no request identifies the computer', async () => {
   const { options, seen } = await releases();
   const headers = { 'x-user-staging-id': 'ada' };
   expect(await new UpdaterRequests().request({ ...options, headers })).toBe('file at /store/app');

@@ -13,7 +13,7 @@ const NOTES = `### Files
 - Many small things.
 `;
 
-/** An app to which releases answer that version 2 is there, and what the app was told to do. */
+/** An `Updates` whose fake updater offers version 2, with a record of its calls. */
 function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promise<string[]> }) {
   const told: string[] = [];
   const note = (what: string) => (): void => void told.push(what);
@@ -36,7 +36,7 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
   return { told, updater, updates: made, take: () => made.take(note('page opened')) };
 }
 
-test('a new version that is here starts when the app has ended for it, and only then', async () => {
+test('a downloaded update is installed only if the app quits for it', async () => {
   const { take, told, updates: made } = updates({});
   await made.look();
   expect(made.found).toMatchObject({ version: '2.0.0', isReady: true });
@@ -44,7 +44,7 @@ test('a new version that is here starts when the app has ended for it, and only 
   expect(told).toEqual(['changed']);
   take();
   expect(told).toEqual(['changed', 'quit']);
-  // Somebody would rather wait until a message is sent.
+  // The user cancels the quit because a message is unsent.
   made.keep();
   made.replace();
   expect(told).toEqual(['changed', 'quit']);
@@ -65,7 +65,7 @@ test.each([
   expect(told).toEqual(['changed', 'page opened']);
 });
 
-test('the old version comes back if the new one can’t take its place', async () => {
+test('the old version relaunches if the installation fails', async () => {
   const { take, told, updater, updates: made } = updates({});
   await made.look();
   take();
@@ -76,7 +76,7 @@ test('the old version comes back if the new one can’t take its place', async (
   expect(told.at(-1)).toBe('restarted');
 });
 
-test('without an answer nothing is said', async () => {
+test('a failed check shows nothing', async () => {
   const isOffline = { checkForUpdates: () => Promise.reject(new Error('offline')) };
   for (const load of [async () => ({ ...updates({}).updater, ...isOffline }), null]) {
     const { told, updates: made } = updates({ load });
@@ -85,7 +85,7 @@ test('without an answer nothing is said', async () => {
   }
 });
 
-test('the first three points of the notes are told, each in one line', () => {
+test('the first three points of the release notes are shown, one line each', () => {
   expect(newsIn(NOTES)).toEqual([
     'Send photos, videos and voice messages.',
     'Search finds parts of words.',

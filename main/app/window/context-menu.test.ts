@@ -1,4 +1,4 @@
-/** The items of a right click, and what those without a role do. */
+/** The context menu's items, and the actions of those without a role. */
 import { expect, test } from 'vitest';
 import { contextMenu, type RightClick } from './context-menu.ts';
 
@@ -63,7 +63,7 @@ test.each([
   expect(offered(click)).toEqual({ items, done });
 });
 
-test('what cannot be done now is shown and off', () => {
+test('unavailable actions are shown disabled', () => {
   const none = { ...editFlags, canCut: false, canCopy: false };
   const items = contextMenu(
     { ...onText, isEditable: true, editFlags: none },

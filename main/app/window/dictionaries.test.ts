@@ -6,7 +6,7 @@ test('English is there under the names that older and newer Chromiums ask for', 
   expect(namesOf('de-DE')).toEqual(['de-DE-3-0.bdic']);
 });
 
-test('everybody writes English, in the spelling of their system, and some write German', () => {
+test("English is always checked in the system's variant, and German if it is a preferred language", () => {
   expect(writtenBy(['en', 'en-US'])).toEqual(['en-US']);
   expect(writtenBy(['en-NZ', 'fr'])).toEqual(['en-GB']);
   expect(writtenBy(['de', 'de-AT', 'en-GB'])).toEqual(['en-GB', 'de-DE']);

@@ -23,6 +23,6 @@ test.each([
   expect(usablePlace({ ...place, maximized: false }, screens)).toEqual(expected);
 });
 
-test('a window that never stood anywhere has no place', () => {
+test('a window without a stored position gets none', () => {
   expect(usablePlace(null, screens)).toBeNull();
 });

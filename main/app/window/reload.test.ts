@@ -29,12 +29,12 @@ function die(reason = 'crashed'): void {
   page.emit('render-process-gone', {}, { reason });
 }
 
-test('a page that died is loaded again, but not one that dies all the time', () => {
+test('a crashed renderer is reloaded, but not in a crash loop', () => {
   for (let i = 0; i < 5; i++) die();
   expect(reloads).toBe(3);
 });
 
-test('a page that dies now and then is always loaded again', () => {
+test('a renderer that crashes rarely is always reloaded', () => {
   for (let i = 0; i < 5; i++) {
     die();
     vi.setSystemTime(Date.now() + 30_000);
@@ -42,7 +42,7 @@ test('a page that dies now and then is always loaded again', () => {
   expect(reloads).toBe(5);
 });
 
-test('a page that was closed, or whose window is gone, is left alone', () => {
+test('there is no reload after a clean exit or for a destroyed window', () => {
   die('clean-exit');
   destroyed = true;
   die();

@@ -1,4 +1,4 @@
-/** What an open conversation tells of messages that wait. */
+/** How a conversation tracks pending messages. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { packEntries } from '../storage/write-codec.ts';
 import { Conversation } from './conversation.ts';
 import { localViews } from './testing/local-views.ts';
 
-test('a message waits on screen until it is final itself, whatever ids a leader gives to other entries', async () => {
+test('a message stays pending until it is final, even if the leader reuses its id for another entry', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
   const log = story([1], [1, 2], says(7, 2, 'Who comes?')).map((entry) =>
     entry.seq === 2 ? { ...entry, id: idOf(7) } : entry,

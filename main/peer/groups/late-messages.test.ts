@@ -1,4 +1,4 @@
-/** Which messages of a conversation say that they have come late. */
+/** Which messages are marked as having arrived late. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ const WRITTEN = 1_800_000_000_000;
 interface Story {
   readonly author?: number;
   readonly joined?: number;
-  /** Hours after which it is on screen without a number, and after which it is final. */
+  /** Hours after which the message arrives as pending, and after which it is final. */
   readonly waitsAt?: number;
   readonly finalAt: number;
   /** Hours by which the clock of its author is known to be ahead. */

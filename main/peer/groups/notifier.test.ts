@@ -1,4 +1,4 @@
-/** What the system is told to announce, and when. */
+/** Which notifications are shown, and when. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { Notifier, type News } from './notifier.ts';
@@ -18,12 +18,12 @@ const news: News = {
 let settings: Pick<Settings, 'notifications' | 'previews'>;
 let focused: boolean;
 let selected: string;
-/** What stands on the desktop, in order; `-` takes back what was said of a group. */
+/** The notifications in order; `-` marks a withdrawal. */
 let story: string[];
 let notifier: Notifier;
 let heard = 0;
 
-/** Another message comes. */
+/** Delivers a new message. */
 function hear(part: Partial<News> = {}): void {
   heard += 1;
   notifier.hear({ ...news, message: `m${heard}`, ...part });
@@ -48,7 +48,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a message is announced at once, and what follows it within a moment together', () => {
+test('the first message notifies at once, and the following ones are batched', () => {
   notifier.hear(news);
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
   for (const text of ['and when?', 'anybody?']) hear({ text });
@@ -62,7 +62,7 @@ test('a message is announced at once, and what follows it within a moment togeth
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
-test('somebody who asks to join is announced, unless a member sees them in the window', () => {
+test('a join request notifies unless the window is focused', () => {
   notifier.asked('lake', 'Lake weekend', 'Mia');
   expect(story.splice(0)).toEqual(['Lake weekend | Mia would like to join Lake weekend.']);
   focused = true;
@@ -70,7 +70,7 @@ test('somebody who asks to join is announced, unless a member sees them in the w
   expect(story).toEqual([]);
 });
 
-test('somebody whom a group has let in hears it, unless they see it in the window', () => {
+test('admission notifies unless the group is on screen', () => {
   notifier.letIn('lake', 'Lake weekend');
   notifier.letIn('lake', '');
   const words = 'You are in! The conversation is here.';
@@ -82,17 +82,17 @@ test('somebody whom a group has let in hears it, unless they see it in the windo
   expect(story).toHaveLength(1);
 });
 
-test('what has no room in an announcement is left out in whole letters', () => {
+test('a long text is truncated at a character boundary', () => {
   notifier.hear({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
   expect(story).toEqual([`Lake weekend | Ben: ${'a'.repeat(195)}`]);
 });
 
-test('a name and a text from right to left leave the order of an announcement as it is', () => {
+test('right-to-left names and texts do not reorder a notification', () => {
   notifier.hear({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
   expect(story).toEqual(['Lake weekend | \u2068דנה\u2069: \u2068שלום! מה שלומך?\u2069']);
 });
 
-test('without previews nobody reads who said what', () => {
+test('without previews a notification shows neither author nor text', () => {
   settings = { ...settings, previews: false };
   notifier.hear(news);
   expect(story).toEqual(['Lake weekend | New message']);
@@ -103,7 +103,7 @@ test.each([
   ['only those that call the reader are wanted', { notifications: 'calls' }, false, {}],
   ['somebody looks at the conversation', {}, true, { group: 'lab' }],
   ['somebody has just turned to the window', {}, true, { isMissed: true }],
-] as const)('nothing is announced when %s', (_, chosen, isFocused, part) => {
+] as const)('there is no notification when %s', (_, chosen, isFocused, part) => {
   settings = { ...settings, ...chosen };
   focused = isFocused;
   notifier.hear({ ...news, ...part });
@@ -111,13 +111,13 @@ test.each([
   expect(story).toEqual([]);
 });
 
-test('who wants mentions and replies alone hears of those', () => {
+test('the mentions-only level notifies of mentions and replies', () => {
   settings = { ...settings, notifications: 'calls' };
   notifier.hear({ ...news, isCall: true });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
-test('a group may be quieter than the settings say, or louder', () => {
+test("a group's level overrides the global setting in both directions", () => {
   notifier.hear({ ...news, announced: 'off', isCall: true });
   notifier.hear({ ...news, announced: 'calls' });
   expect(story).toEqual([]);
@@ -126,7 +126,7 @@ test('a group may be quieter than the settings say, or louder', () => {
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
-test('what was missed is one summary, however long it takes to come', () => {
+test('missed messages give one summary, however long the catch-up takes', () => {
   for (let second = 0; second < 10; second += 1) {
     hear({ isMissed: true });
     hear({ group: 'lab', isMissed: true });
@@ -137,7 +137,7 @@ test('what was missed is one summary, however long it takes to come', () => {
   expect(story).toEqual(['Lockstep | 20 new messages in 2 groups']);
 });
 
-test('what has been read is taken back, and not announced later', () => {
+test('reading a group withdraws its notification and drops its queue', () => {
   hear();
   hear();
   notifier.seen('lake');
@@ -145,7 +145,7 @@ test('what has been read is taken back, and not announced later', () => {
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
 });
 
-test('a deleted text is taken back, and not announced later; an edited one is announced as it reads now', () => {
+test('a deletion withdraws and dequeues a message, and an edit updates the queued text', () => {
   hear({ message: 'on screen' });
   for (const message of ['deleted', 'edited']) hear({ message });
   const author = 'b';
@@ -160,7 +160,7 @@ test('a deleted text is taken back, and not announced later; an edited one is an
   ]);
 });
 
-test('a deleted text that was missed is taken back, too', () => {
+test('a deletion also withdraws a missed message', () => {
   hear({ message: 'deleted', isMissed: true });
   hear({ message: 'missed', isMissed: true });
   notifier.correct('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
@@ -169,7 +169,7 @@ test('a deleted text that was missed is taken back, too', () => {
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- summary']);
 });
 
-test('what an admin hides is taken back, whoever has said it', () => {
+test("an admin's hiding withdraws any author's message", () => {
   for (const message of ['on screen', 'later']) hear({ message });
   for (const message of ['on screen', 'later'])
     notifier.correct('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
@@ -177,13 +177,13 @@ test('what an admin hides is taken back, whoever has said it', () => {
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
 });
 
-test('nobody can take back what somebody else has said', () => {
+test('a deletion by another author is ignored', () => {
   hear({ message: 'kept' });
   notifier.correct('lake', { kind: 'deletion', message: 'kept', author: 'c' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
-test('news of a list is announced like a mention, also where only those are', () => {
+test('a list event notifies like a mention, also at the mentions-only level', () => {
   const turn = {
     message: 'm1',
     seq: 7,
@@ -195,7 +195,7 @@ test('news of a list is announced like a mention, also where only those are', ()
   expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
 });
 
-test('somebody who reads one topic is told of messages in the others', () => {
+test('messages outside the selected topic notify', () => {
   [focused, selected] = [true, 'lake'];
   hear({ text: 'on screen' });
   hear({ text: 'in another topic', isAside: true });

@@ -1,4 +1,4 @@
-/** How much the others hear of somebody who types and reads, and when they stop seeing it. */
+/** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { FIRST_SETTINGS } from '../../../shared/ipc/contract.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
@@ -9,7 +9,7 @@ beforeEach(() => {
   return () => vi.useRealTimers();
 });
 
-test('typing and reading without a pause cost a frame now and then, and the last one is true', () => {
+test('continuous typing and reading are throttled, and the last frame has the final state', () => {
   const shown: Presence[] = [];
   let readTo = 0;
   const presences = new Presences({
@@ -41,7 +41,7 @@ test('typing and reading without a pause cost a frame now and then, and the last
   });
 });
 
-test('somebody whose last word is lost stops writing by themselves', () => {
+test('a typing indicator expires if its stop frame is lost', () => {
   const presences = new Presences({
     settings: () => FIRST_SETTINGS,
     readTo: () => 0,
@@ -56,7 +56,7 @@ test('somebody whose last word is lost stops writing by themselves', () => {
   expect(presences.view.writing).toEqual([]);
 });
 
-test('people who are away are remembered as they were when they were here last', () => {
+test('the last-seen state of offline members is persisted', () => {
   let remembered: PresencesOptions['known'] = {};
   const start = (): Presences =>
     new Presences({
@@ -76,13 +76,13 @@ test('people who are away are remembered as they were when they were here last',
   const left = Date.now();
   vi.advanceTimersByTime(60_000);
   const again = start();
-  // After a restart he has said nothing yet.
+  // After a restart, Ben has not connected yet.
   again.meet([{ ...ben, connected: false, commit: 0 }]);
   expect(again.view.readTo).toEqual({ ben: 6 });
   expect(again.view.lastSeen).toMatchObject({ ben: { at: left, storedTo: 7 } });
 });
 
-test('a sign of life counts whatever its way, and is remembered', () => {
+test('any evidence of activity updates aliveAt, which is persisted', () => {
   let remembered: PresencesOptions['known'] = {};
   const start = (): Presences =>
     new Presences({
@@ -97,7 +97,7 @@ test('a sign of life counts whatever its way, and is remembered', () => {
     view.lastSeen[who]?.aliveAt;
   const day = 86_400_000;
   const presences = start();
-  // Only others hear Cleo, for days in which nothing else happens.
+  // For days Cleo is connected only to other peers, and nothing else happens.
   presences.meet([], ['cleo']);
   vi.advanceTimersByTime(8 * day);
   presences.meet([]);

@@ -1,4 +1,4 @@
-/** A node that the computer's sleep sends away: what its session notices of that, and what it must not. */
+/** Suspending a peer for system sleep: which events reach its group, and which must not. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import type {
   FatalCode,
@@ -38,15 +38,15 @@ const ready = {
   commit: 0,
 } as const;
 
-/** What happened, in order: nodes by their number, and what the session heard. */
+/** The sequence of events: peer instances by number, and what the group received. */
 let story: string[];
-/** Why the next nodes can't open. */
+/** The errors with which the next opens fail. */
 let refusals: FatalCode[];
-/** Port of each node that was asked for. */
+/** The port requested for each open. */
 let ports: (number | null)[];
-/** Resolves when nodes that leave may have left. */
+/** Leaving peers wait for this. */
 let leaving: Promise<void>;
-/** Resolves when nodes that are opened may be open. */
+/** Opening peers wait for this. */
 let opening: Promise<void>;
 let suspendable: SuspendablePeer;
 let peer: RestingNode;
@@ -116,12 +116,12 @@ async function openNode(
   });
 }
 
-/** Says something as soon as the node is here. */
+/** Sends a text once the peer is running. */
 async function say(text: string): Promise<SendOutcome> {
   return (await peer.present()).messages.sendMessage(text);
 }
 
-/** A promise, and what resolves it. */
+/** A promise with its resolver. */
 function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
   let open = (): void => undefined;
   const passed = new Promise<void>((resolve) => {
@@ -130,7 +130,7 @@ function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
   return { open, passed };
 }
 
-/** Whatever does not wait for a node is through by then. */
+/** Resolves after everything that does not wait for a peer has finished. */
 function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
@@ -159,20 +159,20 @@ const status: NodeStatus = {
   farLinks: [],
 };
 
-test('leaves before the sleep and is back after it, and the session hears of neither', async () => {
+test('leaves before sleep and reopens after it, without events to the group', async () => {
   await suspendable.rest();
   expect(story).toEqual(['1 has left']);
   expect(peer.status()).toMatchObject({ leader: null, peers: [{ id: 9, connected: false }] });
   await suspendable.wake();
   expect(story).toEqual(['1 has left', '2 opens']);
   expect(peer.status()).toEqual(status);
-  // The folder's port, or a free one.
+  // The stored port, or a free one.
   expect(ports).toEqual([6001, 0]);
   await peer.leave();
   expect(story.slice(2)).toEqual(['2 has left', 'heard closed']);
 });
 
-test('messages that are written while it is away are sent when it is back, in their order', async () => {
+test('messages written while suspended are sent in order after the resume', async () => {
   const left = gate();
   leaving = left.passed;
   const resting = suspendable.rest();
@@ -186,7 +186,7 @@ test('messages that are written while it is away are sent when it is back, in th
   expect(story).toEqual(['1 has left', '2 opens', '2 sends a', '2 sends b']);
 });
 
-test('whatever the lid does while it leaves, it ends as the computer does', async () => {
+test('after sleep and wake events during a leave, the last one determines the state', async () => {
   const left = gate();
   leaving = left.passed;
   void suspendable.rest();
@@ -207,7 +207,7 @@ test('a wake without a sleep before it changes nothing', async () => {
   expect(story).toEqual([]);
 });
 
-test('tries again until the network is up, and says so when that takes long', async () => {
+test('retries until the network is up, and warns if that takes long', async () => {
   vi.useFakeTimers();
   await suspendable.rest();
   refusals = Array.from({ length: 12 }, () => 'BAD_OPTION');
@@ -219,7 +219,7 @@ test('tries again until the network is up, and says so when that takes long', as
   expect(story).toEqual(['1 has left', 'heard error', '14 opens']);
 });
 
-test('a folder that can no longer be opened ends the group, and nothing is tried again', async () => {
+test('a folder that can no longer be opened ends the group without retries', async () => {
   await suspendable.rest();
   refusals = ['CORRUPT'];
   await suspendable.wake();
@@ -242,7 +242,7 @@ test('all groups are left before the sleep, and each is back after it', async ()
   expect(story).toHaveLength(1);
 });
 
-test('closing the app while the node comes back ends that one too', async () => {
+test('quitting during a resume also closes the new peer', async () => {
   await suspendable.rest();
   const opened = gate();
   opening = opened.passed;
@@ -254,7 +254,7 @@ test('closing the app while the node comes back ends that one too', async () => 
   expect(story).toEqual(['1 has left', '2 opens', 'heard ready', '2 has left', 'heard closed']);
 });
 
-test('closing the app while the group is left for a sleep opens nothing again', async () => {
+test('quitting during a suspend does not reopen the peer', async () => {
   const left = gate();
   leaving = left.passed;
   void suspendable.rest();

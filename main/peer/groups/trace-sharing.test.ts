@@ -17,7 +17,7 @@ afterEach(() => {
 
 const keys: readonly PeerKey[] = ['ada', 'ben'];
 
-/** Two apps of one group, each with a node that tells how it begins, and then whatever the test lets it write. */
+/** Two members of a group, each with a fake peer that emits its initial state and then the test's events. */
 function pair() {
   const witnesses: (PeerTraceListener | null)[] = [null, null];
   const allowed = [false, false];
@@ -45,7 +45,7 @@ const peer = { connected: true, suspected: false, phi: 0, rttMs: null, commit: 0
 
 const changed = (): void => undefined;
 
-test('a member that looks sees others who allow it, and they see who looks', () => {
+test('a watching member gets the traces of members who opted in, and they see who is watching', () => {
   const { allowed, apps, write } = pair();
   const [ada, ben] = apps as [Sharing, Sharing];
   const seen: (readonly [PeerId, string])[] = [];
@@ -67,7 +67,7 @@ test('a member that looks sees others who allow it, and they see who looks', () 
   ]);
   expect([ben.seenBy, ada.seenBy]).toEqual([['ada'], []]);
 
-  // Without a word for a while, the window knows that Ben shares no more.
+  // After a silence, the inspector learns that Ben has stopped sharing.
   allowed[1] = false;
   ben.renew();
   vi.advanceTimersByTime(3_000);
@@ -76,7 +76,7 @@ test('a member that looks sees others who allow it, and they see who looks', () 
   expect(ben.seenBy).toEqual([]);
 });
 
-test('a member that shows too much, or what is still to come, fills no memory', () => {
+test('a member that sends too many events, or future ones, cannot exhaust memory', () => {
   const { apps } = pair();
   const [ada] = apps as [Sharing, Sharing];
   let letters = 0;

@@ -1,4 +1,4 @@
-/** Whether the app asks before it closes: for each message that nobody else has, and for no other one. */
+/** Exactly the messages that no other peer has are counted for the quit warning. */
 import { expect, test } from 'vitest';
 import type { PeerView, WaitingMessage } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
@@ -18,7 +18,7 @@ function final(seq: number, sentAt: number): Row {
   return { ...base, kind: 'text', text: 'hi', seq, sentAt };
 }
 
-/** Ben has left at 100, with everything up to number 10. */
+/** Ben went offline at time 100, with everything up to sequence number 10. */
 const known: Known = {
   status: { ...statusAt(10), members: [...statusAt(10).members, ben] },
   waiting: [],

@@ -7,7 +7,7 @@ import { openSettingsStore } from './settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 import { FakeNode, ready } from './testing/fake-node.ts';
 
-test('invites of the window lead to the site of this build; those that apps hand on are plain', async () => {
+test("invites for the renderer point to the build's site; those passed between apps are plain", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
   const groups = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const node = new FakeNode();

@@ -34,7 +34,9 @@ function appAt(root: string) {
   return { close, groups, manager, windowSession };
 }
 
-/** The founder's app in a pair, with a message, an edit of it and an answer to it. Then the other member is gone. */
+/**
+ * The founder's app in a group of two, with a message, an edit of it and a reply. The other member then goes offline.
+ */
 async function leftAlone() {
   const root = temporaryFolder();
   const { close, groups, manager, windowSession } = appAt(root);
@@ -98,7 +100,7 @@ test('a deletion that is not final takes the text out of search, exports and all
   expect(holding).toEqual([]);
 }, 60_000);
 
-test('a view that has missed such a deletion carries it out at the next start', async () => {
+test('a projection that missed such a deletion applies it at the next start', async () => {
   const { close, folder, message, ref, root } = await leftAlone();
   await close();
   const { peer } = await startPeer(1, { data: folder });
@@ -113,7 +115,7 @@ test('a view that has missed such a deletion carries it out at the next start', 
   expect(view()).not.toMatch(SECRET);
 }, 60_000);
 
-test('a deletion takes the drafts that edit its message, in every topic', async () => {
+test('a deletion removes the drafts that edit its message, in every topic', async () => {
   const { groups, message, node, ref: group, settings, windowSession } = await leftAlone();
   const waiting = valueOf(await node.messages.sendMessage('not final'));
   const edit = (of: string, typed: string) =>
@@ -134,7 +136,7 @@ test('a deletion takes the drafts that edit its message, in every topic', async 
   expect(settings()).toContain('still not final');
   valueOf(await node.messages.deleteMessage({ message: waiting }));
   await until(() => expect(settings()).not.toContain('still not final'));
-  // What a crash has left is gone before the window gets it.
+  // A draft left by a crash is removed before the renderer gets it.
   groups.saveAim(group, edit(message, 'under the quincetree!'));
   expect(await windowSession.getSnapshot({ group })).toMatchObject({
     aim: null,
@@ -142,7 +144,7 @@ test('a deletion takes the drafts that edit its message, in every topic', async 
   });
 }, 60_000);
 
-test('a hiding that is not final leaves the text out of search and exports until it is taken back', async () => {
+test('a hiding that is not final keeps the text out of search and exports until it is undone', async () => {
   const { close, exported, folder, found, message, node, number } = await leftAlone();
   for (const isHidden of [true, false, true]) {
     valueOf(await node.messages.hideMessage({ message, isHidden }));

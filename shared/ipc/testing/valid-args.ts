@@ -1,4 +1,4 @@
-/** Arguments that a request accepts, made of what its schema says: so tests know every request without a list of them. */
+/** Generates valid arguments for any request from its schema, so that tests cover all requests without listing them. */
 import * as v from 'valibot';
 import { assert } from '../../assert.ts';
 import { type RequestName, REQUESTS } from '../requests.ts';
@@ -9,12 +9,12 @@ const MESSAGE = '01900000-0000-7000-8000-000000000009';
 const KEY = '08'.repeat(32);
 const TOPIC = '07'.repeat(8);
 
-/** What each field of a request has to be. */
+/** The schema of each field of a request. */
 export function fieldsOf(name: RequestName): Readonly<Record<string, v.GenericSchema>> {
   return (REQUESTS[name].args as v.StrictObjectSchema<v.ObjectEntries, undefined>).entries as never;
 }
 
-/** Right arguments. `preferred` are values by the names of fields, for those where they fit. */
+/** Valid arguments. `preferred` has values by field name, which are used where they are valid. */
 export function rightArgs(name: RequestName, preferred: AnyArgs = {}): AnyArgs {
   return rightFields(fieldsOf(name), preferred);
 }

@@ -1,4 +1,4 @@
-/** Nodes for tests of the app: they open no socket and no file, and every word of theirs is the test's. */
+/** Fake peers for tests of the app. They open no socket and no file, and emit only what the test scripts. */
 import { mkdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import type {
@@ -19,7 +19,7 @@ import type { PeerOptions } from '../../node/peer.ts';
 import { packEntries } from '../../storage/write-codec.ts';
 import type { Node } from '../peer-handle.ts';
 
-/** What a node tells when its group is known. */
+/** The event of a peer that knows its group. */
 export const ready = {
   kind: 'ready',
   id: 7,
@@ -31,27 +31,27 @@ export const ready = {
   commit: 0,
 } as const;
 
-/** Opens nodes that all do as this says; what they are told to tell comes from the one opened last. */
+/** Opens fake peers that share this configuration. By default, scripted events come from the one opened last. */
 export class FakeNode {
-  /** What nodes were opened with, in order. */
+  /** The options of each open, in order. */
   readonly opened: PeerOptions[] = [];
-  /** Resolves when one has started, or failed to. */
+  /** Opening waits for this. */
   started: Promise<void> = Promise.resolve();
-  /** Why a node cannot open, for all of them or by the name of its folder. */
+  /** The error with which opening fails, for all peers or by folder name. */
   refusal: FatalCode | null = null;
   readonly refusals = new Map<string, FatalCode>();
-  /** A port on which somebody else listens. */
+  /** A port that is in use. */
   taken: number | null = null;
-  /** What is final, in the folders of all nodes. */
+  /** The final entries, the same in every peer's folder. */
   stored: Entry[] = [];
-  /** What it tells while it starts. */
+  /** Events emitted while a peer starts. */
   early: NodeEvent[] = [];
   closed = 0;
-  /** The texts that nodes were asked to send, in order. */
+  /** The texts that the peers were asked to send, in order. */
   readonly said: string[] = [];
-  /** What others were told of this app's user. */
+  /** The presence frames that were sent. */
   readonly shown: Presence[] = [];
-  /** Resolves when it has left. */
+  /** Leaving waits for this. */
   left: Promise<void> = Promise.resolve();
   invite: string = ready.invite;
   outcome: Promise<SendOutcome> = Promise.resolve(ok('01900000-0000-7000-8000-000000000009'));
@@ -62,12 +62,12 @@ export class FakeNode {
     return this.opened.at(-1) ?? null;
   }
 
-  /** Tells this to the group of the newest node, or of the one in this folder. */
+  /** Emits an event from the newest peer, or from the one in this folder. */
   tell(event: NodeEvent, folder = basename(this.options?.data ?? '')): void {
     this.#listeners.get(folder)?.(event);
   }
 
-  /** These entries become final at the newest node, or at the one in this folder. */
+  /** Finalises these entries at the newest peer, or at the one in this folder. */
   finalise(entries: readonly Entry[], folder = basename(this.options?.data ?? '')): void {
     this.stored.push(...entries);
     this.opened.findLast(({ data }) => basename(data) === folder)?.onFinal?.(entries);
@@ -131,7 +131,7 @@ export class FakeNode {
   };
 }
 
-/** Of a node that has no file, and takes none. */
+/** File sharing of a peer that has no files and accepts none. */
 export const NO_FILES: Node['files'] = {
   loaded: Promise.resolve(),
   undelivered: 0,
@@ -146,7 +146,7 @@ export const NO_FILES: Node['files'] = {
   want: () => {},
 };
 
-/** What a node says of who belongs to its group, where nobody comes or goes. It has one own invite, with this link. */
+/** Membership commands of a group whose members never change. The user has one invite, with this link. */
 export function quietDoor(link: () => string): Node['membership'] {
   const invite = { key: keyOf(8), maker: keyOf(7), until: 0, uses: 0, used: 0, isRevoked: false };
   const done = ok('01900000-0000-7000-8000-00000000000f');
@@ -163,7 +163,7 @@ export function quietDoor(link: () => string): Node['membership'] {
   };
 }
 
-/** A leader alone in its group, which it has founded. */
+/** The status of a founder that leads its group alone. */
 export function statusAt(commit: number, name = 'Ada'): NodeStatus {
   return {
     id: 7,
@@ -188,7 +188,7 @@ export function statusAt(commit: number, name = 'Ada'): NodeStatus {
   };
 }
 
-/** An own message. */
+/** An entry with one of the user's messages. */
 export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
   return {
     seq,
@@ -204,7 +204,7 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
   };
 }
 
-/** Lists and topics that answer everything in the same way. */
+/** List and topic commands that all give the same answer. */
 export function together(answer: () => Promise<SendOutcome>): Pick<Node, 'lists' | 'topics'> {
   return {
     lists: { pick: answer, addOption: answer, closeList: answer },

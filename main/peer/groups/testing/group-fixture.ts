@@ -1,4 +1,4 @@
-/** The groups of a machine with one window, and no app around them. */
+/** A group manager with one window session, without Electron. */
 import { NOBODY_NEARBY } from '../../../../shared/ipc/contract.ts';
 import { accountName } from '../../../platform/account-name.ts';
 import { createLogger } from '../../../platform/logger.ts';
@@ -12,7 +12,7 @@ import { localViews } from './local-views.ts';
 const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;
 
-/** What the test has something to say about; nothing comes of the rest. */
+/** The options that a test overrides; the rest are stubs. */
 type Given = Partial<GroupManagerOptions & WindowSessionOptions>;
 
 export function createGroupFixture(
@@ -33,7 +33,7 @@ export function createGroupFixture(
   return { manager, windowSession: openSession(manager, groups, given) };
 }
 
-/** A window on these groups. */
+/** Opens a window session on these groups. */
 export function openSession(
   manager: GroupManager,
   groups: SettingsStore,

@@ -1,11 +1,11 @@
-/** Views without a thread of their own, for tests of the app. */
+/** Projections that run in the test's thread instead of a worker. */
 import { Projector } from '../../view/projector.ts';
 import type { View, ViewOptions, Views } from '../../view/views.ts';
 
 export const localViews: Pick<Views, 'open'> = {
   open: ({ onChange, onFailed, read, ...source }: ViewOptions): View => {
     let isOpen = true;
-    /** What the thread says comes later, and not after the end. */
+    /** Like a worker's messages, callbacks are asynchronous and stop after close. */
     const later = (tell: () => void): void => {
       queueMicrotask(() => {
         if (isOpen) tell();

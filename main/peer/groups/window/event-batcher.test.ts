@@ -49,7 +49,7 @@ function nextFrame(): void {
   vi.advanceTimersByTime(FRAME_MS);
 }
 
-test('the first event after a quiet time goes at once, the next ones with the next frame', () => {
+test('the first event after an idle frame is sent at once, later ones with the next frame', () => {
   batcher.push(accepted('a'));
   vi.advanceTimersByTime(1);
   batcher.push(accepted('b'));
@@ -58,7 +58,7 @@ test('the first event after a quiet time goes at once, the next ones with the ne
   expect(sent).toEqual([['a'], ['b', 'c']]);
 });
 
-test('rows next to each other become one event; across another one they do not', () => {
+test('adjacent row changes are merged, but not across another event', () => {
   batcher.push(final(1));
   batcher.push(final(2, 3));
   batcher.push(accepted('a'));
@@ -68,7 +68,7 @@ test('rows next to each other become one event; across another one they do not',
   expect(sent).toEqual([['1+2+3', 'a', '4+5']]);
 });
 
-test('rows of different groups stay apart', () => {
+test('row changes of different groups are not merged', () => {
   batcher.push(final(1));
   batcher.push(finalIn('b', 2));
   batcher.flush();

@@ -15,7 +15,7 @@ function fatal(code: FatalCode, message = 'words of the node'): NodeError {
   return { code, message, fatal: true };
 }
 
-/** What the node says of this link. */
+/** The peer's error for this invite link. */
 function brokenLink(link: string): NodeError {
   const read = parseInvite(link);
   return fatal('BAD_OPTION', read.ok ? 'nothing' : read.error);
@@ -62,7 +62,7 @@ test.each([
   [fatal('BAD_OPTION', wrongName('a\tb') ?? ''), bySeed, null, 'nobody can read'],
   [fatal('DISK'), bySeed, null, 'can’t store any more. Make room'],
   [fatal('NOT_INVITED'), known, null, 'code'],
-] as const)('%o with %o stands at %s and says %s', (error, asked, field, words) => {
+] as const)('%o with %o is shown at %s and says %s', (error, asked, field, words) => {
   const { message, ...rest } = formErrorFor(error, ada, asked, null);
   expect(rest).toEqual({ field, code: error.code });
   expect(message).toContain(words);
@@ -73,7 +73,7 @@ test('a free port is offered for a port in use, and for nothing else', () => {
   expect(formErrorFor(fatal('ID_TAKEN'), ada, bySeed, 6007)).not.toHaveProperty('freePort');
 });
 
-test('where a part of the program is missing, the cause is named, and nobody has to join anew', () => {
+test('an incomplete installation is named as the cause, without advice to rejoin', () => {
   const { field, message } = formErrorFor(fatal('INCOMPLETE'), ada, known, null);
   expect([field, isLost(fatal('INCOMPLETE')), isEnding(fatal('INCOMPLETE'))]).toEqual([
     null,
@@ -83,7 +83,7 @@ test('where a part of the program is missing, the cause is named, and nobody has
   expect(message).toContain('virus scanner');
 });
 
-test('only what no field can mend ends the group', () => {
+test('only errors that no field can fix end the group', () => {
   const codes: readonly FatalCode[] = ['PORT_IN_USE', 'ID_TAKEN', 'CORRUPT', 'DATA_IN_USE', 'DISK'];
   expect(codes.filter((code) => isEnding(fatal(code)))).toEqual(['CORRUPT', 'DATA_IN_USE', 'DISK']);
 });
@@ -91,7 +91,7 @@ test('only what no field can mend ends the group', () => {
 test.each([
   ['Ä'.repeat(33), 'too long. Choose'],
   ['a\tb', 'nobody can read'],
-])('another name is refused for what is wrong with it (%#)', (name, words) => {
+])('a new name is refused with the specific reason (%#)', (name, words) => {
   const message = wrongName(name) ?? '';
   expect(refusalWords({ code: 'BAD_COMMAND', message, fatal: false })).toContain(words);
 });

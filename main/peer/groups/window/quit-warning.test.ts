@@ -5,7 +5,7 @@ import { closingQuestion } from './quit-warning.ts';
 const lake = { name: 'Lake', messages: 0, files: 2 };
 const choir = { name: 'Choir', messages: 3, files: 0 };
 
-test('closing asks about files that nobody else has, also if every message has arrived', () => {
+test('quitting warns about unreplicated files even if all messages are replicated', () => {
   expect(closingQuestion([])).toBe(null);
   expect(closingQuestion([lake])?.message).toBe(t.closing.files.question(2, ['Lake']));
 });

@@ -1,4 +1,4 @@
-/** Which changes of a status reach the window. */
+/** Which status changes are sent to the renderer. */
 import { expect, test } from 'vitest';
 import type { NodeStatus } from '../../../../shared/model.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
@@ -10,7 +10,7 @@ function statusWith(rttMs: number | null, commit = 1): NodeStatus {
   return { ...statusAt(1), peers: [{ ...peer, rttMs, commit }] };
 }
 
-test('another latency is told seldom, and everything else at once', () => {
+test('latency changes are throttled, and all other changes are sent at once', () => {
   const news = new StatusNews();
   const told = statusWith(1);
   const looks = Array.from({ length: 20 }, (_, at) => news.isNews(statusWith(20 + at), told));
@@ -23,7 +23,7 @@ test('another latency is told seldom, and everything else at once', () => {
 test.each([
   [1, 5],
   [200, 240],
-])('a latency of %i ms that becomes %i ms is never told', (before, now) => {
+])('a latency change from %i ms to %i ms is never sent', (before, now) => {
   const news = new StatusNews();
   const looks = Array.from({ length: 20 }, () => news.isNews(statusWith(now), statusWith(before)));
   expect(looks).not.toContain(true);
