@@ -15,11 +15,11 @@ export const FEATURE = {
   files: 1,
   /** Ignores padding frames (main/peer/network/connection/padding.ts). */
   padding: 2,
-  /** Shows link previews. Older apps show a "needs a newer version" placeholder for one that is not final. */
+  /** Shows link previews. Older apps show an unreadable-message placeholder for one that is not final. */
   linkPreviews: 3,
   /** Omits messages that an admin has hidden. Older apps keep showing them. */
   hidings: 4,
-  /** Shows lists and lets users pick items. Older apps show a "needs a newer version" placeholder. */
+  /** Shows lists and lets users pick items. Older apps show an unreadable-message placeholder. */
   lists: 5,
   /** Supports topics. Older apps show the messages of all topics together. */
   topics: 6,

@@ -106,7 +106,7 @@ export interface Preparing {
   readonly kind: 'preparing';
   readonly epoch: Epoch;
   deadline: number;
-  /** Peers that were asked and have not answered. Nobody is asked before this peer's own promise is on disk. */
+  /** Peers whose reply is outstanding. No PREPARE is sent before this peer's own promise is durable. */
   readonly awaited: Set<PeerId>;
   readonly promises: Map<PeerId, LogView>;
 }
