@@ -1,4 +1,4 @@
-/** The contract of links over a network of its own that never leaves this machine. */
+/** The DHT transport and the connections over it, in a private DHT on loopback. */
 import { Client } from 'blind-relay';
 import HyperDHT from 'hyperdht';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
@@ -7,6 +7,7 @@ import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, random } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
 import type { Transport } from '../../peer/network/transport.ts';
+import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
 import { createDhtTransport, relayKeys } from './dht-transport.ts';
 import { linksAcceptance } from '../../peer/network/connections.acceptance.ts';
 import { createConnections } from '../../peer/network/connection-manager.ts';
@@ -18,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => network.close());
 
-test('a member passes bytes on between others, and goes on when one of them vanishes', async () => {
+test('a member relays between two others, and survives when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
   const { privateKey } = createIdentity();
   const carrier = createDhtTransport({ privateKey, bootstrap, group: () => group.id });
@@ -53,7 +54,7 @@ test('a member passes bytes on between others, and goes on when one of them vani
   });
   const [one, other] = members as [(typeof members)[0], (typeof members)[0]];
   await Promise.all([one.joined, other.joined]);
-  // Each frame begins with its length. The relay knows where a member is once it has sent one.
+  // Frames are length-prefixed. The relay learns a member's address from its first frame.
   const heard = new Promise<string>((resolve) => {
     other.stream.on('data', (bytes: Uint8Array) => resolve(Buffer.from(bytes).toString()));
   });
@@ -67,7 +68,7 @@ test('a member passes bytes on between others, and goes on when one of them vani
   await carrier.close();
 });
 
-test('the way of a stream that was cut is forgotten', async () => {
+test('the cached route of a destroyed stream is dropped', async () => {
   const connect = vi.spyOn(HyperDHT.prototype, 'connect');
   const [called, caller] = [0, 1].map(() =>
     createDhtTransport({
@@ -98,29 +99,34 @@ test('the way of a stream that was cut is forgotten', async () => {
   await Promise.all([called.close(), caller.close()]);
 });
 
-describe('links through the public network', () => {
+/** Its `listen` resolves only once the peer is announced in the DHT; no test is about the time before. */
+function announced(privateKey: Uint8Array, group: Uint8Array | null): Transport {
+  const { bootstrap } = network;
+  const transport = createDhtTransport({ privateKey, bootstrap, group: () => group });
+  return {
+    ...transport,
+    listen: (at, owner) =>
+      new Promise((resolve) => {
+        const listening = transport.listen(at, {
+          ...owner,
+          moved: () => undefined,
+          found: () => resolve(listening),
+        });
+      }),
+  };
+}
+
+describe('the DHT transport', () => {
+  transportAcceptance(() => announced(createIdentity().privateKey, null));
+});
+
+describe('connections through the DHT', () => {
   linksAcceptance(
-    (options) => {
-      const { privateKey } = options.self.identity;
-      const { bootstrap } = network;
-      const carrier = createDhtTransport({
-        privateKey,
-        bootstrap,
-        group: () => options.group?.id ?? null,
-      });
-      return createConnections(options, {
-        ...carrier,
-        // Others find a peer once it is announced; no test is about the time before.
-        listen: (at, host) =>
-          new Promise((resolve) => {
-            const listening = carrier.listen(at, {
-              ...host,
-              moved: () => undefined,
-              found: () => resolve(listening),
-            });
-          }),
-      });
-    },
+    (options) =>
+      createConnections(
+        options,
+        announced(options.self.identity.privateKey, options.group?.id ?? null),
+      ),
     { isRefused: false },
   );
 });
