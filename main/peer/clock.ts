@@ -1,12 +1,12 @@
 /**
- * Time as the node sees it: a monotonic clock for everything that is measured, the wall clock for what
- * people read, and one alarm that wakes the replica. The core gets both as numbers and reads neither.
+ * The node's clocks: a monotonic one for measurements, the wall clock for what users see, and an alarm that wakes the
+ * replica. The core receives both times as inputs, and reads no clock itself.
  */
 import type { Timer } from '#platform/runtime';
 
 /**
- * Milliseconds since 1970 that never go back while a process runs. By them peers on one computer can be compared. Peers
- * everywhere begin a second at about the same moment, so the heartbeats of quiet groups meet, and wake a computer once.
+ * Milliseconds since 1970, monotonic within a process, and comparable between peers on one machine. All peers begin a
+ * second at about the same moment, so the heartbeats of idle groups coincide and wake a machine only once.
  */
 export function monotonicNow(): number {
   return performance.timeOrigin + performance.now();
@@ -18,8 +18,8 @@ export function wallNow(): number {
 }
 
 /**
- * One timer that can be moved. Moving it later is free: it fires early once, and the next look at the clock sets it
- * again. That is cheaper than a new timer for every message.
+ * A reschedulable timer. Postponing it is free: it fires early once, and the owner sets it again. That is cheaper than
+ * a new timer for every message.
  */
 export class Alarm {
   readonly #ring: () => void;
@@ -30,7 +30,7 @@ export class Alarm {
     this.#ring = ring;
   }
 
-  /** Rings at monotonic time `at` or a little earlier. */
+  /** Fires at monotonic time `at`, or earlier if it is already set to an earlier time. */
   set(at: number): void {
     if (this.#timer !== null && this.#at <= at) return;
     if (this.#timer !== null) clearTimeout(this.#timer);
@@ -44,7 +44,6 @@ export class Alarm {
     );
   }
 
-  /** Stays silent from now on, until it is set again. */
   clear(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;

@@ -1,9 +1,9 @@
-/** What the peer logs to. Never pass a group id, a private key or the text of a message. */
+/** The peer's logging interface. Never pass it a group id, a private key or the text of a message. */
 
-/** Values that a field may have; bytes are the caller's to turn into hex. */
+/** The caller converts bytes to hex. */
 export type LogFields = Readonly<Record<string, string | number | boolean | null | undefined>>;
 
-/** Writes events that matter enough. */
+/** Writes the events at or above its level. */
 export interface Logger {
   readonly debug: (event: string, fields?: LogFields) => void;
   readonly info: (event: string, fields?: LogFields) => void;

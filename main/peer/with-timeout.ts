@@ -1,7 +1,7 @@
-/** Waiting with an end: for what others have to do, and may never do. */
+/** A timeout for waiting on something that may never complete, such as another peer's action. */
 import type { Timer } from '#platform/runtime';
 
-/** Waits for `work`, but no longer than `ms`; a failure of it is the caller's bug and passes on. */
+/** Resolves when `work` does, or after `ms`. A rejection of `work` is the caller's bug, and propagates. */
 export async function withTimeout(work: Promise<unknown>, ms: number): Promise<void> {
   let timer: Timer | undefined;
   const late = new Promise<void>((resolve) => {

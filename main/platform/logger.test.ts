@@ -1,4 +1,4 @@
-/** What a log line looks like, and which are written. */
+/** The format of log lines, and their filtering. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { createLogger, isLogLevel, type LogLevel } from './logger.ts';
 
@@ -34,11 +34,11 @@ test.each<[LogLevel, string[]]>([
   expect(written.map((line) => (JSON.parse(line) as { level: string }).level)).toEqual(expected);
 });
 
-test('levels are told from other words', () => {
+test('isLogLevel accepts only exact level names', () => {
   expect([isLogLevel('info'), isLogLevel('INFO'), isLogLevel('')]).toEqual([true, false, false]);
 });
 
-test('a flood of one event costs a few lines a minute, and its size is told', () => {
+test('a flood of one event is rate-limited, and the suppressed lines are counted', () => {
   vi.useFakeTimers();
   const { log, written } = lines('info');
   const flood = (): void => {
@@ -56,7 +56,7 @@ test('a flood of one event costs a few lines a minute, and its size is told', ()
   expect(written).toHaveLength(204);
 });
 
-test('what a stranger wrote stays in its field, harmless and short', () => {
+test('untrusted text is escaped and truncated', () => {
   const { log, written } = lines('info');
   const why = '\n{"event":"forged"}\r\u0085\u2028\u009b2J\u001b[2J\u202egnp';
   log.info('refused', { why });

@@ -1,44 +1,43 @@
 /**
- * The structured logger: an event name in kebab-case and fields, one JSON object a line. It writes
- * to stderr only, because stdout belongs to the machine interface. It must never be given a group key,
- * a private key or the text of a message.
+ * The structured logger: one JSON object a line, with a kebab-case event name and fields. It writes only to stderr,
+ * because stdout belongs to the JSON interface. Never pass it a group id, a private key or the text of a message.
  *
- * Strangers cause events, and their words stand in fields. So each event has a bounded number of lines a minute,
- * a text has a bounded length, and no character in it can begin a line or confuse a terminal.
+ * Untrusted peers can trigger events and fill their fields. Against log flooding and log injection each event is
+ * rate-limited, strings are truncated, and control characters are escaped.
  */
 import { writeSync } from 'node:fs';
 import type { LogFields, Logger } from '../peer/logger.ts';
 
-/** Lines a minute of one event; then the log counts, and says so at the end of the minute. */
+/** Lines a minute for one event. Further ones are counted, and summarised at the end of the minute. */
 const LINES_A_MINUTE = 100;
 
-/** Longest text of a field, UTF-16 units: room for the stack of a bug. */
+/** Longest string in a field, UTF-16 units: enough for a stack trace. */
 const TEXT_LENGTH_MAX = 4_000;
 
-/** What JSON leaves as it is, though terminals and editors obey it: line ends, commands, turned writing. */
+/**
+ * Characters that JSON leaves unescaped, but terminals and editors interpret: line separators, control codes, bidi
+ * overrides.
+ */
 const OBEYED = /[\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]/g;
 
-/** From the most to the least talkative; `silent` writes nothing. */
+/** From the most to the least verbose; `silent` writes nothing. */
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error', 'silent'] as const;
 
-/** How important an event is; also the least important one that is written. */
+/** An event's severity; as an option, the lowest one that is written. */
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-/** Where and what to log. */
 export interface LoggerOptions {
   readonly level: LogLevel;
-  /** Takes one line with its newline; stderr unless a test wants it. */
+  /** Takes one line with its newline; the default writes to stderr. */
   readonly write?: (line: string) => void;
   /** Milliseconds since 1970 for `time`. */
   readonly now?: () => number;
 }
 
-/** True for one of {@link LOG_LEVELS}. */
 export function isLogLevel(text: string): text is LogLevel {
   return (LOG_LEVELS as readonly string[]).includes(text);
 }
 
-/** Makes a logger. */
 export function createLogger(options: LoggerOptions): Logger {
   const write = options.write ?? writeStderr;
   const now = options.now ?? Date.now;
@@ -50,7 +49,7 @@ export function createLogger(options: LoggerOptions): Logger {
 
 type Put = (level: LogLevel, event: string, fields: LogFields) => void;
 
-/** What a logger and those made of it have in common. */
+/** The state that a logger shares with its children. */
 interface Shared {
   readonly least: number;
   readonly put: Put;
@@ -73,7 +72,7 @@ function loggerWith(shared: Shared, base: LogFields): Logger {
   };
 }
 
-/** Counts the lines of each event. A minute after the first one it says how many were left out, and begins anew. */
+/** Counts the lines of each event. A minute after the first line it logs how many were suppressed, and resets. */
 function quota(put: Put): Shared['isLeftOut'] {
   const asked = new Map<string, number>();
   const endMinute = (): void => {
@@ -101,7 +100,7 @@ function lineOf(fields: LogFields): string {
   return `${json.replaceAll(OBEYED, escaped)}\n`;
 }
 
-/** Synchronous, so that the last words before an exit are not lost. */
+/** Synchronous, so that the last lines before an exit are not lost. */
 function writeStderr(line: string): void {
   try {
     writeSync(2, line);

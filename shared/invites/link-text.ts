@@ -1,49 +1,54 @@
 /**
- * Finds the invite link in a text as mails, chats and word processors hand it on: broken over lines, quoted, encoded, or
- * with characters that nobody sees. It knows where a link begins and ends, and nothing of what is in it. Pure.
+ * Finds an invite link in text that mail, chat programs or word processors have mangled: wrapped, quoted, encoded, or
+ * mixed with invisible characters. It finds the link's boundaries, and does not interpret its fields.
  */
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 
-/** Longest link that is looked at, characters with breaks. A link with the most addresses has about 800. */
+/**
+ * The longest link that is examined, in characters including line breaks. A link with the most addresses has about 800.
+ */
 const LINK_CHARACTERS_MAX = 4_096;
 
-/** Most parts of a link that is broken over lines inside a longer text. */
+/** The most fragments of a wrapped link inside a longer text. */
 const PARTS_MAX = 16;
 
-/** A redirect may lead to another redirect: the link in it is encoded once for each. */
+/** Levels of nested redirect URLs, each of which percent-encodes the link once more. */
 const REDIRECTS_MAX = 3;
 
-/** How a link begins, also inside of another one. */
+/** The start of a link, also percent-encoded inside another URL. */
 const SCHEME = /lockstep(?::|%(?:25)*3a)(?:\/|%(?:25)*2f)/i;
 
-/** What stands behind the question mark. None of these characters is in a link: they end it. */
+/** Captures the query, up to the first character that can't be part of a link. */
 const LINK = /lockstep:\/\/join\/?\?((?:(?!\]\()[^\s<>"'`|#“”„«»‹›‘’‚])*)/i;
 
-/** What people don't see: soft hyphens, zero-width spaces, direction marks. Some chats put a backslash before signs. */
+/** Soft hyphens, zero-width spaces and direction marks; also backslashes, with which some chats escape punctuation. */
 const INVISIBLE = /[\p{Cf}\p{Default_Ignorable_Code_Point}\\]/gu;
 
-/** What mail programs put in front of each line that they quote. A field for one line makes a space of each line break. */
+/**
+ * The quote marks of mail replies. They may follow a space, since a single-line input turns line breaks into spaces.
+ */
 const QUOTE_MARKS = /(?<=^|\s)(?:[>|]\s*)+/g;
 
-/** The source of a mail has a code or the end of a line behind each `=` (RFC 2045). */
+/** Matches text that is not quoted-printable, where each `=` is followed by a hex code or a line break (RFC 2045). */
 const NOT_OF_MAIL = /=(?![0-9a-f]{2}|\s)/i;
 
-/** The queries of what may be the link in this text, the likeliest first. */
+/** The queries of all candidate links in the text, the likeliest first. */
 export function* linkQueriesIn(text: string): Iterable<string> {
   const readings = [text, fromMail(text)];
   for (const plain of NOT_OF_MAIL.test(text) ? readings : readings.toReversed()) {
     for (const candidate of candidatesIn(asTyped(plain))) {
       const query = LINK.exec(fromRedirect(fromPage(candidate)))?.[1];
-      // Up to the last letter or digit. Greedy, because the other way takes long where a text is all dots.
+      // Trims trailing punctuation. Matched from the start, because matching from the end is slow on a text that is all
+      // dots.
       const [link] = /^.*[\w%-]/s.exec(query ?? '') ?? [];
       if (link !== undefined) yield link;
     }
   }
 }
 
-/** A link that fills the rest of the text may be broken anywhere. Else it ends behind one of its parts. */
+/** Joins a wrapped link: first the whole rest of the text, then ever more of its fragments. */
 function* candidatesIn(text: string): Iterable<string> {
-  // Even the beginning may be broken. Then it is found when the parts are joined.
+  // Even the scheme may be wrapped; it is then found after joining.
   const start = Math.max(0, text.search(SCHEME));
   const parts = text.slice(start, start + LINK_CHARACTERS_MAX).split(/\s+/);
   yield parts.join('');
@@ -52,12 +57,12 @@ function* candidatesIn(text: string): Iterable<string> {
   }
 }
 
-/** Without what programs add to a text. Letters that a PDF has joined are single ones again. */
+/** Removes invisible characters and quote marks, and splits ligatures from PDFs. */
 function asTyped(text: string): string {
   return text.replaceAll(INVISIBLE, '').replaceAll(QUOTE_MARKS, '').normalize('NFKC');
 }
 
-/** The source of a mail has `=3D` for each `=`, and a `=` at the end of a line that goes on. */
+/** Decodes quoted-printable: `=3D` for `=`, and `=` before a soft line break. */
 function fromMail(source: string): string {
   return source.replaceAll(/=\s+/g, '').replaceAll(/(?:=[0-9a-f]{2})+/gi, (codes) => {
     const bytes = codes.slice(1).split('=');
@@ -65,12 +70,12 @@ function fromMail(source: string): string {
   });
 }
 
-/** The source of a page has `&amp;` for each `&`; where a program has done that twice, `&amp;amp;`. */
+/** Decodes the HTML entity `&amp;`, also where it was escaped repeatedly. */
 function fromPage(text: string): string {
   return text.replaceAll(/&(?:(?:amp|#38|#x26);)+/gi, '&');
 }
 
-/** Services that check links or count clicks put them into a link of their own. */
+/** Unwraps a link from the redirect URLs of link scanners and click trackers. */
 function fromRedirect(text: string): string {
   let link = text;
   for (let depth = 0; depth < REDIRECTS_MAX && !LINK.test(link); depth++) {

@@ -1,39 +1,39 @@
 /**
- * What an invite link says: `lockstep://join?invite=…&name=…&by=…&seed=HOST:PORT&seed=…&group=…`. The app and the page for
- * invitations read it here, so a link that one of them takes is one for the other, too. The keys in it stay text. Pure.
+ * Parses invite links: `lockstep://join?invite=…&name=…&by=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
+ * invitation page share this code, so they accept the same links. Keys stay base64url text.
  */
 import { NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../result.ts';
 import { linkQueriesIn } from './link-text.ts';
 
-// Every platform has it. The types of the language alone, which shared/ is held to, lack it.
+// Every platform has it, but shared/ is compiled with only the language's own types.
 declare const URLSearchParams: new (query: string) => {
   get: (name: string) => string | null;
   getAll: (name: string) => string[];
 };
 
 export interface InviteLink {
-  /** The plain link, without what stood around it. */
+  /** The link without its surrounding text. */
   readonly link: string;
   /** The group's id, base64url. */
   readonly group: string;
-  /** The invite with its private half, base64url. */
+  /** The invite with its private key, base64url. */
   readonly ticket: string;
-  /** What the group was called when the link was made, and who made it. Only words: anybody can change them. */
+  /** The group's name when the link was made, and its creator's. Neither is authenticated. */
   readonly name: string;
   readonly by: string;
-  /** `[ID:]HOST:PORT`, as they stand there. */
+  /** `[ID:]HOST:PORT`, not validated. */
   readonly seeds: readonly string[];
 }
 
-/** 16 and 138 bytes. The bits that a last letter has to spare are 0, so each value has one text. */
+/** 16 and 138 bytes. The unused bits of the last character must be 0, so that each value has one encoding. */
 const GROUP = /^[\w-]{21}[AQgw]$/;
 const TICKET = /^[\w-]{184}$/;
 
 /**
- * The first invite among what may be the link in this text, else what is wrong with the likeliest. `read` goes on with what
- * a link says, and may refuse it.
+ * The first valid invite among the candidate links in `text`, or the error of the likeliest. `read` decodes a link's
+ * fields, and may reject it.
  */
 export function findInvite<Read>(
   text: string,
@@ -50,7 +50,7 @@ export function findInvite<Read>(
 }
 
 function readQuery(query: string): Result<InviteLink, string> {
-  // Parts that this version does not know are for others.
+  // Unknown fields are ignored, for forward compatibility.
   const fields = new URLSearchParams(query);
   const [group = '', ...otherGroups] = fields.getAll('group');
   if (!GROUP.test(group) || otherGroups.length > 0) {
@@ -70,18 +70,18 @@ function nameIn(value: string | null): string {
   return encodeUtf8(name).length <= NAME_BYTES_MAX ? name : '';
 }
 
-/** Where a site has its page for invitations. */
+/** The path of a site's invitation page. */
 export const INVITATION_PAGE = 'join/';
 
 /**
- * The address of that page with a whole link behind `#`, which browsers send to nobody. Whoever has Lockstep can also paste
- * it there, as any text with a link in it.
+ * The URL of the invitation page with the link in its fragment, which browsers don't send to the server. The app
+ * accepts this URL too, like any text that contains a link.
  */
 export function onSite(site: string, link: string): string {
   return `${site.replace(/\/$/, '')}/${INVITATION_PAGE}#${link}`;
 }
 
-/** Whether the app answers to an address: a plain link, or one behind that of a site. It may be a damaged one. */
+/** Whether a URL is for the app: an invite link, plain or in the fragment of a web URL. It may be damaged. */
 export function isInviteLink(address: string): boolean {
   return /^(?:https?:\/\/[^#\s]+#)?lockstep:\/\//i.test(address);
 }

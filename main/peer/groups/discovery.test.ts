@@ -23,7 +23,7 @@ function neighbours(startsLate: boolean): Neighbours {
   return made;
 }
 
-test('where the system asks people first, nobody listens to the network before somebody wants that', () => {
+test('on systems with a firewall prompt, discovery starts only when it is needed', () => {
   const first = neighbours(true);
   expect(first.view().search).toBe('possible');
   expect(opened).not.toHaveBeenCalled();
@@ -37,7 +37,7 @@ test('where the system asks people first, nobody listens to the network before s
   expect(opened).toHaveBeenCalledTimes(1);
 });
 
-test('elsewhere groups show up by themselves', () => {
+test('on other systems discovery starts at once', () => {
   expect(neighbours(false).view().search).toBeNull();
   expect(opened).toHaveBeenCalledTimes(1);
 });

@@ -1,6 +1,6 @@
 /**
- * The app among others in the same network. Its groups find their members there, can be made visible for a while, and take
- * people who ask. The first card shows the visible groups of others.
+ * Local discovery for the whole app: its groups find their members in the network, can be made visible for a while, and
+ * take join requests. The onboarding screen lists the visible groups of others.
  */
 import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
@@ -11,25 +11,28 @@ import type { Asker, LocalDiscovery, Seeker } from '../network/local-discovery.t
 
 /** How long a group stays visible, milliseconds. */
 const VISIBLE_MS = 15 * 60_000;
-/** So many people can ask at the same time; others are sent away. */
+/** Join requests that may be pending at once; further ones are refused. */
 const ASKERS_MAX = 10;
 /**
- * So many people can ask within a minute. Somebody between the two who asks again and again meets the right number by
- * chance after some thousand times.
+ * Join requests a minute. A man in the middle who keeps retrying would hit the right number after some thousand
+ * attempts.
  */
 const ASKERS_A_MINUTE = 20;
 
 interface NeighboursOptions {
   readonly log: Logger;
-  /** Whether people want this at all. */
+  /** Whether discovery is enabled in the settings. */
   readonly isWanted: () => boolean;
-  /** Waits until somebody has a group, or looks for one: then the system asks people when they know why. */
+  /**
+   * Defers the start until the user has a group or searches for one, so that the system's firewall prompt has an
+   * evident reason.
+   */
   readonly startsLate: boolean;
-  /** A link with which one person can join the group; null if there is none now. */
+  /** Creates a single-use invite link; null if that is not possible now. */
   readonly inviteTo: (group: GroupRef) => Promise<string | null>;
-  /** Somebody with this name waits for an answer. */
+  /** A join request under this name has arrived. */
   readonly asked: (group: GroupRef, name: string) => void;
-  /** A member has let this app's user in, who has asked with this name. */
+  /** A member has accepted this user's request, which was made under `name`. */
   readonly invited: (link: string, name: string) => void;
   readonly changed: () => void;
 }
@@ -43,7 +46,7 @@ interface Waiting {
 
 export class Neighbours {
   readonly #options: NeighboursOptions;
-  /** Those who look for members, with what ends that. */
+  /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<Seeker, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
   #waiting: readonly Waiting[] = [];
@@ -51,10 +54,10 @@ export class Neighbours {
   #giveUp = new AbortController();
   #nearby: LocalDiscovery | null = null;
   #isOfUse: boolean;
-  /** Somebody looks for groups. */
+  /** The user is searching for visible groups. */
   #isSearching = false;
   #lastId = 0;
-  /** Those who have asked in this minute. */
+  /** Join requests in the current minute. */
   #asking = 0;
   #minute = 0;
 
@@ -63,7 +66,7 @@ export class Neighbours {
     this.#isOfUse = !options.startsLate;
   }
 
-  /** Does what people have chosen in the settings. */
+  /** Starts or stops discovery according to the settings. */
   renew(): void {
     const { changed, isWanted, log } = this.#options;
     const isOn = isWanted() && this.#isOfUse;
@@ -129,12 +132,12 @@ export class Neighbours {
     };
   }
 
-  /** Others in this network see the name of the group for a while, and can ask to join. */
+  /** Announces the group's name for {@link VISIBLE_MS}, and takes join requests meanwhile. */
   async show(group: GroupRef, name: string): Promise<void> {
     const nearby = this.#nearby;
     if (nearby === null || this.#visible.has(group)) return;
     const hide = await nearby.show(name, (asker) => this.#decide(group, asker));
-    // Two clicks, or people do not want this any more.
+    // A double click, or discovery was turned off meanwhile.
     if (this.#nearby !== nearby || this.#visible.has(group)) {
       hide();
       return;
@@ -156,12 +159,12 @@ export class Neighbours {
     this.#options.changed();
   }
 
-  /** The app ends, or people do not want this any more. */
+  /** Called at shutdown, and when discovery is turned off. */
   hideAll(): void {
     for (const group of this.#visible.keys()) this.hide(group);
   }
 
-  /** Says yes or no to somebody who asks. */
+  /** Accepts or refuses a pending join request. */
   answer(id: number, isWelcome: boolean): void {
     this.#waiting.find((each) => each.id === id)?.answer(isWelcome);
   }
@@ -189,7 +192,7 @@ export class Neighbours {
     return this.#asking <= ASKERS_A_MINUTE;
   }
 
-  /** Asks to join a visible group. What comes of it stands in the view. */
+  /** Sends a join request to a visible group. Its progress appears in {@link view}. */
   async ask(id: string, name: string): Promise<void> {
     this.giveUp();
     const { signal } = this.#giveUp;
@@ -213,7 +216,7 @@ export class Neighbours {
     }
   }
 
-  /** Does not want to join any more. */
+  /** Cancels this user's join request. */
   giveUp(): void {
     this.#giveUp.abort();
     this.#giveUp = new AbortController();

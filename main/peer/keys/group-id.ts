@@ -1,10 +1,10 @@
 /**
- * What names a group. Its id is made of its founder's key, so that everybody who has an invite can check that the peer
- * at the other end belongs to the group: that peer shows who invited it, who invited them, and so on to the founder.
- * Nothing of this is secret. But only those who were told of the group know its id, and a peer says nothing to others.
+ * Group ids. An id is a hash over the founder's public key, so the holder of an invite can check that the other peer
+ * belongs to the group: that peer shows an invite chain that starts at the founder. These inputs are not secret, but
+ * only invited people know the id, and a peer reveals nothing to anyone who doesn't.
  *
- * A group that has gone on without some of its members is a new group with the same history: it has another id, and
- * lists of voters count from the entry with which it went on.
+ * A fork, made to continue without some members, is a new group with the same history: it has a new id, and only voter
+ * sets from the fork's entry on apply.
  */
 import { assert } from '../../../shared/assert.ts';
 import type { GoneOn, PeerKey } from '../../../shared/model.ts';
@@ -14,47 +14,45 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, concatBytes } from '../bytes.ts';
 import { DIGEST_BYTES, GROUP_ID_BYTES, random, sha256, SIGNATURE_BYTES } from './identity.ts';
 
-/** Bytes of chance in the id of a group: its founder may have others. */
+/** Random salt in a group id, since one founder may create several groups. */
 const SALT_BYTES = 16;
 
-/** An id that a group had, from an entry on: that of its founder, or of the member who went on. */
+/** An earlier id of the group, with the entry from which it applied and the member who founded or forked it. */
 export interface Former extends GoneOn {
   readonly id: Uint8Array;
 }
 
-/** Where a group went on without some of its members. */
+/** The point at which a group was forked. */
 export interface Branch extends GoneOn {
-  /** Chain hash of the entry before. */
+  /** The chain hash of the last entry before the fork. */
   readonly hash: Uint8Array;
-  /** What the group was before, the first one first. Members who were away ask for it under these ids. */
+  /** The group's earlier ids, oldest first. Members who were offline still knock with these. */
   readonly former: readonly Former[];
-  /** By the member who decided it, over everything above. */
+  /** By the member who forked, over all other fields. */
   readonly signature: Uint8Array;
 }
 
-/** What the id of a group is made of. */
+/** The inputs of a group's id. */
 export interface Roots {
   readonly founder: PeerKey;
   readonly salt: Uint8Array;
-  /** Null for a group that has lost nobody for good. */
+  /** Null for a group that was never forked. */
   readonly branch: Branch | null;
 }
 
-/** A group. */
 export interface Group {
   /** {@link GROUP_ID_BYTES}; in every invite. */
   readonly id: Uint8Array;
-  /** The id under which its history began: hashes and records are bound to it. The same as `id` without a branch. */
+  /** The id before any fork, to which hashes and records are bound. Equals `id` if the group was never forked. */
   readonly origin: Uint8Array;
   readonly roots: Roots;
 }
 
-/** A new group with its founder. */
 export function createGroup(founder: PeerKey): Group {
   return groupOf({ founder, salt: random(SALT_BYTES), branch: null });
 }
 
-/** The group with these roots. */
+/** Derives a group's ids from its roots. */
 export function groupOf(roots: Roots): Group {
   const { branch, founder, salt } = roots;
   const name = encodeUtf8('lockstep group\0');
@@ -65,20 +63,20 @@ export function groupOf(roots: Roots): Group {
   return { id: sha256(next).slice(0, GROUP_ID_BYTES), origin, roots };
 }
 
-/** What a group is now, as a later one remembers it. */
+/** The group's current id, as a later fork records it. */
 export function formerOf({ id, roots: { branch, founder } }: Group): Former {
   return branch === null ? { id, from: 1, by: founder } : { id, from: branch.from, by: branch.by };
 }
 
-/** Every place where a group has gone on, in the order of its log. */
+/** All fork points in the group's history, in log order. */
 export function branchesOf({ branch }: Roots): readonly GoneOn[] {
   if (branch === null) return [];
   const all = [...branch.former.slice(1), branch];
-  // Somebody who had not read that far may have gone on from an earlier place.
+  // A member whose log was shorter may have forked at an earlier entry, which discards the later fork points.
   return all.filter(({ from }, i) => all.slice(i + 1).every((later) => later.from > from));
 }
 
-/** What the member who decides it signs. */
+/** The bytes that the forking member signs. */
 export function branchBytes({ by, former, from, hash }: Omit<Branch, 'signature'>): Uint8Array {
   assert(hash.length === DIGEST_BYTES, 'a chain hash is a digest');
   const w = new ByteWriter();
@@ -117,14 +115,14 @@ export function encodeRoots({ branch, founder, salt }: Roots): Uint8Array {
   return w.take();
 }
 
-/** Reads what {@link encodeRoots} has written, and leaves what comes after it. */
+/** Reads what {@link encodeRoots} has written, and leaves any following bytes. */
 export function readRoots(r: ByteReader): Roots {
   const [founder, salt] = [r.key(), r.bytes(SALT_BYTES)];
   if (!r.flag()) return { founder, salt, branch: null };
   return { founder, salt, branch: readBranch(r) };
 }
 
-/** Null for what are no roots. */
+/** Null if the bytes are malformed. */
 export function decodeRoots(bytes: Uint8Array): Roots | null {
   const r = new ByteReader(bytes);
   const roots = readRoots(r);

@@ -31,7 +31,7 @@ export function identityWith(privateKey: Uint8Array): Identity {
   return { publicKey: hexOf(publicKey), privateKey: new Uint8Array(privateKey), sign };
 }
 
-/** Whether `signature` over `bytes` was made with the private half of `publicKey`; never throws. */
+/** Verifies an Ed25519 signature over `bytes`; never throws. */
 export function verifySignature(
   publicKey: PeerKey,
   bytes: Uint8Array,

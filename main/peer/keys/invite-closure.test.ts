@@ -1,4 +1,4 @@
-/** What convinces a newcomer that its invite counts no more. */
+/** The evidence that a joining peer accepts as proof that its invite is no longer valid. */
 import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -49,7 +49,7 @@ test.each<[string, readonly Message[], boolean]>([
   expect(isShown({ acts, roots })).toBe(false);
 });
 
-test('as many have used it as it is for', () => {
+test('an invite is exhausted by as many distinct, signed uses as it allows', () => {
   const [one, two] = [1, 2].map((id) => useTicket(ticket, keyOf(id)));
   if (one === undefined || two === undefined) throw new Error('nobody has come');
   expect(isShown({ entries: [one, two] })).toBe(true);

@@ -1,7 +1,7 @@
 /**
- * Why an invite lets nobody in any more, so that a newcomer can check it. A member does not say who it is to somebody whose
- * invite does not count, and the newcomer believes nobody who has not shown that. So the reason has to prove itself: by what
- * the group's founder, its admins, the maker of the invite, or those who have used it have signed.
+ * Proof that an invite is no longer valid, which a joining peer can verify by itself. A member does not identify itself
+ * to the holder of an invalid invite, and the joining peer trusts no unidentified peer. So the refusal carries
+ * signatures: by the founder, by admins, by the invite's creator, or by those who have used it.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
@@ -14,25 +14,25 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { encodeRoots, groupOf, readRoots, type Roots } from './group-id.ts';
 import { SIGNATURE_BYTES, verifySignature } from './identity.ts';
 
-/** Somebody has come with an invite, and has signed that with its private half. */
+/** One use of an invite: the joiner's key, signed with the invite's private key. */
 export type Entry = Pick<Admission, 'who' | 'signature'>;
 
-/** What shows that an invite counts no more. */
+/** The evidence that an invite is no longer valid. */
 export interface Closing {
   readonly roots: Roots;
   /**
-   * By the last one the invite was taken back, or its maker removed. Those before it have made its author an admin, from the
-   * founder on.
+   * Membership records. The last one revokes the invite or removes its creator; those before it appoint its author as
+   * an admin, starting from the founder.
    */
   readonly acts: readonly Message[];
-  /** Those who have used it up. */
+  /** The uses that have exhausted it. */
   readonly entries: readonly Entry[];
 }
 
-/** An invite as a newcomer has it. */
+/** What a joining peer knows of its invite. */
 export interface HeldInvite {
   readonly invite: Pick<Invite, 'key' | 'maker' | 'uses'>;
-  /** The id of its group; null for a code, which names none. */
+  /** The id of its group; null for a join code, which contains none. */
   readonly group: Uint8Array | null;
 }
 
@@ -62,10 +62,10 @@ function decodeClosing(bytes: Uint8Array): Closing | null {
   return r.error === null ? { roots, acts, entries } : null;
 }
 
-/** Whether an author has signed a message of the group with this first id. */
+/** Whether `message` is signed by its author, in the group with this origin id. */
 export type IsSigned = (origin: Uint8Array, message: Message) => boolean;
 
-/** True if these bytes show that the invite lets nobody in any more. */
+/** Whether the evidence in `shown` proves that the invite is no longer valid. */
 export function isClosed(held: HeldInvite, shown: Uint8Array, isSigned: IsSigned): boolean {
   const closing = decodeClosing(shown);
   if (closing === null) return false;

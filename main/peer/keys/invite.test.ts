@@ -1,4 +1,4 @@
-/** Invite links as they are shared, and as they arrive. */
+/** Formatting of invite links, and parsing them after mail and chat programs have mangled them. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { onSite } from '../../../shared/invites/link.ts';
@@ -21,19 +21,19 @@ const link = formatInvite(invitation);
 /** The same link as version 0.1 writes it. */
 const earlier = link.replace(/\?(.*)&(group=.*)/, '?$2&$1');
 
-test('a link is written so, and stays readable', () => {
+test('the link format is stable, and round-trips', () => {
   expect(link).toMatch(
     /^lockstep:\/\/join\?invite=[\w-]{184}&seed=1:wifi.local:6001&seed=%5B::1%5D:6002&group=AQEBAQEBAQEBAQEBAQEBAQ$/,
   );
   expect(parseInvite(link)).toEqual({ ok: true, value: invitation });
 });
 
-/** Breaks a text after so many characters. */
+/** Inserts a line break every `length` characters. */
 function wrapped(text: string, length: number, lineBreak: string): string {
   return text.match(new RegExp(`.{1,${length}}`, 'gs'))?.join(lineBreak) ?? '';
 }
 
-/** The source of a mail with this text in it. */
+/** Encodes the text as quoted-printable. */
 function mailed(text: string): string {
   return wrapped(text.replaceAll('=', '=3D'), 75, '=\r\n');
 }
@@ -76,11 +76,11 @@ test.each<readonly [string, (link: string) => string]>([
   expect(parseInvite(handedOn(earlier))).toEqual({ ok: true, value: invitation });
 });
 
-test('what stands behind a link is no part of it, even if it could be', () => {
+test('text after a link is ignored, even if it could continue the link', () => {
   expect(parseInvite(`${link} 2`)).toEqual({ ok: true, value: invitation });
 });
 
-test('any group and seeds come back as they were', () => {
+test('any invite and seeds round-trip', () => {
   const seed = fc.tuple(fc.ipV4(), fc.integer({ min: 1, max: 65_535 })).map((p) => p.join(':'));
   const list = fc.uniqueArray(seed, { minLength: 1, maxLength: INVITE_SEEDS_MAX });
   fc.assert(
@@ -91,7 +91,7 @@ test('any group and seeds come back as they were', () => {
   );
 });
 
-test('a link tells what the group is called, if that is a name', () => {
+test('a link carries the group’s name, unless that is too long', () => {
   const nameIn = (name: string) => {
     const parsed = parseInvite(formatInvite({ ...invitation, name }));
     return parsed.ok ? parsed.value.name : parsed.error;
@@ -104,7 +104,7 @@ test('a link tells what the group is called, if that is a name', () => {
   expect(parseInvite(formatInvite(by))).toEqual({ ok: true, value: by });
 });
 
-test('repeats and too many seeds are left out', () => {
+test('duplicate and excess seeds are left out', () => {
   const many = Array.from({ length: 40 }, (_, i) => `host:${i + 1}`);
   const parsed = parseInvite(formatInvite({ ...invitation, seeds: [...many, ...many] }));
   expect(parsed.ok && parsed.value.seeds).toEqual(many.slice(0, INVITE_SEEDS_MAX));
@@ -130,7 +130,7 @@ test.each([
   expect(parsed.ok ? 'read' : parsed.error).toContain(reason);
 });
 
-test('a link leads to its maker and to others, first to those who are there', () => {
+test('a link’s seeds are its creator, then online members, then the others', () => {
   const own = { id: 1, address: '10.0.0.1:1,[fd00::1]:1,10.1.0.1:1,[fd01::1]:1', up: true };
   const others = [2, 3, 4, 5, 6].map((id) => ({ id, address: `10.0.0.${id}:1`, up: id === 2 }));
   expect(seedsFor(own, [])).toEqual(own.address.split(',').map((each) => `1:${each}`));

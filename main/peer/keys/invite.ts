@@ -1,7 +1,7 @@
 /**
- * Invite links with their keys; shared/invites/link.ts reads them as text. The link carries the whole invite with its private
- * half, so everybody who has it can join while the invite counts. One that was cut or mistyped is refused with the part
- * that is wrong.
+ * Creates invites, and encodes and decodes their keys in invite links; shared/invites/link.ts parses the link's text. A
+ * link is a bearer token: it contains the invite's private key, so anyone who has it can join while the invite is
+ * valid. The error for a truncated or mistyped link names the damaged part.
  */
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
@@ -29,33 +29,33 @@ import {
 } from '../network/addresses.ts';
 import { hmac, type Identity, identityWith, random, SIGNATURE_BYTES } from './identity.ts';
 
-/** Seeds in one link; more make it unwieldy and help nobody. */
+/** Seeds in one invite link; more only make it unwieldy. */
 export const INVITE_SEEDS_MAX = 16;
 
-/** An invite with its private half. Everybody who has it can join. */
+/** An invite with its private key. Anyone who has it can join. */
 export interface Ticket {
   readonly invite: Invite;
-  /** The private half of `invite.key`. */
+  /** The private key of `invite.key`. */
   readonly privateKey: Uint8Array;
 }
 
-/** What a link carries. */
+/** The decoded content of an invite link. */
 export interface Invitation {
   /** The group's id. */
   readonly group: Uint8Array;
   readonly ticket: Ticket;
-  /** What the group was called when the link was made; empty if it says nothing. Only words: anybody can change them. */
+  /** The group's name when the link was made, or empty. Not authenticated. */
   readonly name: string;
-  /** What its maker is called, if the link says so. Only words, too. */
+  /** The creator's name. Not authenticated. */
   readonly by?: string;
   /** `[ID:]HOST:PORT`, at least one. */
   readonly seeds: readonly string[];
 }
 
-/** For how long and for how many an invite is; 0 for no limit. */
+/** An invite's expiry and number of uses; 0 for no limit. */
 export type Terms = Pick<Invite, 'until' | 'uses'>;
 
-/** Makes an invite, as it is recorded. Its private half can be had again from {@link ticketOf}. */
+/** Creates an invite in the form that is recorded in the log. {@link ticketOf} derives its private key again. */
 export function createInvite(maker: Identity, { until, uses }: Terms): MadeInvite {
   const mark = random(MARK_BYTES);
   const key = pairOf(maker, mark).publicKey;
@@ -63,7 +63,10 @@ export function createInvite(maker: Identity, { until, uses }: Terms): MadeInvit
   return { key, until, uses, mark, signature };
 }
 
-/** An own invite with its private half, which is stored nowhere: it follows from the maker's identity and the mark. */
+/**
+ * Restores the private key of an own invite. It is stored nowhere: it is derived from the creator's identity and the
+ * invite's random `mark`.
+ */
 export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
   const { key, signature, until, uses } = made;
   const invite = { maker: maker.publicKey, key, until, uses, signature };
@@ -74,30 +77,29 @@ function pairOf(maker: Identity, mark: Uint8Array): Identity {
   return identityWith(hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), mark)));
 }
 
-/** What somebody shows who comes with this ticket. */
+/** The admission that the peer `who` presents to join with this invite. */
 export function useTicket({ invite, privateKey }: Ticket, who: PeerKey): Admission {
   return { invite, who, signature: identityWith(privateKey).sign(entryBytes(who)) };
 }
 
-/** Members that a new link leads to; more would make its QR code hard to scan. */
+/** Members named in a new link; more would make its QR code hard to scan. */
 const NAMED_MAX = 4;
 
 /** Addresses in a new link, for the same reason. */
 const ADDRESSES_MAX = 6;
 
-/** A member as a link may name it. */
+/** A member as a candidate seed. */
 export interface NamedMember {
   readonly id: PeerId;
   /** `host:port`; several are separated by commas. */
   readonly address: string;
-  /** It can be reached now. */
+  /** It is reachable now. */
   readonly up: boolean;
 }
 
 /**
- * The seeds of a new link: its maker comes first, then others. Those who are there now stand before
- * those with high ids, which always-on peers have. Each is named once before anybody is named again. Addresses that lead no
- * other computer anywhere come last.
+ * The seeds of a new link: its creator first, then online members, then those with high ids, which always-on peers
+ * have. Every member gets one address before any gets a second. Loopback addresses come last.
  */
 export function seedsFor(maker: NamedMember, others: readonly NamedMember[]): readonly string[] {
   const known = others.filter(({ address }) => address !== '');
@@ -107,7 +109,7 @@ export function seedsFor(maker: NamedMember, others: readonly NamedMember[]): re
     .flatMap(({ id, address }) =>
       address.split(',').map((each, round) => {
         const isLast = parseAddressList(each).every(isForItself);
-        // Where the public network leads to, people elsewhere get in.
+        // DHT addresses rank right after each member's first address, since they work from other networks.
         return { seed: `${id}:${each}`, isLast, round: isElsewhere(each) ? 0.5 : round };
       }),
     )
@@ -116,22 +118,22 @@ export function seedsFor(maker: NamedMember, others: readonly NamedMember[]): re
     .map(({ seed }) => seed);
 }
 
-/** The link; seeds beyond {@link INVITE_SEEDS_MAX} and repeats are left out. */
+/** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite({ by = '', group, name, seeds, ticket }: Invitation): string {
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const fields = [
     `invite=${encodeTicket(ticket)}`,
     ...(name === '' ? [] : [`name=${encodeName(name)}`]),
     ...(by === '' ? [] : [`by=${encodeName(by)}`]),
-    // A colon may stand in a query as it is, which keeps the link short.
+    // A colon is legal in a query, and keeps the link short.
     ...unique.map((seed) => `seed=${encodeURIComponent(seed).replaceAll('%3A', ':')}`),
-    // The end has a known length. So a cut is noticed, and words behind the link are no part of it.
+    // The last field has a fixed length, so that truncation and trailing text are detected.
     `group=${base64UrlOf(group)}`,
   ];
   return `lockstep://join?${fields.join('&')}`;
 }
 
-/** Also the signs that end a link in a text, or mean something in one. */
+/** Also escapes the characters that end a link in running text, or are markup. */
 function encodeName(name: string): string {
   return encodeURIComponent(name).replaceAll(
     /['()*!]/g,
@@ -160,7 +162,7 @@ function decodeTicket(bytes: Uint8Array): Ticket | null {
   };
 }
 
-/** Reads the link in a text; the error says in words what is wrong with it. */
+/** Finds and decodes the invite link in a text; the error says what is wrong with it. */
 export function parseInvite(text: string): Result<Invitation, string> {
   return findInvite(text, (link) => {
     const read = decodeLink(link);
@@ -169,7 +171,7 @@ export function parseInvite(text: string): Result<Invitation, string> {
   });
 }
 
-/** The same for a link that may name nobody to join through: the user's key store keeps such ones. */
+/** Like {@link parseInvite}, but accepts a link without seeds, as the invite store holds them. */
 export function readInvite(text: string): Result<Invitation, string> {
   return findInvite(text, decodeLink);
 }

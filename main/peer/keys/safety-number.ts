@@ -1,6 +1,6 @@
 /**
- * One code for a whole group that people compare: by phone, or side by side. It covers who is called what and by which
- * key. So if two screens show the same code, nobody in between has put another key behind somebody's name.
+ * The group's safety number, which people compare by phone or side by side. It is a hash of all members' names and
+ * public keys, so if two screens show the same one, no man in the middle has substituted a key.
  */
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import type { GroupCode, MemberView } from '../../../shared/model.ts';
@@ -8,11 +8,14 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../bytes.ts';
 import { sha256 } from './identity.ts';
 
-/** 99 bits each: nobody finds another group with the same code. */
+/** 99 bits in either form: finding another group with the same number is infeasible. */
 const DIGITS = 30;
 const WORDS = 9;
 
-/** The code of these members, in digits and in words. The words are English everywhere, so that everybody can compare them. */
+/**
+ * The safety number in digits and in words. The words are English in every language, so that all members can compare
+ * them.
+ */
 export function groupCodeOf(members: readonly Pick<MemberView, 'key' | 'name'>[]): GroupCode {
   const lines = members.map(({ key, name }) => `${key} ${name}`).toSorted();
   const digest = sha256(encodeUtf8(['lockstep people', ...lines].join('\n')));

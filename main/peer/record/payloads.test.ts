@@ -6,7 +6,7 @@ import { testGroup } from '../keys/testing/groups.ts';
 import { Signatures } from './verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 
-test('what somebody else has said in an author’s name looks so, and deletes nothing', () => {
+test('a record forged in an author’s name is marked as unsigned, and deletes nothing', () => {
   const { id } = testGroup;
   const ada = new Author(id, createIdentity());
   const text = ada.write(TEXT, Buffer.from('genuine'));

@@ -1,6 +1,6 @@
 /**
- * Makes records of this peer's messages: chains them, gives them their ids, and signs together those that were written
- * together.
+ * Turns this peer's messages into records: chains them, derives their ids, and signs each batch once, at the root of a
+ * Merkle tree.
  */
 import { runtime } from '#platform/runtime';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
@@ -15,12 +15,12 @@ import {
 } from '../../../shared/record/record.ts';
 import { type Identity, random, sha256, signedBytes } from '../keys/identity.ts';
 
-/** A message for the core, which itself knows the author's message before it. */
+/** A `submit` input for the core. The core tracks the author's previous message itself, and does not need `after`. */
 export type SignedSubmission = Extract<Input, { kind: 'submit' }> & {
   readonly after: MessageId | null;
 };
 
-/** A message before it is a record. */
+/** The content of a record that is yet to be written. */
 export interface RecordRequest {
   /** Wall clock, milliseconds since 1970. */
   readonly sentAt: number;
@@ -28,10 +28,10 @@ export interface RecordRequest {
   readonly content: Uint8Array;
 }
 
-/** Salts are drawn for this many records at a time. */
+/** Random salt is generated for this many records at a time. */
 const SALTS_PER_DRAW = 256;
 
-/** The records of one peer in one group. */
+/** One for each peer and group. */
 export class RecordWriter {
   readonly #group: Uint8Array;
   readonly #identity: Identity;
@@ -78,7 +78,7 @@ export class RecordWriter {
       const { sentAt } = wishes[place] as RecordRequest;
       const id = ids[place] as MessageId;
       const proof = { place, path: paths[place] as Uint8Array, signature };
-      // Node gives short records parts of one block of memory, which costs a tenth of a block for each.
+      // Pooled memory: for a short record it costs a tenth of an allocation of its own.
       const body = encodeRecord(draft, proof, runtime.allocUnsafe);
       return { kind: 'submit', id, after: ids[place - 1] ?? before, sentAt, body };
     });

@@ -1,4 +1,4 @@
-/** Records prove what they say, and who says it, each alone. */
+/** Record encoding, ids and Merkle proofs: each record authenticates its content and author by itself. */
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -29,7 +29,7 @@ const draft: Draft = {
 };
 const signature = new Uint8Array(64).fill(3);
 
-test('a record comes back as it was, and its text in place', () => {
+test('a record round-trips, and its text can be read in place', () => {
   const path = new Uint8Array(32).fill(4);
   const bytes = encodeRecord(draft, { place: 2, path, signature });
   expect(decodeRecord(bytes)).toEqual({ ...draft, proof: { place: 2, path, signature } });
@@ -37,7 +37,7 @@ test('a record comes back as it was, and its text in place', () => {
   expect(bytes.length - draft.content.length).toBeLessThan(RECORD_OVERHEAD_MAX);
 });
 
-test('bytes that are too short for what they claim are none', () => {
+test('a truncated record is rejected', () => {
   const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
   expect(decodeRecord(bytes.subarray(0, 80))).toBeNull();
   expect(decodeRecord(new Uint8Array(0))).toBeNull();
@@ -49,7 +49,7 @@ test('bytes that are too short for what they claim are none', () => {
 describe('an id', () => {
   const id = recordId(saying.sentAt, digestOfDraft(sha256, saying, draft));
 
-  test('is that of the record as it was sent', () => {
+  test('is the same for the draft and the encoded record', () => {
     const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
     expect(recordId(saying.sentAt, digestOf(sha256, saying, bytes) as Uint8Array)).toBe(id);
     expect(id).toMatch(/^01a3185c-5000-7/);
@@ -63,7 +63,7 @@ describe('an id', () => {
     ['another type', {}, { type: 2 }],
     ['another salt', {}, { salt: new Uint8Array(16) }],
     ['another text', {}, { content: new Uint8Array([1]) }],
-  ])('is not that of %s', (_what, where, what) => {
+  ])('differs for %s', (_what, where, what) => {
     const other = { ...saying, ...where };
     expect(recordId(other.sentAt, digestOfDraft(sha256, other, { ...draft, ...what }))).not.toBe(
       id,
@@ -71,7 +71,7 @@ describe('an id', () => {
   });
 });
 
-test.each([1, 2, 3, 31, 32])('each of %d that are signed together leads to the root', (count) => {
+test.each([1, 2, 3, 31, 32])('each Merkle proof in a batch of %d leads to the root', (count) => {
   const digests = Array.from({ length: count }, (_, i) => sha256(new Uint8Array([i, i >> 8])));
   const { root, paths } = growTree(sha256, digests);
   for (const [place, digest] of digests.entries()) {

@@ -1,7 +1,7 @@
 /**
- * Proves the history: entries by the hash chain, messages by their ids and signatures. Before the core hears of a message,
- * its id must belong to its record, and if its content is gone, the author must have deleted it. The signature of a
- * message is checked only when somebody reads it. It changes nothing of the order.
+ * Verifies the history: entries by the hash chain, messages by their ids and signatures. Before a message reaches the
+ * core its id must match its record, and erased content needs the author's signed deletion. A message's own signature
+ * is verified lazily, when it is read, and does not affect the order.
  */
 import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
@@ -25,16 +25,16 @@ import {
 import { hexOf } from '../bytes.ts';
 import { sha256, signedBytes, verifySignature } from '../keys/identity.ts';
 
-/** How many signed roots are remembered: people read together what somebody has written together. */
+/** Size of the cache of verified Merkle roots: messages that were signed together are usually read together. */
 const ROOTS_KEPT = 256;
 
 /**
- * This many signatures are checked in a second for messages from peers without a vote. Each check takes 0.1 ms.
- * Further messages are dropped, and honest peers submit them again.
+ * Signature checks a second for messages from non-voters; each takes 0.1 ms. Further messages are dropped, and honest
+ * peers resubmit them.
  */
 const CHECKED_A_SECOND = 200;
 
-/** The hash of an entry behind another. Of a message it covers the part that stays when its author deletes it. */
+/** An entry's hash in the hash chain. Of a message it covers only the part that survives deletion. */
 export const chainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
   kind === 'message' ? lastingPart(sha256, body) : body,
 );
@@ -42,9 +42,9 @@ export const chainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
 /** Checks ids and signatures in one group. */
 export class Signatures {
   readonly #group: Uint8Array;
-  /** By author and root. */
+  /** Cached verdicts, by author, root and signature. */
   readonly #known = new Map<string, boolean>();
-  /** Signatures checked for newcomers in this second. */
+  /** Signature checks for non-voters in the current second. */
   #checked = 0;
   #second = 0;
 
@@ -53,9 +53,9 @@ export class Signatures {
   }
 
   /**
-   * True if each message in a frame has the id of its record, and no content is missing that was not deleted. `waiting`
-   * gives a message that this peer holds: it was checked when it came. An own message comes back with its number, and to
-   * compare it costs less than to hash it.
+   * Whether every message in a frame passes {@link isIntact}. `waiting` looks up a pending message, which was verified
+   * when it arrived: this peer's own messages come back with their sequence numbers, and comparing them is cheaper than
+   * hashing.
    */
   areTrue(
     frame: ProtocolMessage,
@@ -78,11 +78,11 @@ export class Signatures {
   }
 
   /**
-   * Takes forgeries out of a frame by somebody without a vote: messages in the name of others, who have not signed them.
-   * An id does not cover the signature. So he could take a text that still waits for its place, spoil the signature,
-   * and be faster than its author. Null if nothing is left.
+   * Drops from a non-voter's frame the messages of other authors that lack a valid signature; null if nothing is left.
+   * An id does not cover the signature, so an attacker could copy a pending message, corrupt its signature, and submit
+   * it before its author does.
    *
-   * A removal is acted on as soon as it is heard, in whichever frame it comes. So its signature is checked here, too.
+   * A removal takes effect as soon as it arrives, in any kind of frame, so its signature is verified here too.
    */
   withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
     if (frame.kind === 'tentative') {
@@ -105,7 +105,7 @@ export class Signatures {
     return ++this.#checked <= CHECKED_A_SECOND;
   }
 
-  /** True if a message has the id of its record, and its content is there unless its author has deleted it. */
+  /** Whether a message's id matches its record, and its content is present unless its author has deleted it. */
   isTrue(message: Message): boolean {
     const { id, author, after, sentAt, body } = message;
     const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
@@ -118,7 +118,7 @@ export class Signatures {
     return deletion !== null && this.isProven({ ...deletion, author: message.author });
   }
 
-  /** True if the author itself has signed the message. */
+  /** Whether the message has a valid signature by its author. */
   isProven({ author, after, sentAt, body }: Omit<Message, 'id'>): boolean {
     const record = decodeRecord(body);
     const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
@@ -135,7 +135,7 @@ export class Signatures {
   }
 }
 
-/** Of two messages with one id. */
+/** Compares two messages that have the same id. */
 function isSame(a: Message, b: Message): boolean {
   return (
     a.author === b.author &&

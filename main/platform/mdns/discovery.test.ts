@@ -1,6 +1,6 @@
 /**
- * What computers in one network hear of each other, and what strangers do not. The first tests have a network without
- * sockets, in which a test chooses the addresses; the last ones use the loopback of this computer.
+ * What local discovery reveals to members, and what it hides from others. The first tests use a fake network with
+ * chosen addresses; the last ones use loopback.
  */
 import type { Duplex } from 'node:stream';
 import { afterEach, describe, expect, test, vi } from 'vitest';
@@ -17,7 +17,7 @@ import { type Answer, readWords, writeWord } from './service-records.ts';
 const log = createLogger({ level: 'silent' });
 const opened: Nearby[] = [];
 
-/** A computer on the loopback, or with this address in a network of the test's own. */
+/** A machine on loopback, or with this address in a fake network. */
 function open(air?: TestAir, host = ''): Nearby {
   const options = { log, broadcast: '127.255.255.255', changed: () => undefined };
   const nearby = new Nearby(options, air?.opener(host));
@@ -29,7 +29,7 @@ afterEach(() => {
   for (const nearby of opened.splice(0)) nearby.close();
 });
 
-/** Looks for members of the group, and collects where they are. */
+/** Looks for members of the group, and collects their addresses. */
 function seek(nearby: Nearby, group: Uint8Array, port: number): string[] {
   const places: string[] = [];
   nearby.seek({ group, port, found: (place) => places.push(place) });
@@ -43,7 +43,7 @@ function answersIn(air: TestAir): Answer[] {
 }
 
 describe('members', () => {
-  test('find each other, whoever comes last, and nobody else', async () => {
+  test('find each other in either order of arrival, and nobody else', async () => {
     const air = new TestAir();
     const [ours, other] = [random(16), random(16)];
     const ann = seek(open(air, '10.0.0.1'), ours, 6001);
@@ -57,7 +57,7 @@ describe('members', () => {
     expect(stranger).toEqual([]);
   });
 
-  test('call nobody who repeats what he heard elsewhere', async () => {
+  test('ignore beacons that are replayed from another network', async () => {
     const [home, cafe] = [new TestAir(), new TestAir()];
     const group = random(16);
     seek(open(home, '10.0.0.1'), group, 6001);
@@ -74,7 +74,7 @@ describe('members', () => {
     await vi.waitFor(() => expect(ben).toEqual(['10.0.0.5:6005']));
   });
 
-  test('call nobody who passes the answer of a member on as his own', async () => {
+  test('ignore a member’s answer that another host forwards as its own', async () => {
     const air = new TestAir();
     const group = random(16);
     air.opener('10.0.0.66')({
@@ -87,7 +87,7 @@ describe('members', () => {
     expect(air.said.filter(({ from }) => from === '10.0.0.66')).not.toEqual([]);
   });
 
-  test('answer a stranger with nothing that links them, and not with how many groups they have', async () => {
+  test('answer an outsider with unlinkable entries that hide the number of their groups', async () => {
     const air = new TestAir();
     const group = random(16);
     seek(open(air, '10.0.0.1'), group, 6001);
@@ -105,7 +105,7 @@ describe('members', () => {
     const answers = answersIn(air).filter(isForHim);
     const { length } = must(answers[0], 'there are six').entries;
     expect(answers.map(({ entries }) => entries.length)).toEqual(answers.map(() => length));
-    // Any two bytes that stand in two entries, at the same place or not, may be chance; four are a sign.
+    // Two equal bytes in two entries may be chance; four equal bytes would link them.
     const parts = answers.flatMap(({ entries, number: own }) =>
       [own, ...entries].flatMap((entry) => [0, 4, 8, 12].map((at) => hex(entry, at))),
     );
@@ -135,7 +135,7 @@ describe('a visible group', () => {
     await vi.waitFor(() => expect(namesSeenBy(newcomer)).toEqual(['Lake weekend']));
   });
 
-  test('is seen among hundreds that somebody else invents', async () => {
+  test('is seen during a flood of fake groups from another host', async () => {
     const air = new TestAir();
     const newcomer = open(air, '10.0.0.2');
     for (let index = 0; index < 500; index++) {
@@ -147,7 +147,7 @@ describe('a visible group', () => {
     expect(newcomer.groups().length).toBeLessThan(20);
   });
 
-  test('has no emoji that is cut in half, however long its name is', async () => {
+  test('has its long name truncated between emoji, never inside one', async () => {
     const air = new TestAir();
     const newcomer = open(air, '10.0.0.2');
     await open(air, '10.0.0.1').show('👩‍🚀'.repeat(40), decide);
@@ -155,7 +155,7 @@ describe('a visible group', () => {
   });
 });
 
-describe('on this computer', () => {
+describe('on loopback', () => {
   test('members of a group find each other, and nobody else', async () => {
     const [ours, other] = [random(16), random(16)];
     const ann = seek(open(), ours, 6001);
@@ -168,7 +168,7 @@ describe('on this computer', () => {
     expect(stranger).toEqual([]);
   });
 
-  test('a visible group is seen, lets in whom a member welcomes, and is gone when it is hidden', async () => {
+  test('a visible group is listed, invites those whom a member accepts, and disappears when it is hidden', async () => {
     const [member, stranger] = [open(), open()];
     const asked: { name: string; number: string }[] = [];
     const { hide, place } = await showTo(stranger, member, (asker) => {
@@ -191,7 +191,7 @@ describe('on this computer', () => {
     }, 10_000);
   });
 
-  test('somebody who asks learns the number only when the member sees it, too', async () => {
+  test('the requester learns the number only once the member’s screen shows it', async () => {
     const [member, stranger] = [open(), open()];
     const asked: string[] = [];
     const { place } = await showTo(stranger, member, ({ name }) => {
@@ -206,14 +206,14 @@ describe('on this computer', () => {
       heard += Buffer.from(bytes).toString();
     });
     stream.write(`${JSON.stringify({ part: '00'.repeat(16), name: 'Mallory' })}\n`);
-    // With the member's part anybody can compute the number, and try again if it is not the one that he needs.
+    // With the member's nonce an attacker could compute the number, and retry until it is the one needed.
     await vi.waitFor(() => expect(heard).toContain('"part"'));
     expect(asked).toEqual(['Mallory']);
     stream.destroy();
   });
 });
 
-/** Makes a group visible, and waits until the stranger sees it. Other tests may show theirs at the same time. */
+/** Makes a group visible, and waits until the outsider sees it. Other tests may announce theirs at the same time. */
 async function showTo(
   stranger: Nearby,
   member: Nearby,
@@ -228,7 +228,7 @@ async function showTo(
   return { hide, place };
 }
 
-test('nobody is believed who chooses a part of the number after hearing the other', async () => {
+test('a member whose nonce does not match its commitment is rejected', async () => {
   const carrier = createTlsTransport();
   const host = {
     enter: () => ({ leave: () => undefined }),

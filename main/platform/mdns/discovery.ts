@@ -1,7 +1,7 @@
 /**
- * What this computer and others in the same network know of each other. Members of a group recognise each other also after
- * their addresses have changed; strangers learn nothing from what members say. Only a group that a member has made
- * visible tells its name, and takes those who ask to join.
+ * `LocalDiscovery` over mDNS. Members of a group find each other even after their addresses have changed, and their
+ * beacons reveal nothing to outsiders. Only a group that a member has made visible announces its name and takes join
+ * requests.
  */
 import { fitBytes } from '../../../shared/markup/truncate.ts';
 import { hexOf } from '../../peer/bytes.ts';
@@ -23,15 +23,22 @@ import { type GroupWord, readWords, type Word, writeWord } from './service-recor
 
 /** Longest name of a visible group, UTF-8 bytes. Apps of version 0.1 see no group with more than 200 characters. */
 const NAME_BYTES_MAX = 200;
-/** So many visible groups are kept, from one computer and from all: anybody in the network can name any number. */
+/** Visible groups that are remembered, from one host and in total: anyone in the network can announce any number. */
 const [GROUPS_MAX_FROM_ONE, GROUPS_MAX] = [10, 100];
-/** A group is visible for a shorter time. One whose computer has died says no goodbye. Milliseconds. */
+/**
+ * Expiry of an announcement, milliseconds, since a crashed host sends no goodbye. Longer than a group stays visible.
+ */
 const VISIBLE_MS_MAX = 16 * 60_000;
-/** Questions that are answered within a second. One question makes every computer in the network talk. */
+/** Queries that are answered a second. One query makes every app in the network respond. */
 const QUESTIONS_A_SECOND = { fromOne: 10, fromAll: 40 };
-/** Groups open one after the other when an app starts; one question does for several. Milliseconds. */
+/**
+ * Debounce of the first query, milliseconds: an app opens its groups one after the other, and one query serves several.
+ */
 const FIRST_MS = 100;
-/** Datagrams get lost: everything is said again after this time, and then after three times as long each. */
+/**
+ * Datagrams get lost, so queries and announcements are repeated: after the first delay, which then triples up to the
+ * second.
+ */
 const [AGAIN_MS, AGAIN_MS_MAX] = [1_000, 3_600_000];
 
 interface NearbyOptions {
@@ -47,9 +54,9 @@ export class Nearby implements LocalDiscovery {
   readonly #air: Air;
   readonly #members = new Members();
   readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
-  /** Groups that this computer makes visible, by their ids. */
+  /** The groups that this machine announces, by id. */
   readonly #shown = new Map<string, GroupWord>();
-  /** Visible groups of others. */
+  /** The groups that other hosts announce. */
   readonly #heard = new Map<string, VisibleGroup & { readonly at: number }>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
@@ -67,14 +74,12 @@ export class Nearby implements LocalDiscovery {
     });
   }
 
-  /** Lets a peer and others of its group find each other, until the returned function is called. */
   seek(seeker: Seeker): () => void {
     this.#members.add(seeker);
     this.#talk();
     return () => this.#members.remove(seeker);
   }
 
-  /** Groups that are visible in this network now. */
   groups(): readonly VisibleGroup[] {
     const now = performance.now();
     return [...this.#heard.values()]
@@ -82,12 +87,10 @@ export class Nearby implements LocalDiscovery {
       .map(({ id, name, place }) => ({ id, name, place }));
   }
 
-  /** Nobody answers there any more. */
   forget(id: string): void {
     this.#heard.delete(id);
   }
 
-  /** Tells everybody in this network the name of a group, until the returned function is called. */
   async show(name: string, decide: (asker: Asker) => Promise<string | null>): Promise<() => void> {
     const carrier = createTlsTransport();
     const gate = new ConnectionLimiter(() => performance.now());
@@ -123,7 +126,7 @@ export class Nearby implements LocalDiscovery {
     if (this.#shown.delete(id)) this.#air.say(() => writeWord({ kind: 'goodbye', id }));
   }
 
-  /** Others in this network have not heard of this computer yet, nor it of them. */
+  /** The socket has opened or the network has changed: discovery starts afresh. */
   #tuned(): void {
     this.#heard.clear();
     this.#members.moved();
@@ -131,7 +134,7 @@ export class Nearby implements LocalDiscovery {
     this.#talk();
   }
 
-  /** Soon asks who is there, and says which groups are visible; then again, less and less often. */
+  /** Schedules a query and the announcements of visible groups, and repeats them with exponential backoff. */
   #talk(waitMs = FIRST_MS): void {
     clearTimeout(this.#timer);
     if (this.#isClosed) return;

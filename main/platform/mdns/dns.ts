@@ -1,23 +1,25 @@
 /**
- * Messages of the DNS (RFC 1035), as far as nearby computers need them. Names are never abbreviated: no version of
- * Lockstep does that. So a message costs no more to read than it is long, whoever has written it.
+ * The subset of the DNS message format (RFC 1035) that local discovery needs. Name compression is rejected, since no
+ * version of Lockstep uses it; so parsing takes linear time for any input.
  */
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { asBuffer } from '../buffer.ts';
 
-/** Types of records. */
+/** The record types PTR, TXT and SRV. */
 export const POINTER = 12;
 export const TEXT = 16;
 export const SERVICE = 33;
 
-/** Questions and records of one message. An app with thirty groups on a computer with two addresses says 200 at once. */
+/**
+ * Questions and records in one message. An app with thirty groups on a machine with two addresses sends 200 at once.
+ */
 const PARTS_MAX = 256;
-/** Longest part of a name between two dots, bytes. A higher number begins an abbreviation. */
+/** The longest label, bytes. A higher length byte starts a compression pointer. */
 const LABEL_BYTES_MAX = 63;
-/** The least that a question and a record take, bytes. */
+/** The minimum sizes of a question and a record. */
 const [QUESTION_BYTES_MIN, RECORD_BYTES_MIN] = [5, 11];
-/** An answer by somebody who knows it at first hand. */
+/** The header flags of an authoritative response. */
 const RESPONSE = 0x8400;
 const INTERNET = 1;
 
@@ -27,18 +29,18 @@ export interface Question {
 }
 
 export interface DnsRecord extends Question {
-  /** How long others may remember it, seconds; 0: it holds no longer. */
+  /** Seconds; 0 withdraws the record. */
   readonly ttl: number;
   readonly data: Uint8Array;
 }
 
-/** Either side may be empty. */
+/** Either list may be empty. */
 export interface DnsMessage {
   readonly questions: readonly Question[];
   readonly records: readonly DnsRecord[];
 }
 
-/** Null for what is no such message. Records that come with a question are left out. */
+/** Null for a malformed message. Records in a query are ignored. */
 export function readMessage(bytes: Uint8Array): DnsMessage | null {
   const reader = new ByteReader(bytes);
   reader.u16();
@@ -68,7 +70,7 @@ function readRecord(reader: ByteReader): DnsRecord {
   return { ...question, ttl: reader.u32(), data: reader.bytes(reader.u16()) };
 }
 
-/** Its parts with dots between them. */
+/** Returns the name in dotted form. */
 export function readName(reader: ByteReader): string {
   const labels: string[] = [];
   for (let length = reader.u8(); length > 0; length = reader.u8()) {
@@ -78,7 +80,7 @@ export function readName(reader: ByteReader): string {
   return labels.join('.');
 }
 
-/** The texts of a record of the type {@link TEXT}. */
+/** The strings of a TXT record. */
 export function readTexts(data: Uint8Array): Uint8Array[] {
   const reader = new ByteReader(data);
   const texts: Uint8Array[] = [];
@@ -118,7 +120,7 @@ export function writeText(writer: ByteWriter, text: Uint8Array): void {
   writer.bytes(text);
 }
 
-/** What `write` lays out. */
+/** Returns the bytes that `write` produces. */
 export function written(write: (writer: ByteWriter) => void): Uint8Array {
   const writer = new ByteWriter();
   write(writer);

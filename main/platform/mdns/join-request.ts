@@ -1,10 +1,11 @@
 /**
- * Somebody nearby asks to join, and a member says yes: then an invite link goes to the one who asked, over a secret channel.
- * Both screens show a number. Somebody in between would have two channels, and so two numbers. The member fixes a part of
- * it before the one who asks adds another, so that nobody can choose parts which make the numbers the same.
+ * Join requests in the local network: a person asks, a member accepts, and an invite link is sent over TLS. Both
+ * screens show a short authentication string, derived from the channel binding and a nonce from each side; a man in the
+ * middle has two channels, and so two numbers. The member commits to its nonce before the requester sends its own, so
+ * that neither can choose a nonce that makes the numbers match.
  *
- * The member tells its part only when its screen shows the number. Otherwise somebody in between could ask until the
- * number is the right one, and nobody would see him try.
+ * The member reveals its nonce only once its screen shows the number. Otherwise an attacker could retry unnoticed until
+ * the number is the right one.
  */
 import type { Duplex } from 'node:stream';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
@@ -20,10 +21,13 @@ const PART_BYTES = 16;
 const HASH_BYTES = 32;
 /** The longest message, characters: an invite link and a little more. */
 const MESSAGE_MAX = 8_192;
-/** One screen may show so many numbers: somebody in between meets the right one by chance only. */
+/** The number has four digits, so a man in the middle succeeds once in this many attempts. */
 const NUMBERS = 10_000;
 
-/** Asks at this place. `shown` gets the number. Resolves with an invite link, or with what happened instead. */
+/**
+ * The requester's side. `shown` gets the number to display. Resolves with an invite link, or the reason for having
+ * none.
+ */
 export async function askToJoin(
   place: Address,
   name: string,
@@ -49,7 +53,7 @@ export async function askToJoin(
   return typeof link === 'string' ? ok(link) : err('refused');
 }
 
-/** Answers somebody who has come in. `decide` resolves with an invite link, or null to send them away. */
+/** The member's side. `decide` resolves with an invite link, or with null to refuse. */
 export async function answerAsker(
   { binding, stream }: Channel<Duplex>,
   decide: (asker: Asker) => Promise<string | null>,
@@ -95,14 +99,14 @@ class Talk {
     if (this.#stream.writable) this.#stream.write(`${JSON.stringify(message)}\n`);
   }
 
-  /** What the other side says next; nothing if it is gone, or says what is no object. */
+  /** The next message; an empty object if the stream has ended or the message is no object. */
   async next(): Promise<Readonly<Record<string, unknown>>> {
     try {
       const { value } = await this.#lines.next();
       const message: unknown = JSON.parse(value ?? '{}');
       return typeof message === 'object' && message !== null ? { ...message } : {};
     } catch {
-      // The stream has broken, or a stranger talks nonsense.
+      // A stream error, or invalid JSON.
       return {};
     }
   }

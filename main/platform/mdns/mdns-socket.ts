@@ -1,6 +1,6 @@
 /**
- * Datagrams to and from all computers in the same networks: the port and the address of mDNS (RFC 6762), by IPv4. What
- * is too large, or comes too fast, is dropped before anybody reads it.
+ * The IPv4 multicast socket for mDNS (RFC 6762), on all of this machine's networks. Datagrams that are too large or
+ * over the rate limit are dropped before they are parsed.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { networkInterfaces } from 'node:os';
@@ -10,33 +10,32 @@ import { SourceRateLimiter } from './rate-limit.ts';
 
 const PORT = 5353;
 const EVERYBODY = '224.0.0.251';
-/** As RFC 6762 has it. A router passes none of it on. */
+/** The IP TTL that RFC 6762 prescribes. Routers do not forward this multicast group anyway. */
 const HOPS = 255;
 /** The longest message of mDNS, bytes (RFC 6762). */
 const DATAGRAM_BYTES_MAX = 9_000;
-/** Datagrams are for Lockstep if this is in them. Printers and televisions say a lot. */
+/** A cheap filter: datagrams without this string, such as those of printers and televisions, are ignored. */
 const FOR_LOCKSTEP = '_lockstep';
 /**
- * Datagrams within a second, from one computer and from all. A newcomer among fifty others hears them all at once, and says
- * something to each. What is dropped among more of them is said again a second later.
+ * Datagrams a second, from one host and in total. An app that starts among fifty others receives all their answers at
+ * once, and replies to each. In a larger network, what is dropped is repeated a second later.
  */
 const DATAGRAMS_A_SECOND = { fromOne: 50, fromAll: 200 };
-/** Another program may hold the port for itself. So often it is tried again, milliseconds. */
+/** How often binding is retried, milliseconds: another program may hold the port exclusively. */
 const RETRY_MS = 5_000;
 
-/** Who listens to a radio. */
 export interface Listener {
-  /** From now on others can be heard, in these networks for the first time. */
+  /** The socket has opened, or the network has changed. */
   readonly tuned: () => void;
-  /** `from`: the address of a computer in one of the networks of this one. */
+  /** `from`: the sender's address, which is in one of this machine's subnets. */
   readonly heard: (datagram: Uint8Array, from: string) => void;
 }
 
-/** A way to talk to all computers in the same networks. */
+/** Sends to all hosts in this machine's networks. Tests have a fake of it. */
 export interface Air {
   /**
-   * Says something in every network; with `to` only where that computer is. `write` gets the address that this computer
-   * has there.
+   * Multicasts in every network, or only in the one that contains `to`. `write` gets this machine's address in that
+   * network.
    */
   readonly say: (write: (host: string) => Uint8Array, to?: string) => void;
   readonly close: () => void;
@@ -48,7 +47,7 @@ interface RadioOptions {
   readonly broadcast: string | null;
 }
 
-/** A network that this computer is in. */
+/** This machine's address in one subnet. */
 interface Network {
   readonly address: string;
   readonly netmask: string;
@@ -60,10 +59,10 @@ export class MdnsSocket implements Air {
   readonly #quota = new SourceRateLimiter(DATAGRAMS_A_SECOND);
   readonly #unwatch: () => void;
   #networks: readonly Network[] = [];
-  /** Null while the port can't be had. */
+  /** Null while the port can't be bound. */
   #socket: Socket | null = null;
   #retry: NodeJS.Timeout | undefined;
-  /** Why the port could not be had the last time. */
+  /** The last bind error, so that it is logged only once. */
   #failure = '';
 
   constructor(options: RadioOptions, listener: Listener) {
@@ -87,7 +86,7 @@ export class MdnsSocket implements Air {
         if (broadcast === null) socket.setMulticastInterface(network.address);
         socket.send(write(network.address), PORT, broadcast ?? EVERYBODY, failed);
       } catch (error) {
-        // This network is gone since the last look.
+        // The interface has disappeared since it was listed.
         failed(error as Error);
       }
     }
@@ -105,7 +104,7 @@ export class MdnsSocket implements Air {
     const socket = createSocket({
       type: 'udp4',
       reuseAddr: true,
-      // Addresses are no names to look up. This way a datagram leaves at once, by the interface that was just chosen.
+      // A synchronous lookup, so that a datagram leaves at once, through the interface that was just selected.
       lookup: (address, _options, done) => done(null, address, 4),
     });
     this.#socket = socket;
@@ -129,7 +128,7 @@ export class MdnsSocket implements Air {
     this.#retry = setTimeout(() => this.#open(), RETRY_MS);
   }
 
-  /** Listens in every network that this computer is in now. */
+  /** Joins the multicast group on every current interface. */
   #join(socket: Socket): void {
     const { broadcast } = this.#options;
     this.#networks = Object.values(networkInterfaces())
@@ -141,7 +140,7 @@ export class MdnsSocket implements Air {
       try {
         socket.addMembership(EVERYBODY, address);
       } catch {
-        // It listens there already, or this network has nothing of the kind, as some VPNs.
+        // Already joined, or the interface has no multicast, like some VPNs.
       }
     }
   }
@@ -153,7 +152,7 @@ export class MdnsSocket implements Air {
   }
 }
 
-/** Whether a computer with this address is in the network. */
+/** Whether `host` is in the subnet. */
 function isIn({ address, netmask }: Network, host: string): boolean {
   return ((numberOf(address) ^ numberOf(host)) & numberOf(netmask)) === 0;
 }

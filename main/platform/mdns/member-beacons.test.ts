@@ -1,4 +1,4 @@
-/** When an answer counts. Who hears it, and what strangers can do with it, is in discovery.test.ts. */
+/** When an answer is accepted. Delivery and attacks are tested in discovery.test.ts. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { random } from '../../peer/keys/identity.ts';
 import { Members } from './member-beacons.ts';
@@ -20,7 +20,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('an answer that comes late does not count: somebody else may have the address by then', () => {
+test('a late answer is ignored, since another host may have the address by then', () => {
   const late = ann.answer(ben.ask(), host);
   vi.advanceTimersByTime(6_000);
   expect(ben.hear(late, host)).toBe(false);
@@ -29,7 +29,7 @@ test('an answer that comes late does not count: somebody else may have the addre
   expect(found).toEqual(['10.0.0.1:6001']);
 });
 
-test('a place is told once in each network', () => {
+test('an address is reported once per network', () => {
   for (const step of ['first', 'again', 'moved']) {
     if (step === 'moved') ben.moved();
     ben.hear(ann.answer(ben.ask(), host), host);
@@ -37,13 +37,13 @@ test('a place is told once in each network', () => {
   expect(found).toEqual(['10.0.0.1:6001', '10.0.0.1:6001']);
 });
 
-test('a question is answered in turn, and the answer to an answer is not', () => {
+test('an answer to a query is answered in turn, and that answer is not', () => {
   const answer = ann.answer(ben.ask(), host);
   expect(ben.hear(answer, host)).toBe(true);
   expect(ann.hear(ben.answer(answer.number, '10.0.0.2'), '10.0.0.2')).toBe(false);
 });
 
-test('two peers of one group in one program have no two entries that are alike', () => {
+test('two peers of one group in one process produce no linkable entries', () => {
   ann.add({ group, port: 6003, found: () => undefined });
   const marks = ann
     .answer(random(16), host)
@@ -51,7 +51,7 @@ test('two peers of one group in one program have no two entries that are alike',
   expect(new Set(marks).size).toBe(marks.length);
 });
 
-test('who has yet to join hears of members, and they do not hear of it', () => {
+test('a joining peer finds members without being announced to them', () => {
   const [newcomer, places] = [new Members(), [] as string[]];
   newcomer.add({ group, port: null, found: (place) => places.push(place) });
   newcomer.hear(ann.answer(newcomer.ask(), host), host);

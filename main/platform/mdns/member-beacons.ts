@@ -1,12 +1,12 @@
 /**
- * How members of a group recognise each other while strangers listen.
+ * A challenge-response protocol by which members of a group recognise each other while outsiders listen.
  *
- * A computer says a number that was never used before. Every computer with Lockstep answers, whatever its groups are, with
- * an entry for each of them. Only somebody who knows a group's id can tell its entry from chance. An entry
- * counts for this number and this place only. So a stranger who repeats a question or an answer makes nobody call, and
- * hears nothing that links two computers.
+ * A host multicasts a fresh nonce. Every Lockstep app answers, whatever its groups are, with one entry for each of
+ * them. Without the group's id an entry is indistinguishable from random bytes, and it is valid only for this nonce and
+ * this sender address. So replaying a query or an answer triggers no connection, and reveals nothing that links two
+ * hosts.
  *
- * An answer brings a number of its own, which the first computer answers in turn. Then both know where the other one is.
+ * An answer carries a nonce of its own, which the first host answers in turn. Then each knows the other's address.
  */
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { formatAddress } from '../../peer/network/addresses.ts';
@@ -15,27 +15,27 @@ import { hmac, random, secretsEqual, sha256 } from '../../peer/keys/identity.ts'
 import type { Seeker } from '../../peer/network/local-discovery.ts';
 import { type Answer, ENTRY_BYTES, NUMBER_BYTES } from './service-records.ts';
 
-/** How long a number can be answered, milliseconds. A computer in the same network takes a fraction of a second. */
+/** How long a nonce can be answered, milliseconds. A host in the same network takes a fraction of a second. */
 const ANSWER_MS = 5_000;
-/** Entries come in packs, filled up with chance: how many groups a person has is nobody's business. */
+/** Entries are padded with random ones to a multiple of this, which hides how many groups a user has. */
 const PACK = 8;
 /** More do not fit into one datagram. Further groups are not announced. */
 const ENTRIES_MAX = 64;
-/** A seeker hears of so many places in one network: a member can name all of its ports. */
+/** Addresses reported to one peer in one network: a hostile member could announce all of its ports. */
 const PLACES_MAX = 64;
-/** Parts of an entry, bytes: a mark, the hidden port, and a seal on both. */
+/** An entry is a tag, the masked port, and a MAC of the port; these are the first two lengths, bytes. */
 const [MARK_BYTES, PORT_BYTES] = [8, 2];
 
 interface Asked {
   readonly at: number;
-  /** It was for everybody, and whoever answers it gets an answer. */
+  /** The nonce was sent in a query, so answers to it are answered in turn. */
   readonly isQuestion: boolean;
 }
 
 export class Members {
-  /** With the places in this network that each has heard of. */
+  /** Each with the addresses that have been reported to it in this network. */
   readonly #seekers = new Map<Seeker, Set<string>>();
-  /** Numbers that this computer has said, oldest first. */
+  /** The nonces that this host has sent, oldest first. */
   readonly #asked = new Map<string, Asked>();
 
   add(seeker: Seeker): void {
@@ -46,17 +46,20 @@ export class Members {
     this.#seekers.delete(seeker);
   }
 
-  /** In another network a member may be where another one was, or be back where it was before: tell every place anew. */
+  /**
+   * After a network change all addresses are reported again: a member may now have another's address, or its own
+   * earlier one.
+   */
   moved(): void {
     for (const places of this.#seekers.values()) places.clear();
   }
 
-  /** A number for everybody to answer. */
+  /** A fresh nonce for a query. */
   ask(): Uint8Array {
     return this.#newNumber(true);
   }
 
-  /** What this computer, which has the address `host`, says to a number. */
+  /** This host's answer to the nonce `to`. `host` is its own address. */
   answer(to: Uint8Array, host: string): Answer {
     const number = this.#newNumber(false);
     const ports = new Map(
@@ -73,12 +76,12 @@ export class Members {
     return { kind: 'answer', to, number, entries };
   }
 
-  /** Whether this number is this computer's own. */
+  /** Whether this host has sent the nonce. */
   hasAsked(number: Uint8Array): boolean {
     return this.#asked.has(hexOf(number));
   }
 
-  /** Tells the seekers which members are at `host`. Returns whether the answer is to be answered. */
+  /** Reports the members at `host` to the peers that look for them. Returns whether to answer in turn. */
   hear(answer: Answer, host: string): boolean {
     this.#forget();
     const asked = this.#asked.get(hexOf(answer.to));
@@ -109,7 +112,7 @@ export class Members {
   }
 }
 
-/** What only members know of one answer from one place. */
+/** The secret of one answer from one host, which only members can derive. */
 function secretOf(
   group: Uint8Array,
   { number, to }: Pick<Answer, 'number' | 'to'>,
@@ -119,7 +122,7 @@ function secretOf(
   return hmac(group, Buffer.concat(words));
 }
 
-/** What an answer says about one group: that a member listens at this port, for those who know the secret. */
+/** An answer's entry for one group: it gives the port to those who know the secret. */
 function entryOf(port: number, secret: Uint8Array): Uint8Array {
   const mark = secret.subarray(0, MARK_BYTES);
   const hidden = Buffer.alloc(PORT_BYTES);
@@ -128,7 +131,7 @@ function entryOf(port: number, secret: Uint8Array): Uint8Array {
   return Buffer.concat([mark, hidden, seal]).subarray(0, ENTRY_BYTES);
 }
 
-/** Where a member listens; null if none of the entries is by a member. */
+/** The member's port; null if no entry is valid for this secret. */
 function portIn(entries: readonly Uint8Array[], secret: Uint8Array): number | null {
   const mark = secret.subarray(0, MARK_BYTES);
   const entry = entries.find((each) => bytesEqual(each.subarray(0, MARK_BYTES), mark));
@@ -137,7 +140,7 @@ function portIn(entries: readonly Uint8Array[], secret: Uint8Array): number | nu
   return secretsEqual(entry, entryOf(port, secret)) ? port : null;
 }
 
-/** Hides a port, and shows it again. */
+/** The XOR mask of the port. */
 function maskOf(secret: Uint8Array): number {
   return Buffer.from(secret).readUInt16BE(MARK_BYTES);
 }

@@ -1,4 +1,4 @@
-/** Floods from one place and from many. */
+/** Floods from one source and from many. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SourceRateLimiter } from './rate-limit.ts';
 
@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('one place never uses up the room of the others, and all of them together have a limit', () => {
+test('one source cannot use up the shared limit, and all sources together cannot exceed it', () => {
   const quota = new SourceRateLimiter({ fromOne: 3, fromAll: 5 });
   const taken = (place: string): number =>
     Array.from({ length: 100 }, () => quota.take(place)).filter(Boolean).length;

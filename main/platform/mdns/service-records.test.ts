@@ -1,4 +1,4 @@
-/** What is said nearby, as another program for mDNS reads and writes it: the one in apps of version 0.1. */
+/** Interoperability with multicast-dns, the mDNS library in apps of version 0.1. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import openOther, { type MulticastDns, type Told } from 'multicast-dns';
@@ -28,7 +28,7 @@ afterEach(() => {
   other.destroy();
 });
 
-test('it finds a visible group, and hears when it is hidden', async () => {
+test('multicast-dns finds a visible group, and receives its goodbye', async () => {
   const title = `Käse & Wein ${hexOf(random(4))}`;
   const hide = await app.show(title, () => Promise.resolve(null));
   const told: Told[] = [];
@@ -51,7 +51,7 @@ test('it finds a visible group, and hears when it is hidden', async () => {
   await vi.waitFor(() => expect(told).toContainEqual(goodbye));
 });
 
-test('the groups that it announces are seen until it says goodbye', async () => {
+test('groups that multicast-dns announces are listed until their goodbye', async () => {
   const id = hexOf(random(8));
   const name = `${id}.${domain}`;
   const records = (ttl: number): Told[] => [
@@ -69,10 +69,10 @@ test('the groups that it announces are seen until it says goodbye', async () => 
   await vi.waitFor(() => expect(seen()).toEqual([]));
 });
 
-test('an abbreviated name, which makes others read a long one again and again, is not read at all', () => {
+test('a message with a compressed name is rejected, since pointers can amplify parsing work', () => {
   const question = Buffer.from(writeWord({ kind: 'question', number: null }));
   expect(readWords(question)).toEqual([{ kind: 'question', number: null }]);
-  // Behind the head stands the name; now it is one that points to itself.
+  // Replaces the name after the header with a pointer to itself.
   question.writeUInt16BE(0xc00c, 12);
   expect(readWords(question)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * What Lockstep says to all computers of a network, as messages of mDNS (RFC 6762). Visible groups are services of the
- * type `_lockstep._tcp` (RFC 6763), so that every version sees those of every other.
+ * Encodes the messages of local discovery as mDNS (RFC 6762). Visible groups are DNS-SD services of the type
+ * `_lockstep._tcp` (RFC 6763), so that all versions of the app see each other's.
  */
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { hexOf } from '../../peer/bytes.ts';
@@ -23,10 +23,10 @@ import {
 const DOMAIN = '_lockstep._tcp.local';
 const TITLE = 'name=';
 const ID_DIGITS = 16;
-/** How long others may remember a visible group, seconds. */
+/** The TTL of a visible group's records, seconds. */
 const GROUP_TTL = 120;
 
-/** Length of the number in a question and in an answer, bytes. */
+/** Length of the nonce in a query and in an answer, bytes. */
 export const NUMBER_BYTES = 16;
 /** Length of an entry in an answer, bytes. */
 export const ENTRY_BYTES = 18;
@@ -34,9 +34,9 @@ export const ENTRY_BYTES = 18;
 /** See member-beacons.ts. */
 export interface Answer {
   readonly kind: 'answer';
-  /** The number that it answers. */
+  /** The nonce that it answers. */
   readonly to: Uint8Array;
-  /** A number to be answered in turn. */
+  /** A nonce to be answered in turn. */
   readonly number: Uint8Array;
   readonly entries: readonly Uint8Array[];
 }
@@ -46,12 +46,12 @@ export interface GroupWord {
   /** 16 hexadecimal digits. */
   readonly id: string;
   readonly name: string;
-  /** Where one can ask to join. */
+  /** The port for join requests. */
   readonly port: number;
 }
 
 export type Word =
-  /** Which groups are visible, and who is a member? Null: only the first of these. */
+  /** Asks for visible groups and, with a nonce, for members too. */
   | { readonly kind: 'question'; readonly number: Uint8Array | null }
   | Answer
   | GroupWord
@@ -74,7 +74,7 @@ function recordsOf(word: Exclude<Word, { kind: 'question' }>): DnsRecord[] {
   const pointer = { name: DOMAIN, type: POINTER, data: written((w) => writeName(w, name)) };
   if (word.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
   const place = written((writer) => {
-    // Priority and weight, which matter to services with several places.
+    // The SRV priority and weight, which are unused.
     writer.u32(0);
     writer.u16(word.port);
     writeName(writer, `${word.id}.local`);
@@ -96,12 +96,12 @@ function textsOf(texts: readonly Uint8Array[]): Uint8Array {
   });
 }
 
-/** Everything in a datagram that means something to Lockstep. */
+/** All messages for Lockstep in a datagram. */
 export function readWords(bytes: Uint8Array): Word[] {
   const message = readMessage(bytes);
   if (message === null) return [];
   const { questions, records } = message;
-  // An answer stands alone, so that one datagram is never answered by many.
+  // An answer must be the only record, so that one datagram never triggers many replies (amplification).
   const answers = records.length === 1 ? records.flatMap(readAnswer) : [];
   return [...readQuestion(questions), ...answers, ...readGroups(records)];
 }
@@ -145,7 +145,7 @@ function readGroups(records: readonly DnsRecord[]): Word[] {
   });
 }
 
-/** The hexadecimal digits in front of the domain; null if they are not `count`. */
+/** The hex label before the domain; null unless it has `count` digits. */
 function digitsIn(name: string, count: number): string | null {
   const digits = name.slice(0, count);
   return /^[0-9a-f]+$/.test(digits) && name === `${digits}.${DOMAIN}` ? digits : null;

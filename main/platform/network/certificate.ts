@@ -1,6 +1,6 @@
 /**
- * The certificate that TLS cannot do without. It names nobody, is made anew for each process, and nobody checks it.
- * The handshake proves inside the channel which peer is at the other end (handshake.ts).
+ * A throwaway self-signed certificate, which TLS requires. It has no subject, is never stored and is never verified:
+ * handshake.ts authenticates the peers inside the channel.
  */
 import { generateKeyPairSync, sign } from 'node:crypto';
 
@@ -22,7 +22,7 @@ const EXPLICIT_0 = 0xa0;
 /** ecdsa-with-SHA256, 1.2.840.10045.4.3.2. */
 const ECDSA_SHA256 = der(SEQUENCE, der(OBJECT_ID, Buffer.from('2a8648ce3d040302', 'hex')));
 
-/** A new P-256 key with a certificate that says nothing (RFC 5280, version 3). */
+/** A new P-256 key with an anonymous X.509 v3 certificate (RFC 5280). */
 export function createCertificate(): Certificate {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const nobody = der(SEQUENCE);

@@ -1,4 +1,4 @@
-/** The addons of the public network are missing, or the system keeps them out. */
+/** The DHT's native addons are missing, or the system blocks them. */
 import { expect, test, vi } from 'vitest';
 import { createIdentity } from '../../peer/keys/identity.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
@@ -8,7 +8,7 @@ vi.mock('hyperdht', () => {
   throw new Error('blocked by a rule');
 });
 
-test('a peer that can reach nobody elsewhere says why, and goes on', async () => {
+test("a transport that can't load the DHT reports why, and fails its dials", async () => {
   const { privateKey } = createIdentity();
   const carrier = createDhtTransport({ privateKey, bootstrap: [], group: () => null });
   const found = vi.fn<TransportOwner['found']>();

@@ -1,4 +1,4 @@
-/** A stream of HyperDHT with the manners of Node's, as links know them from sockets. */
+/** Adapts a HyperDHT stream to a Node `Duplex` that behaves like a socket. */
 import { Duplex } from 'node:stream';
 import type { Stream } from 'hyperdht';
 import { CLOSE_MS, READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
@@ -6,7 +6,7 @@ import { CLOSE_MS, READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
 /** Wraps a stream that is open. */
 export class DhtStream extends Duplex {
   readonly #stream: Stream;
-  /** Told when the stream takes more, or never will. */
+  /** Called when the stream drains or closes. */
   #onRoom: (() => void) | null = null;
 
   constructor(stream: Stream) {
@@ -38,7 +38,9 @@ export class DhtStream extends Duplex {
     done();
   }
 
-  /** The last words leave first, as they do from a socket: a stream that is destroyed drops them. */
+  /**
+   * After an orderly end the last bytes get time to leave, as from a socket; destroying the DHT stream would drop them.
+   */
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     if (this.#stream.destroyed) {
       done(error);

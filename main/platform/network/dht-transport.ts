@@ -1,8 +1,7 @@
 /**
- * Streams through the public network of HyperDHT. They reach peers behind routers, where no TCP connection
- * does: both ends punch a hole through their routers, or a member passes the sealed bytes on. Each peer is found by a key
- * of its own, which says nothing about its group. The streams are secret by the Noise protocol; what the
- * two ends prove themselves with is the hash of its handshake. The library is loaded when it is first needed.
+ * The transport over HyperDHT, for peers behind NATs that TCP can't reach: both ends hole-punch, or a member relays the
+ * encrypted bytes. Each peer is found by its own DHT key, which reveals nothing about its group. Streams are encrypted
+ * with the Noise protocol, and the channel binding is derived from its handshake hash. The library is loaded lazily.
  */
 import type { Server as RelayServer } from 'blind-relay';
 import type HyperDHT from 'hyperdht';
@@ -25,7 +24,7 @@ import { withTimeout } from '../../peer/with-timeout.ts';
 import { DhtStream } from './dht-stream.ts';
 import { CLOSE_MS, FOUND_LOOK_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 
-/** Makes a carrier. Nothing is loaded and opened before `listen` and `dial`. */
+/** Loads and opens nothing before `listen` or `dial`. */
 export function createDhtTransport(options: DhtOptions): Transport {
   const transport = new DhtTransport(options);
   return {
@@ -35,7 +34,7 @@ export function createDhtTransport(options: DhtOptions): Transport {
   };
 }
 
-/** The library with what this peer does for others. */
+/** The DHT client, and the relay that this peer offers to other members. */
 interface Node {
   readonly dht: HyperDHT;
   readonly relay: RelayServer;
@@ -43,11 +42,11 @@ interface Node {
 
 class DhtTransport {
   readonly #options: DhtOptions;
-  /** Others find this peer by its public key. */
+  /** The DHT key pair, under whose public key this peer is announced. */
   readonly #place: Identity;
   readonly #dialling = new Set<Stream>();
   readonly #open = new Set<Stream>();
-  /** Streams to peers that pass bytes on, with the keys of these. */
+  /** Open streams to relays, with each relay's key. */
   readonly #relays = new Map<Stream, Uint8Array>();
   #node: Promise<Node> | null = null;
   #server: Server | null = null;
@@ -59,7 +58,7 @@ class DhtTransport {
     this.#place = identityWith(hmac(options.privateKey, Buffer.from('lockstep place')));
   }
 
-  /** Resolves at once; others find this peer as soon as the network has heard of it. */
+  /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
   listen(owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
     void this.#join().then(
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
@@ -74,7 +73,7 @@ class DhtTransport {
     this.#server = dht.createServer({ reusableSocket: true }, (stream) => {
       stream.on('error', () => undefined);
       if (this.#isRelayed(stream)) {
-        // The two whose bytes it passes on see for themselves when one of them is gone.
+        // The two relayed peers detect a broken stream themselves.
         relay.accept(stream, { id: stream.remotePublicKey }).on('error', () => undefined);
       } else {
         forgetLostWay(dht, stream, stream.remotePublicKey);
@@ -85,7 +84,7 @@ class DhtTransport {
     this.#watch(this.#server, dht, owner);
   }
 
-  /** Tells whether the network knows this peer. While it does not, this peer asks again. */
+  /** Reports whether this peer is announced, and announces it again while it is not. */
   #watch(server: Server, dht: HyperDHT, owner: TransportOwner): void {
     let wasFound: boolean | null = null;
     const look = (): void => {
@@ -112,8 +111,8 @@ class DhtTransport {
   }
 
   /**
-   * Both ends try to get through their routers. Until they have, one of the peers that this one is linked with passes the
-   * bytes on, so that nobody waits; where there is no way through, it goes on doing so.
+   * Both ends hole-punch. Meanwhile one of the connected peers relays, so that there is no delay; if punching fails, it
+   * keeps relaying.
    */
   async dial(to: Address, linked: readonly Address[]): Promise<Result<Channel, DialFailure>> {
     const key = must(dhtKeyOf(to), 'this carrier dials keys');
@@ -156,7 +155,7 @@ class DhtTransport {
     return { stream: duplex, binding, address, way: () => this.#wayOf(stream) };
   }
 
-  /** Bytes that go where a relay is go through it, unless that is the peer itself. */
+  /** A stream is relayed if its packets go to a relay's address, unless that relay is the remote peer itself. */
   #wayOf({ rawStream, remotePublicKey }: Stream): Route {
     for (const [relay, key] of this.#relays) {
       const isThere =
@@ -179,12 +178,12 @@ class DhtTransport {
     const gone = [...this.#open].map(
       (stream) => new Promise<void>((resolve) => stream.once('close', () => resolve())),
     );
-    // The network forgets this peer, if it hears of it in time.
+    // Closing the server withdraws the announcement, if there is time.
     await withTimeout(Promise.all([this.#server?.close(), ...gone]), CLOSE_MS);
     await dht.destroy({ force: true });
   }
 
-  /** Rejects if the addons of the library are missing, or the system keeps them out. */
+  /** Rejects if the library's native addons are missing or blocked. */
   #join(): Promise<Node> {
     this.#node ??= this.#load();
     return this.#node;
@@ -200,13 +199,13 @@ class DhtTransport {
     const dht = new Dht({
       ...(bootstrap !== null && { bootstrap }),
       ...(isLocal && { host: '127.0.0.1' }),
-      // This peer serves its group, and is no node of the public network.
+      // A client only: this peer does not serve as a node of the public DHT.
       ephemeral: true,
       randomPunchInterval: RANDOM_PUNCH_MS,
     });
     const connect = dht.connect.bind(dht);
-    // The library calls relays by itself, and without options. They know a member by the keys of the group, and are reached
-    // by the way through the routers that a link has found already.
+    // The library dials relays itself, without options. Those dials need the group's relay keys, by which a relay
+    // recognises a member, and should reuse a route that is already punched.
     dht.connect = (key, options) => {
       const keyPair = this.#groups() ?? keyPairOf(this.#place);
       const stream = connect(key, { reusableSocket: isSafeAgain(dht, key), keyPair, ...options });
@@ -221,25 +220,25 @@ class DhtTransport {
     return { dht, relay: new Server({ createStream }) };
   }
 
-  /** A caller with the keys of the group wants bytes passed on, to another peer of the group. */
+  /** A caller with the group's relay keys asks to be relayed to another member. */
   #isRelayed({ remotePublicKey }: Stream): boolean {
     const keys = this.#groups();
     return keys !== null && bytesEqual(keys.publicKey, remotePublicKey);
   }
 
-  /** Everybody who has the key of the group has these. */
+  /** The group's relay keys; null while the group is unknown. */
   #groups(): KeyPair | null {
     const key = this.#options.group();
     return key === null ? null : relayKeys(key);
   }
 }
 
-/** `listen` has told the reason. */
+/** Ignores a load error, which `listen` has reported. */
 function missing(): null {
   return null;
 }
 
-/** With these keys a peer shows a member that it may ask to have bytes passed on. */
+/** The key pair, derived from the group id, that entitles a peer to use a member as a relay. */
 export function relayKeys(group: Uint8Array): KeyPair {
   return keyPairOf(identityWith(hmac(group, Buffer.from('lockstep relay'))));
 }
@@ -250,8 +249,8 @@ function keyPairOf({ publicKey, privateKey }: Identity): KeyPair {
 }
 
 /**
- * Whether a stream may take the way of an earlier one. If that led through no router, version 6.34 of the library
- * lets its failure escape, which would end this process.
+ * Whether a stream may reuse a cached route. If that route needed no hole punching, version 6.34 of the library throws
+ * its failure uncaught, which would end this process.
  */
 function isSafeAgain({ _socketPool: pool }: HyperDHT, key: Uint8Array): boolean {
   const way = pool.routes.get(key);
@@ -259,8 +258,8 @@ function isSafeAgain({ _socketPool: pool }: HyperDHT, key: Uint8Array): boolean 
 }
 
 /**
- * The library remembers the way that a stream to this key takes, for the next one. If the stream does not end in order, the
- * way may be gone, and trying it once more would take four seconds.
+ * Drops the library's cached route when a stream closes abnormally: the route may be dead, and retrying it would take
+ * four seconds.
  */
 function forgetLostWay({ _socketPool: pool }: HyperDHT, stream: Stream, key: Uint8Array): void {
   let isEnded = false;

@@ -1,14 +1,17 @@
-/** What firewalls ask, and the command that lets others through. It is shown to people, who run it or do not. */
+/**
+ * Host firewalls: which systems prompt the user, and the command that opens a port. The command is only displayed,
+ * never run.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 
-/** These systems ask people as soon as a program listens to others, or calls them, in the same network. */
+/** These systems prompt the user as soon as a program listens or connects in the local network. */
 const ASKING: ReadonlySet<NodeJS.Platform> = new Set(['darwin', 'win32']);
 
 export function asksPeople(platform: NodeJS.Platform = process.platform): boolean {
   return ASKING.has(platform);
 }
 
-/** Null where no firewall is found that this program knows. */
+/** Null if no known firewall is found. */
 export function commandToLetIn(port: number): string | null {
   switch (process.platform) {
     case 'win32':
@@ -27,7 +30,7 @@ function isUfwOn(): boolean {
   try {
     return /^ENABLED=yes/m.test(readFileSync('/etc/ufw/ufw.conf', 'utf8'));
   } catch {
-    // It is not installed.
+    // ufw is not installed.
     return false;
   }
 }

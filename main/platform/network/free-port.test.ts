@@ -17,22 +17,22 @@ async function listenAnywhere(host = '127.0.0.1'): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-test('a port in use is passed over, on all interfaces too', async () => {
+test('a port in use is skipped, also for all interfaces', async () => {
   const taken = await listenAnywhere();
   expect(await nextFreePort('127.0.0.1', taken)).toBeGreaterThan(taken);
   expect(await nextFreePort('0.0.0.0', taken)).toBeGreaterThan(taken);
 });
 
-test('an address in brackets, as people write it, is one to look at', async () => {
+test('an IPv6 host in brackets is accepted', async () => {
   const taken = await listenAnywhere('::1');
   expect(await nextFreePort('[::1]', taken)).toBeGreaterThan(taken);
 });
 
-test('a port that is spoken for is passed over', async () => {
+test('an excluded port is skipped', async () => {
   const free = await nextFreePort('127.0.0.1', 20_000);
   expect(await nextFreePort('127.0.0.1', free, new Set([free]))).toBeGreaterThan(free);
 });
 
-test('a host that is not ours proposes a port all the same', async () => {
+test('a port is proposed even for a host that this machine does not have', async () => {
   expect(await nextFreePort('192.0.2.1', 6001)).toBe(6001);
 });

@@ -1,6 +1,6 @@
 /**
- * Finds a port that nothing listens on, for the form to propose. It promises nothing about the next moment. Another
- * program may take the port first, and then the node says PORT_IN_USE.
+ * Finds a free port for the form to propose. It is not reserved: if another program takes it first, the node reports
+ * PORT_IN_USE.
  */
 import { createServer } from 'node:net';
 import { bareHost, isEveryInterface } from '../../peer/network/addresses.ts';
@@ -8,7 +8,7 @@ import { asksPeople } from './firewall.ts';
 
 export { FIRST_PORT } from '../../peer/network/addresses.ts';
 
-/** How many ports are tried before the system is asked for any. */
+/** Ports that are tried before the system is asked for an ephemeral one. */
 const attemptsMax = 200;
 
 /** The first free port at or above `from` on this host that is not in `except`. */
@@ -18,12 +18,12 @@ export async function nextFreePort(
   except: ReadonlySet<number> = new Set(),
   platform: NodeJS.Platform = process.platform,
 ): Promise<number> {
-  // Some systems would ask people about this try.
+  // Listening on all interfaces would trigger a firewall prompt on some systems.
   const host = isEveryInterface(asked) && asksPeople(platform) ? '127.0.0.1' : asked;
   for (let port = from; port < Math.min(from + attemptsMax, 65_536); port += 1) {
     if (!except.has(port) && (await canListen(host, port)) !== null) return port;
   }
-  // The node refuses an unusable host in better words than we could here. So any number will do.
+  // For an unusable host any port will do: the node reports that with a better error.
   return (await canListen(host, 0)) ?? from;
 }
 

@@ -1,6 +1,6 @@
-/** What links use of HyperDHT and its relay, which come without types. */
+/** Types for the parts of HyperDHT and blind-relay that the transport uses; the packages have none. */
 
-/** Packets between two sockets. */
+/** The unencrypted UDP stream between two sockets. */
 interface RawStream {
   readonly socket: unknown;
   readonly remoteHost: string;
@@ -11,9 +11,9 @@ interface RawStream {
   readonly on: (event: string, listener: (value: never) => void) => RawStream;
 }
 
-/** A stream of bytes; it has most of the manners of Node's, and is none. */
+/** An encrypted stream. It resembles a Node stream, but is not one. */
 interface DhtStream {
-  /** Both ends have the same, and no other stream has it. */
+  /** The same at both ends, and unique to this stream. */
   readonly handshakeHash: Uint8Array;
   readonly remotePublicKey: Uint8Array;
   /** Where packets go now: to the other end, or to a relay. */
@@ -37,38 +37,38 @@ declare module 'hyperdht' {
   export type Stream = DhtStream;
 
   export interface Server {
-    /** Resolves once others can find it. */
+    /** Resolves once the server is announced. */
     readonly listen: (keys: KeyPair) => Promise<unknown>;
     readonly close: () => Promise<void>;
     /** Announces it again. */
     readonly refresh: () => void;
-    /** Nodes that lead to it; none before any has heard of it. */
+    /** The DHT nodes that hold its announcement; empty until it is announced. */
     readonly relayAddresses: readonly unknown[];
   }
 
   export interface ConnectOptions {
     readonly keyPair?: KeyPair;
-    /** Later streams between the same two take the way that this one has found. */
+    /** Later streams between the same two peers reuse this one's route. */
     readonly reusableSocket?: boolean;
-    /** Keys of peers. One of them passes bytes on until the two have found a way of their own. */
+    /** Keys of peers, one of which relays until hole punching succeeds. */
     readonly relayThrough?: readonly Uint8Array[] | null;
   }
 
   export default class HyperDHT {
     constructor(options: {
-      /** `host:port` each; the public network without. */
+      /** `host:port` each; the default is the public DHT. */
       readonly bootstrap?: readonly string[];
       readonly ephemeral: boolean;
       readonly host?: string;
       /** Milliseconds. */
       readonly randomPunchInterval: number;
     });
-    /** It has heard of anybody lately. */
+    /** Whether any node has answered recently. */
     readonly online: boolean;
-    /** Ways through routers by the key that they lead to, and the sockets that have found them. */
+    /** The cached routes by remote key, and the sockets that punched them. */
     readonly _socketPool: {
       readonly routes: {
-        /** `gc`: forgets this way. */
+        /** `gc` drops the route. */
         readonly get: (
           key: Uint8Array,
         ) => { readonly socket: unknown; readonly gc: () => void } | null;
@@ -87,7 +87,7 @@ declare module 'hyperdht' {
 }
 
 declare module 'hyperdht/testnet.js' {
-  /** A network of its own on loopback. */
+  /** A private DHT. */
   export default function createTestnet(
     size: number,
     options: { readonly host: string; readonly port: number },
@@ -98,7 +98,7 @@ declare module 'hyperdht/testnet.js' {
 }
 
 declare module 'blind-relay' {
-  /** One of two that are to be joined. */
+  /** One of the two ends that a relay pairs. */
   export class Client {
     static from(stream: DhtStream, options: { readonly id: Uint8Array }): Client;
     /** `data` brings the id of the stream at the relay. */
@@ -109,7 +109,7 @@ declare module 'blind-relay' {
     ): { readonly once: (event: 'data', listener: (remoteId: number) => void) => void };
   }
 
-  /** Joins pairs of streams, and sees sealed bytes only. */
+  /** Pairs streams, and sees only ciphertext. */
   export class Server {
     constructor(options: { readonly createStream: (options: object) => unknown });
     accept(

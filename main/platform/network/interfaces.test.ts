@@ -1,9 +1,9 @@
-/** Which of its addresses a computer tells others, in networks as people have them. */
+/** Which addresses a machine advertises, in common network setups. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import { expect, test } from 'vitest';
 import { machineHosts, toldHosts } from './interfaces.ts';
 
-/** Each network with this computer's addresses in it, as the system lists them. */
+/** Builds the result of `os.networkInterfaces()` from each interface's addresses. */
 function computerIn(
   networks: Readonly<Record<string, string>>,
 ): Record<string, NetworkInterfaceInfo[]> {
@@ -45,11 +45,11 @@ test.each([
     },
     ['192.168.1.5', 'fd00::5', '172.17.0.1', '172.18.0.1', '172.24.0.1', '192.168.8.1'],
   ],
-])('others are told the addresses of %s', (_, networks, told) => {
+])('the order of advertised addresses: %s', (_, networks, told) => {
   expect(toldHosts(computerIn(networks)).slice(0, told.length)).toEqual(told);
 });
 
-test('of the IPv6 addresses in one network others are told the oldest, and this computer knows all', () => {
+test('only the oldest IPv6 address of a prefix is advertised, but all count as this machine’s', () => {
   const [today, yesterday, lasting] = ['2001:db8::7:1', '2001:db8:0:0:6::', '2001:db8::5'];
   const linux = computerIn({ eth0: `${today} ${yesterday} ${lasting} fd00::5` });
   expect(toldHosts(linux, true)).toEqual(['fd00::5', lasting]);

@@ -1,18 +1,18 @@
-/** The networks that this computer is in, and at which of its addresses others reach it. */
+/** This machine's network interfaces, and which of their addresses it advertises. */
 import { BlockList } from 'node:net';
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
 
-/** Networks between this computer and its containers and virtual machines, by the names that these programs give them. */
+/** Interface names of host-only networks for containers and virtual machines. */
 const WITHIN =
   /^(?:docker|br-|veth|virbr|vnet|vmnet|vboxnet|lxc|lxd|incus|podman|cni|cali|flannel|bridge1\d\d$|vethernet|vmware|virtualbox)/i;
 
-/** VPNs. Others reach this computer there if they are in the same one. */
+/** Interface names of VPNs, which only peers in the same VPN can reach. */
 const TUNNEL =
   /^(?:tun|tap|utun|wg|ppp|ipsec|zt|tailscale)|vpn|wireguard|zerotier|hamachi|nordlynx|warp/i;
 
 /**
- * IPv4 addresses that lead nobody here: those that each computer gives itself where nobody gives out any (RFC 3927), and
- * those that every computer has in a network with IPv6 only (RFC 7335).
+ * IPv4 addresses that are unlikely to be reachable: link-local ones (RFC 3927), and those that every machine has in an
+ * IPv6-only network (RFC 7335).
  */
 const MAKESHIFT = /^(?:169\.254|192\.0\.0)\./;
 
@@ -23,8 +23,8 @@ export function machineHosts(interfaces = networkInterfaces()): string[] {
 }
 
 /**
- * The addresses that others are told, the best first, because an invite link has room for a few. Every network has one before
- * any has a second one, and networks within this computer come last.
+ * The addresses to advertise, the best first, because an invite link has room for only a few. Every interface gets one
+ * before any gets a second, and host-only networks come last.
  */
 export function toldHosts(
   interfaces = networkInterfaces(),
@@ -64,8 +64,8 @@ function ofFamily(
 }
 
 /**
- * The first address in each network. A computer takes a new IPv6 address every day, to be harder to follow, and keeps the
- * others for a week. The oldest one stays. Linux lists it last, and other systems first.
+ * The first address of each /64. With privacy extensions a machine takes a new IPv6 address every day and keeps it for
+ * a week; only the oldest one is stable. Linux lists that last, other systems first.
  */
 function firstInEach(addresses: readonly NetworkInterfaceInfo[]): readonly NetworkInterfaceInfo[] {
   const networks = new BlockList();

@@ -1,11 +1,11 @@
-/** Where a peer listens when its computer has several addresses, and when it lacks the one that it is told to listen on. */
+/** Listening on all interfaces, and on an address that the machine does not have. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
 import { Listener } from './listener.ts';
 
-/** It is for examples (RFC 5737), so no computer has it. */
+/** A documentation address (RFC 5737), which no machine has. */
 const NOBODYS = '192.0.2.1';
 
 const hasIPv6 = Object.values(networkInterfaces()).some((all) =>
@@ -26,7 +26,7 @@ function listenerWith(missing?: () => void): Listener {
   return listener;
 }
 
-test.runIf(hasIPv6)('who listens on all addresses is reached by IPv4 and by IPv6', async () => {
+test.runIf(hasIPv6)('a listener on 0.0.0.0 accepts IPv4 and IPv6', async () => {
   const listener = listenerWith();
   const listening = await listener.listen({ host: '0.0.0.0', port: 0 });
   const port = listening.ok ? listening.value : 0;
@@ -37,7 +37,7 @@ test.runIf(hasIPv6)('who listens on all addresses is reached by IPv4 and by IPv6
   }
 });
 
-test('an address that is missing is an error, or is waited for by those who can', async () => {
+test('a missing address is an error, unless the owner has a callback for waiting', async () => {
   const at = { host: NOBODYS, port: 6001 };
   expect(await listenerWith().listen(at)).toMatchObject({ error: { code: 'EADDRNOTAVAIL' } });
   await new Promise<void>((resolve) => {

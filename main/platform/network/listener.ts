@@ -1,6 +1,6 @@
 /**
- * The TCP sockets at which a peer listens. `0.0.0.0` means all addresses of this computer, those of IPv6 too. They have a
- * socket of their own: some systems would let another program take the IPv4 half of a common one.
+ * A peer's listening TCP sockets. `0.0.0.0` means all addresses, IPv6 included. IPv6 gets a socket of its own, because
+ * some systems would let another program take the IPv4 half of a dual-stack one.
  */
 import { createServer, isIPv6, type ListenOptions, type Server, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -9,7 +9,7 @@ import type { Address } from '../../peer/network/addresses.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
 import { NETWORK_LOOK_MS } from '../../peer/network/limits.ts';
 
-/** What the system says where this computer does not have an address, or does not know a name yet. */
+/** Error codes for an address that this machine does not have, or a name that does not resolve yet. */
 const MISSING: ReadonlySet<string> = new Set(['EADDRNOTAVAIL', 'ENOTFOUND', 'EAI_AGAIN']);
 
 type Opened = Result<Server, NodeJS.ErrnoException>;
@@ -18,7 +18,7 @@ export class Listener {
   readonly #accept: (socket: Socket) => void;
   readonly #owner: Pick<TransportOwner, 'failed' | 'missing'>;
   readonly #servers: Server[] = [];
-  /** Another program may have the port for IPv6 only. */
+  /** False if the IPv6 socket failed, as when another program has the port for IPv6 only. */
   #hasIPv6 = true;
   #isClosed = false;
 
@@ -27,7 +27,10 @@ export class Listener {
     this.#owner = owner;
   }
 
-  /** Begins to listen; resolves with the port. If the owner can wait, so does this for an address that is missing. */
+  /**
+   * Resolves with the port. If the address is missing and the owner has a `missing` callback, it keeps retrying in the
+   * background.
+   */
   async listen(at: Address): Promise<Result<number, NodeJS.ErrnoException>> {
     const opened = await this.#listen(at);
     if (opened.ok) return ok(portOf(opened.value));
@@ -37,12 +40,12 @@ export class Listener {
     return ok(at.port);
   }
 
-  /** Whether somebody who dials this address of this computer is heard. */
+  /** Whether this listener accepts connections to `host`, an address of this machine. */
   hears(host: string): boolean {
     return this.#hasIPv6 || !isIPv6(host);
   }
 
-  /** Stops to listen. Resolves when those who came in are gone, too. */
+  /** Stops listening. Resolves when the accepted connections have closed too. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all(
@@ -59,7 +62,7 @@ export class Listener {
     return opened;
   }
 
-  /** The address may come in a moment, as that of a VPN does when the computer has started. */
+  /** Retries until the address appears, as a VPN's does shortly after boot. */
   async #listenLater(at: Address, missing: () => void): Promise<void> {
     let told = '';
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * Tells when this computer is in another network: cable in place of Wi-Fi, a VPN that begins or ends, another café. No system tells a
- * program by itself, so one timer looks for all groups of this process.
+ * Detects network changes, such as a switch from Wi-Fi to cable, a VPN that starts or stops, or another Wi-Fi. There is
+ * no notification for them, so one timer polls the interfaces for all groups of this process.
  */
 import { machineHosts } from './interfaces.ts';
 import { NETWORK_LOOK_MS } from '../../peer/network/limits.ts';
@@ -13,7 +13,7 @@ const looks = new SharedTimer(NETWORK_LOOK_MS);
 let stopLooking = (): void => undefined;
 let hosts: readonly string[] = [];
 
-/** Calls `listener` with this machine's addresses whenever there are others; returns what ends that. */
+/** Calls `listener` with this machine's addresses whenever they change. Returns a function that unsubscribes. */
 export function watchNetwork(listener: Listener): () => void {
   if (listeners.size === 0) {
     hosts = machineHosts();
@@ -28,7 +28,7 @@ export function watchNetwork(listener: Listener): () => void {
 
 function look(): void {
   const now = machineHosts();
-  // A computer without any network has nothing to tell, and may be back in the same one in a moment.
+  // Going offline is not reported: the same network may be back in a moment.
   if (now.length === 0 || now.join() === hosts.join()) return;
   hosts = now;
   for (const listener of listeners) listener(now);

@@ -1,10 +1,10 @@
-/** What the systems say of a closed port, and of a network that a program may not use. No socket is opened. */
+/** How each system reports a closed port, or a local network that the app may not use. No socket is opened. */
 import { EventEmitter } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { probePort } from './port-probe.ts';
 
-/** The system's answer to the next call, and after how many milliseconds it comes. */
+/** The error of the next connection attempt, and its delay. */
 let answer = { code: '', afterMs: 0 };
 
 vi.mock('node:net', async (original) => ({

@@ -1,4 +1,7 @@
-/** Tries to reach a place as a link would, and says what stands in the way. It proves nothing and says nothing there. */
+/**
+ * Probes an address for diagnostics: connects as a peer would, and classifies any failure. It sends nothing after the
+ * TLS handshake.
+ */
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Answer } from '../../../shared/diagnostics/findings.ts';
@@ -6,7 +9,7 @@ import type { Address } from '../../peer/network/addresses.ts';
 import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
 import { createTlsTransport } from './tls-transport.ts';
 
-/** Networks that every home and office may have, and VPNs. */
+/** Private, link-local and VPN (shared) address ranges. */
 const PRIVATE = [
   '10.0.0.0/8',
   '172.16.0.0/12',
@@ -17,7 +20,6 @@ const PRIVATE = [
   'fe80::/10',
 ];
 
-/** What is at this place. */
 export async function probePort(
   address: Address,
   platform: NodeJS.Platform = process.platform,
@@ -34,7 +36,7 @@ export async function probePort(
   if (kind === 'cut' || kind === 'foreign') return 'other-program';
   if (why === 'ENOTFOUND' || why === 'EAI_AGAIN') return 'no-name';
   if (isIn(ownNetworks(), host)) {
-    // macOS says so at once of whatever is in the network, if it keeps a program from there.
+    // macOS fails at once with this code if the app lacks the local network permission.
     return platform === 'darwin' && why === 'EHOSTUNREACH' ? 'kept-away' : 'silent';
   }
   return isIn(subnets(PRIVATE), host) ? 'other-network' : 'behind-router';

@@ -4,7 +4,7 @@ import type { Channel } from '../../peer/network/transport.ts';
 import { READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
 import { createTlsTransport } from './tls-transport.ts';
 
-test('both ends read little ahead, and the gate hears how much a caller has sent', async () => {
+test('both ends have a minimal high-water mark, and the limiter learns how many bytes a client has sent', async () => {
   const carrier = createTlsTransport();
   const accepted: Channel<Duplex>[] = [];
   const left: number[] = [];

@@ -1,6 +1,6 @@
 /**
- * TLS 1.3 over TCP. The certificates prove nothing, so that a stranger learns nothing from them; the exported
- * keying material of a session is what the two ends prove themselves with.
+ * The transport over TCP with TLS 1.3. Certificates are anonymous, so that they reveal nothing to a scanner; the peers
+ * authenticate with the session's exported keying material as the channel binding.
  */
 import { connect as connectTcp, type Socket } from 'node:net';
 import {
@@ -33,19 +33,19 @@ import { CONNECT_MS, READ_AHEAD_BYTES, SECURE_MS } from '../../peer/network/limi
 import { Listener } from './listener.ts';
 import { watchNetwork } from './network-watch.ts';
 
-/** The one version that peers speak. */
+/** The only version that peers accept. */
 export const TLS = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3' } as const;
-/** Names the use of the exported bytes, as RFC 5705 asks. */
+/** The exporter label (RFC 5705). */
 const BINDING_LABEL = 'EXPORTER-lockstep';
 
-/** What the system and OpenSSL say where nobody listens, and where somebody hangs up. */
+/** Error codes for a closed port, and for a remote end that hangs up. */
 const REFUSED: ReadonlySet<string> = new Set(['ECONNREFUSED']);
 const CUT: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 
-/** Nobody is asked for such a name. */
+/** A DHT pseudo-address is never looked up in the DNS. */
 const NO_MACHINE: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
 
-/** Makes a carrier. Nothing is opened before `listen` and `dial`. `connectMs`: how long a machine may take to accept. */
+/** Opens nothing before `listen` or `dial`. `connectMs`: the TCP connect timeout. */
 export function createTlsTransport(connectMs = CONNECT_MS): Transport<Duplex> {
   const transport = new TlsTransport(connectMs);
   return {
@@ -88,7 +88,10 @@ class TlsTransport {
     return ok({ ...place, address: told() });
   }
 
-  /** Takes those who come in. Only guests that are let in are handed to TLS, so that those sent away cost no key exchange. */
+  /**
+   * The handler of inbound sockets. Only those that the limiter admits are handed to TLS, so a refused one costs no key
+   * exchange.
+   */
   #receiver(owner: TransportOwner<Duplex>): (socket: Socket) => void {
     const secure = createTlsServer({
       ...TLS,
@@ -114,8 +117,8 @@ class TlsTransport {
   }
 
   /**
-   * This computer is in another network. The system goes on for minutes with connections that left from an address which
-   * is gone, so these are closed, and the peers dial anew.
+   * After a network change, closes the sockets whose local address is gone, so that the peers redial; the system would
+   * keep them for minutes.
    */
   #moved(now: readonly string[]): void {
     for (const socket of this.#open) {
@@ -143,7 +146,8 @@ class TlsTransport {
       const failed = (error: NodeJS.ErrnoException): void => {
         settle(err(failureOf(error, isConnected)));
       };
-      // Most of those that are dialled are away, and what TLS prepares costs more than the question who is there.
+      // TLS starts only after TCP has connected: most dialled peers are offline, and setting it up costs more than the
+      // attempt.
       socket.once('connect', () => {
         isConnected = true;
         clearTimeout(timer);
@@ -167,7 +171,10 @@ class TlsTransport {
   }
 }
 
-/** Hands channels over as soon as they are secret. Guests are found by their `host:port`. */
+/**
+ * Passes each channel to the owner when its TLS handshake is complete. Returns the map of limiter slots by remote
+ * `host:port`, for the caller to fill.
+ */
 function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, Guest> {
   const guests = new Map<string, Guest>();
   secure.on('secureConnection', (socket) => {
@@ -182,8 +189,8 @@ function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, 
 }
 
 /**
- * Sockets that are made meanwhile read no more than {@link READ_AHEAD_BYTES} while nobody takes it. A TLS server has no
- * option for that.
+ * Sockets created inside `make` get {@link READ_AHEAD_BYTES} as their high-water mark. A TLS server has no option for
+ * that.
  */
 export function readingLittleAhead<Made>(make: () => Made): Made {
   const usual = getDefaultHighWaterMark(false);
@@ -195,7 +202,7 @@ export function readingLittleAhead<Made>(make: () => Made): Made {
   }
 }
 
-/** The caller's end of a session over an open stream. No name of the host goes out in the clear. */
+/** Starts the client side of TLS over an open stream, without SNI, which would reveal the host name. */
 export function beginTls(socket: Duplex): TLSSocket {
   return readingLittleAhead(() =>
     connect({ socket, ...TLS, rejectUnauthorized: false, servername: '' }),

@@ -7,7 +7,7 @@ import { createInvite, type Ticket, ticketOf } from '../invite.ts';
 /** The founder of {@link testGroup}. */
 export const founder: Identity = identityWith(new Uint8Array(32).fill(9));
 
-/** The same group each time. */
+/** A group with a fixed id. */
 export const testGroup: Group = groupOf({
   founder: founder.publicKey,
   salt: new Uint8Array(16).fill(8),
@@ -19,7 +19,7 @@ export function stored({ origin, roots }: Group): StoredGroup {
   return { id: origin, roots: encodeRoots(roots), credentials: new Uint8Array(0) };
 }
 
-/** An invite for anybody and for ever. */
+/** An invite without expiry or limit of uses. */
 export function ticketBy(maker: Identity): Ticket {
   return ticketOf(maker, createInvite(maker, { until: 0, uses: 0 }));
 }

@@ -1,15 +1,17 @@
-/** Networks without sockets: computers with chosen addresses, and strangers who hear and say what they like. */
+/**
+ * A fake multicast network without sockets, in which a test chooses the hosts' addresses and can eavesdrop and inject
+ * datagrams.
+ */
 import type { Air, Listener } from '../mdns-socket.ts';
 
-/** One network. */
 export class TestAir {
-  /** Everything that was said here, with the place it came from. */
+  /** All datagrams that were sent here, with their senders. */
   readonly said: { readonly datagram: Uint8Array; readonly from: string }[] = [];
   readonly #listeners = new Map<string, Listener>();
-  /** Where everybody has gone. */
+  /** The network that all hosts have moved to. */
   #next: TestAir | null = null;
 
-  /** For a computer with this address. */
+  /** A socket factory for the host with this address. */
   opener(host: string): (listener: Listener) => Air {
     return (listener) => {
       this.#enter(host, listener);
@@ -20,7 +22,7 @@ export class TestAir {
     };
   }
 
-  /** Everybody but the one who says it hears it, a moment later. */
+  /** Delivers to all hosts but the sender, asynchronously. */
   say(datagram: Uint8Array, from: string): void {
     if (this.#next !== null) {
       this.#next.say(datagram, from);
@@ -32,7 +34,7 @@ export class TestAir {
     });
   }
 
-  /** All computers of this network are in another one from now on, with the same addresses. */
+  /** Moves all hosts to another network, with the same addresses. */
   moveTo(next: TestAir): void {
     this.#next = next;
     for (const [host, listener] of this.#listeners) next.#enter(host, listener);

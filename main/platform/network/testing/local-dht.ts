@@ -1,12 +1,11 @@
-/** A public network in the small, for tests: HyperDHT nodes that know each other and nobody else. */
+/** A private HyperDHT for tests, whose nodes know only each other. */
 import createTestnet from 'hyperdht/testnet.js';
 
-/** So many are enough for all that a peer asks of the network. */
+/** Enough for everything that a peer asks of the DHT. */
 const NODES = 5;
 
-/** A network that runs. */
 export interface PublicNetwork {
-  /** `host:port` of a node to begin with. */
+  /** `host:port` of the bootstrap nodes. */
   readonly bootstrap: readonly string[];
   readonly close: () => Promise<void>;
 }
