@@ -16,7 +16,7 @@ import { useTicket } from '../main/peer/keys/invite.ts';
 import { stored, ticketBy } from '../main/peer/keys/testing/groups.ts';
 import { chainHash } from '../main/peer/record/verification.ts';
 import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
-import { DATABASE_FILE } from '../main/platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from '../main/peer/storage/file-names.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../main/peer/storage/sqlite-log-store.ts';
 

@@ -10,7 +10,7 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import { sha256 } from '../../main/peer/keys/identity.ts';
 import { stored, testGroup } from '../../main/peer/keys/testing/groups.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';
-import { DATABASE_FILE } from '../../main/platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from '../../main/peer/storage/file-names.ts';
 import { packOps } from '../../main/peer/storage/write-codec.ts';
 import type { Input } from './kind.ts';
 

@@ -44,9 +44,9 @@ const [poll, days] = [listOf([0, 0], true), listOf([0, 0])];
 test.each<[string, List, string, string]>([
   ['the first one takes a task', task, 'ben+1, cleo+1, dan+1', 'ben (cleo) (dan)'],
   ['the next one moves up', task, 'ben+1, cleo+1, dan+1, ben-1', 'cleo (dan)'],
-  ['somebody leaves the line', task, 'ben+1, cleo+1, dan+1, cleo-1', 'ben (dan)'],
+  ['a member leaves the line', task, 'ben+1, cleo+1, dan+1, cleo-1', 'ben (dan)'],
   ['a person counts once, and keeps their place', task, 'ben+1, cleo+1, ben+1', 'ben (cleo)'],
-  ['somebody who comes back stands at the end', task, 'ben+1, cleo+1, ben-1, ben+1', 'cleo (ben)'],
+  ['a member who comes back stands at the end', task, 'ben+1, cleo+1, ben-1, ben+1', 'cleo (ben)'],
   ['nobody gives back what they don’t have', task, 'ben+1, cleo-1', 'ben'],
   [
     'another option takes the place of the old one',
@@ -67,13 +67,13 @@ test.each<[string, List, string, string]>([
   ['only the author adds options', car, 'ben*3, ben+3', '- | -'],
   ['an option is never replaced', car, 'ben+1, cleo+1, ann*1', 'ben cleo | -'],
   [
-    'somebody who goes frees all of their seats',
+    'a member who goes frees all of their seats',
     listOf([1, 1]),
     'ben+1, ben+2, cleo+1, ben goes',
     'cleo | -',
   ],
   [
-    'somebody who has come back can pick again',
+    'a member who has come back can pick again',
     task,
     'ben+1, cleo+1, ben goes, ben+1',
     'cleo (ben)',

@@ -13,7 +13,7 @@ import type { Random } from '../../../shared/random.ts';
 import { BackgroundCheck } from '../../../main/peer/storage/integrity-check.ts';
 import { LogDatabase } from '../../../main/peer/storage/database.ts';
 import { storageError } from '../../../main/peer/storage/storage-errors.ts';
-import { DATABASE_FILE } from '../../../main/platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
 import type { StoredState } from '../../../main/peer/storage/log-store.ts';
 import { unpackStored } from '../../../main/peer/storage/stored-state.ts';
 import { packIds, unpackEntries } from '../../../main/peer/storage/write-codec.ts';

@@ -20,7 +20,7 @@ import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { describeStale } from '../../peer/node/stale-folder.ts';
 import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
-import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
 import { splitPositional } from './positional.ts';
 import { GROUPS_FOLDER, pinRunning } from '../control-socket.ts';

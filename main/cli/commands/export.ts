@@ -17,7 +17,7 @@ import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { Signatures } from '../../peer/record/verification.ts';
 import { describeStale } from '../../peer/node/stale-folder.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
-import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { splitPositional } from './positional.ts';
 import { askPeer } from '../control-socket.ts';

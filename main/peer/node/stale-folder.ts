@@ -1,8 +1,7 @@
 /** The startup warning for a data folder that is known to be stale. */
 import type { NodeError } from '../../../shared/model.ts';
-import { JOURNAL_FILE } from '../../platform/sqlite/legacy-journal.ts';
+import { DATABASE_FILE, JOURNAL_FILE } from '../storage/file-names.ts';
 import type { Staleness } from '../storage/log-store.ts';
-import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
 
 const CAUSES: Readonly<Record<Staleness, string>> = {
   backup: 'is a restored backup, and lacks what was said since',

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { CHECKPOINT_PAGES } from './checkpointer.ts';
 import { LogDatabase } from './database.ts';
-import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from './file-names.ts';
 import { facts, group, messageOf, wideTail } from './store.acceptance.ts';
 import { store } from './testing/conversation.ts';
 

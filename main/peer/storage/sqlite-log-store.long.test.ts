@@ -25,7 +25,7 @@ import { Random } from '../../../shared/random.ts';
 import type { Entry, Epoch, Message } from '../../../shared/protocol/types.ts';
 import type { Result } from '../../../shared/result.ts';
 import { LogDatabase } from './database.ts';
-import { DATABASE_FILE } from '../../platform/sqlite/data-files.ts';
+import { DATABASE_FILE } from './file-names.ts';
 import type { LogStore, StoreHandlers } from './log-store.ts';
 import { SCHEMA_VERSION, UNRELEASED } from './migrations/index.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';

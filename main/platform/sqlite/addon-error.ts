@@ -12,5 +12,3 @@ export function addonError(): NodeError | null {
     return { ...incomplete((error as Error).message), fatal: true };
   }
 }
-
-export { incomplete };

@@ -18,9 +18,9 @@ import {
   openingError,
   openLogFile,
 } from './log-file.ts';
-import { JOURNAL_BYTES, JOURNAL_FILE, readJournal } from './legacy-journal.ts';
+import { JOURNAL_BYTES, readJournal } from './legacy-journal.ts';
+import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
-import { DATABASE_FILE } from './data-files.ts';
 import type { StateRow } from '../../peer/storage/state-row.ts';
 import { walBeside } from './wal-check.ts';
 

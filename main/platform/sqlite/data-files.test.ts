@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type SqliteDatabase from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LogDatabase } from '../../peer/storage/database.ts';
-import { DATABASE_FILE } from './data-files.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 
 /** Simulates a drive without file locking. */
 let isWithoutLocks = false;

@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import type { NodeError } from '../../../shared/model.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 
-export { DATABASE_FILE };
-
 /**
  * Remembers the inodes of an open database. Most systems allow deleting or replacing open files, and SQLite then keeps
  * writing to the unlinked ones.

@@ -12,8 +12,6 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { retryWhileBusySync } from '../fs/retry-busy.ts';
 import { JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 
-export { JOURNAL_FILE };
-
 /** The fixed size of a complete journal. */
 export const JOURNAL_BYTES = 256 * 1024;
 

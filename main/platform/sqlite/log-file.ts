@@ -11,7 +11,8 @@ import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts'
 import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
 import { makePrivateFolder } from '../fs/private-folder.ts';
 import { addonError } from './addon-error.ts';
-import { DATABASE_FILE, OpenFiles, vanished } from './data-files.ts';
+import { OpenFiles, vanished } from './data-files.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { knowsLocks, withoutLocks } from './file-locks.ts';
 import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './legacy-journal.ts';
 import { walBeside, walDamage } from './wal-check.ts';

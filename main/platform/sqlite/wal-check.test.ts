@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LogDatabase } from '../../peer/storage/database.ts';
-import { DATABASE_FILE } from './data-files.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { drive, facts, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
 import { walDamage } from './wal-check.ts';

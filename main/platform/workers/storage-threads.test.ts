@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { must } from '../../../shared/assert.ts';
-import { DATABASE_FILE } from '../sqlite/data-files.ts';
+import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { LogStore } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { countThreads, diskOf, openStoragePort, THREADS_A_DISK } from './storage-threads.ts';

@@ -8,7 +8,7 @@ import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { createDhtTransport } from '../../../platform/network/dht-transport.ts';
 import { createTlsTransport } from '../../../platform/network/tls-transport.ts';
-import { incomplete } from '../../../platform/sqlite/addon-error.ts';
+import { incomplete } from '../../missing-addon.ts';
 import type { Identity } from '../../keys/identity.ts';
 import { combineTransports } from '../../network/combined-transport.ts';
 import { createConnections } from '../../network/connection-manager.ts';
