@@ -1,6 +1,6 @@
 /**
  * Baseline for file transfers: `npx node bench/bare-stream.ts BYTES` prints its port, and sends that many bytes over
- * TLS to each client as fast as possible.
+ * TLS to the first client as fast as possible.
  */
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';

@@ -1,12 +1,12 @@
 /**
- * A dictionary of Hunspell in the form in which Chromium's spell checker reads it, a BDIC file:
+ * Encodes a Hunspell dictionary as BDIC, the format of Chromium's spell checker. Sizes are in bytes:
  *
- *     "BDic" · version 4 · where the rules begin 4 · where the words begin 4 · MD5 of all that follows 16
- *     rules     four offsets · a line · sets of flags · affixes · replacements · everything else, as lists of texts
- *     words     a trie of their UTF-8 bytes; a leaf has what is left of the word, and the numbers of its sets of flags
+ *     "BDic" · version 4 · rules offset 4 · words offset 4 · MD5 of all that follows 16
+ *     rules     four offsets · a line · flag sets · affixes · replacements · everything else, as string lists
+ *     words     a trie of their UTF-8 bytes; a leaf holds the rest of the word and the indexes of its flag sets
  *
- * Numbers are little endian, and offsets count from the beginning of the file. Chromium has smaller forms for some nodes
- * of the trie, and reads these ones as well.
+ * Numbers are little endian, and offsets count from the beginning of the file. Chromium has more compact forms for some
+ * trie nodes, but also reads the ones written here.
  */
 import { createHash } from 'node:crypto';
 

@@ -15,6 +15,7 @@ import { saveAs } from '../../platform/fs/atomic-write.ts';
 import { Interrupted } from '../../export/source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { Signatures } from '../../peer/record/verification.ts';
+import { uncommittedIn } from '../../peer/node/history.ts';
 import { describeStale } from '../../peer/node/stale-folder.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
@@ -115,10 +116,9 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
     await store.close();
     return err('This peer has not found its group yet.');
   }
-  const { commitIndex: commit, pending, tail } = durable;
+  const { commitIndex: commit } = durable;
   const signatures = new Signatures(groupOf(roots).origin);
-  const open = tail.filter(({ kind, seq }) => kind === 'message' && seq > commit);
-  const hidings = [...open, ...pending]
+  const hidings = uncommittedIn(durable)
     .filter(({ body }) => body[0] === HIDING)
     .map((message) => waitingOf(message, null, () => signatures.isProven(message)));
   return ok({
