@@ -10,7 +10,7 @@ import type { Output } from '../output.ts';
 import { Turns } from '../serial-queue.ts';
 import type { SessionActions, ShownEvent, UserInterface } from '../user-interface.ts';
 import type { CommandFields } from './commands/command.ts';
-import { JSON_COMMANDS } from './commands/index.ts';
+import { jsonCommands } from './commands/index.ts';
 import { JsonEventWriter } from './event-writer.ts';
 import { prepareRef, REF_TOO_DEEP } from './ref.ts';
 
@@ -72,10 +72,10 @@ export class JsonInterface implements UserInterface {
     }
     const peer = this.#session.peer();
     if (peer === null) return null;
-    const command = JSON_COMMANDS.get(fields['cmd']);
+    const command = jsonCommands().get(fields['cmd']);
     if (command !== undefined)
       return command(fields, { peer, session: this.#session, events, ref });
-    events.reject(`"cmd" is none of ${[...JSON_COMMANDS.keys()].join(', ')}`, ref);
+    events.reject(`"cmd" is none of ${[...jsonCommands().keys()].join(', ')}`, ref);
     return null;
   }
 }

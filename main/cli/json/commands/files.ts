@@ -7,32 +7,34 @@ import { isMessageIdField, onField, stringField } from './fields.ts';
 /** Already validated by {@link withFile}. */
 const message = v.string();
 
-export const FILE_COMMANDS: Readonly<Record<string, JsonCommand>> = {
-  fetch: withFile(
-    jsonCommand(v.object({ message, on: onField() }), ({ message, on }, { peer }) =>
-      peer.files.want(message, on),
+export function jsonFileCommands(): Readonly<Record<string, JsonCommand>> {
+  return {
+    fetch: withFile(
+      jsonCommand(v.object({ message, on: onField() }), ({ message, on }, { peer }) =>
+        peer.files.want(message, on),
+      ),
     ),
-  ),
-  save: withFile(
-    jsonCommand(
-      v.object({ message, to: stringField('"save" needs a path in "to"') }),
-      async ({ message, to }, { events, peer, ref }) => {
-        const failure = await saveFileTo(peer, message, to);
-        if (failure === null) events.reply('saved', { message, to }, ref);
-        else events.reject(failure, ref);
-      },
+    save: withFile(
+      jsonCommand(
+        v.object({ message, to: stringField('"save" needs a path in "to"') }),
+        async ({ message, to }, { events, peer, ref }) => {
+          const failure = await saveFileTo(peer, message, to);
+          if (failure === null) events.reply('saved', { message, to }, ref);
+          else events.reject(failure, ref);
+        },
+      ),
     ),
-  ),
-  free: withFile(
-    jsonCommand(
-      v.object({ message, evenLast: v.optional(v.unknown()) }),
-      async ({ evenLast, message }, { events, peer, ref }) => {
-        if (await peer.files.free(message, evenLast === true)) return;
-        events.reject('nobody else who is here has all of that file, or only newcomers', ref);
-      },
+    free: withFile(
+      jsonCommand(
+        v.object({ message, evenLast: v.optional(v.unknown()) }),
+        async ({ evenLast, message }, { events, peer, ref }) => {
+          if (await peer.files.free(message, evenLast === true)) return;
+          events.reject('nobody else who is here has all of that file, or only newcomers', ref);
+        },
+      ),
     ),
-  ),
-};
+  };
+}
 
 /** Waits until the peer has loaded its files after a start, then runs `command` if `message` has a file. */
 function withFile(command: JsonCommand): JsonCommand {

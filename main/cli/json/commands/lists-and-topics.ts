@@ -45,43 +45,45 @@ const newList = v.object(
   MISSING,
 );
 
-export const LIST_AND_TOPIC_COMMANDS: Readonly<Record<string, JsonCommand>> = {
-  list: blocking(newList, sendList),
-  pick: blocking(
-    v.object({ message, option: v.optional(whole, 1), on }, MISSING),
-    ({ message, on, option }, { peer, ref }) =>
-      peer.lists.checkedPick({ message, option, isOn: on }, ref),
-  ),
-  'add-option': blocking(
-    v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
-    (fields, { peer, ref }) => peer.lists.addOption(fields, ref),
-  ),
-  'close-list': blocking(v.object({ message }, MISSING), (fields, { peer, ref }) =>
-    peer.lists.closeList(fields, ref),
-  ),
-  result: blocking(v.object({ message }, MISSING), replyWithResult),
-  move: blocking(
-    v.object({ message, topic: v.nullable(text) }, MISSING),
-    ({ message, topic }, { peer, ref }) =>
-      peer.topics.moveMessage(
-        { message, topic: topic === null ? null : topicRefOf(peer, topic) },
-        ref,
-      ),
-  ),
-  'rename-topic': blocking(
-    v.object({ topic: text, name: text }, MISSING),
-    (fields, { peer, ref }) => {
+export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>> {
+  return {
+    list: blocking(newList, sendList),
+    pick: blocking(
+      v.object({ message, option: v.optional(whole, 1), on }, MISSING),
+      ({ message, on, option }, { peer, ref }) =>
+        peer.lists.checkedPick({ message, option, isOn: on }, ref),
+    ),
+    'add-option': blocking(
+      v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
+      (fields, { peer, ref }) => peer.lists.addOption(fields, ref),
+    ),
+    'close-list': blocking(v.object({ message }, MISSING), (fields, { peer, ref }) =>
+      peer.lists.closeList(fields, ref),
+    ),
+    result: blocking(v.object({ message }, MISSING), replyWithResult),
+    move: blocking(
+      v.object({ message, topic: v.nullable(text) }, MISSING),
+      ({ message, topic }, { peer, ref }) =>
+        peer.topics.moveMessage(
+          { message, topic: topic === null ? null : topicRefOf(peer, topic) },
+          ref,
+        ),
+    ),
+    'rename-topic': blocking(
+      v.object({ topic: text, name: text }, MISSING),
+      (fields, { peer, ref }) => {
+        const topic = knownTopic(peer, fields.topic);
+        if (topic === undefined) return badCommand(NO_TOPIC);
+        return peer.topics.renameTopic({ topic, name: fields.name }, ref);
+      },
+    ),
+    'close-topic': blocking(v.object({ topic: text, on }, MISSING), (fields, { peer, ref }) => {
       const topic = knownTopic(peer, fields.topic);
       if (topic === undefined) return badCommand(NO_TOPIC);
-      return peer.topics.renameTopic({ topic, name: fields.name }, ref);
-    },
-  ),
-  'close-topic': blocking(v.object({ topic: text, on }, MISSING), (fields, { peer, ref }) => {
-    const topic = knownTopic(peer, fields.topic);
-    if (topic === undefined) return badCommand(NO_TOPIC);
-    return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
-  }),
-};
+      return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
+    }),
+  };
+}
 
 /** Like `jsonCommand`, but later commands wait for `run`, and a validation error starts with the field's path. */
 function blocking<Fields>(

@@ -13,77 +13,79 @@ const deletable: TargetCheck = (target, peer) =>
   authorOnly(target, peer) ??
   (target.body[0] === OPTION ? 'an option goes only with its list: people may be on it' : null);
 
-export const MESSAGE_COMMANDS: Readonly<Record<string, JsonCommand>> = {
-  edit: withTarget(
-    'message',
-    jsonCommand(
-      v.object({
-        message: messageField('edit'),
-        text: v.pipe(
-          stringField('"edit" needs a "text"'),
-          v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
-        ),
-      }),
-      (edit, context) =>
-        reportRejection(context.peer.messages.editMessage(edit, context.ref), context),
-    ),
-    authorOnly,
-  ),
-  react: withTarget(
-    'message',
-    jsonCommand(
-      v.object({
-        message: messageField('react'),
-        emoji: stringField(BAD_REACTION),
-        on: onField(BAD_REACTION),
-      }),
-      ({ emoji, message, on }, context) => {
-        const reaction = { message, emoji, isOn: on };
-        reportRejection(context.peer.messages.react(reaction, context.ref), context);
-      },
-    ),
-  ),
-  // The program supplies the link preview; the headless peer fetches no web page.
-  preview: withTarget(
-    'message',
-    jsonCommand(
-      v.pipe(
+export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
+  return {
+    edit: withTarget(
+      'message',
+      jsonCommand(
         v.object({
-          message: messageField('preview'),
-          address: stringField(BAD_PREVIEW),
-          title: stringField(BAD_PREVIEW),
-          site: v.optional(v.string(BAD_PREVIEW), ''),
+          message: messageField('edit'),
+          text: v.pipe(
+            stringField('"edit" needs a "text"'),
+            v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
+          ),
         }),
-        v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
+        (edit, context) =>
+          reportRejection(context.peer.messages.editMessage(edit, context.ref), context),
       ),
-      ({ address, message, site, title }, context) => {
-        const preview = { address, site, title, picture: new Uint8Array(0) };
-        reportRejection(
-          context.peer.messages.addLinkPreview({ message, preview }, context.ref),
-          context,
-        );
-      },
+      authorOnly,
     ),
-    authorOnly,
-  ),
-  delete: withTarget(
-    'message',
-    jsonCommand(v.object({ message: messageField('delete') }), (deletion, context) =>
-      reportRejection(context.peer.messages.deleteMessage(deletion, context.ref), context),
+    react: withTarget(
+      'message',
+      jsonCommand(
+        v.object({
+          message: messageField('react'),
+          emoji: stringField(BAD_REACTION),
+          on: onField(BAD_REACTION),
+        }),
+        ({ emoji, message, on }, context) => {
+          const reaction = { message, emoji, isOn: on };
+          reportRejection(context.peer.messages.react(reaction, context.ref), context);
+        },
+      ),
     ),
-    deletable,
-  ),
-  hide: withTarget(
-    'message',
-    jsonCommand(
-      v.object({ message: messageField('hide'), on: onField() }),
-      ({ message, on }, context) => {
-        const hiding = { message, isHidden: on };
-        reportRejection(context.peer.messages.hideMessage(hiding, context.ref), context);
-      },
+    preview: withTarget('message', previewCommand(), authorOnly),
+    delete: withTarget(
+      'message',
+      jsonCommand(v.object({ message: messageField('delete') }), (deletion, context) =>
+        reportRejection(context.peer.messages.deleteMessage(deletion, context.ref), context),
+      ),
+      deletable,
     ),
-  ),
-};
+    hide: withTarget(
+      'message',
+      jsonCommand(
+        v.object({ message: messageField('hide'), on: onField() }),
+        ({ message, on }, context) => {
+          const hiding = { message, isHidden: on };
+          reportRejection(context.peer.messages.hideMessage(hiding, context.ref), context);
+        },
+      ),
+    ),
+  };
+}
+
+/** The program supplies the link preview; the headless peer fetches no web page. */
+function previewCommand(): JsonCommand {
+  return jsonCommand(
+    v.pipe(
+      v.object({
+        message: messageField('preview'),
+        address: stringField(BAD_PREVIEW),
+        title: stringField(BAD_PREVIEW),
+        site: v.optional(v.string(BAD_PREVIEW), ''),
+      }),
+      v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
+    ),
+    ({ address, message, site, title }, context) => {
+      const preview = { address, site, title, picture: new Uint8Array(0) };
+      reportRejection(
+        context.peer.messages.addLinkPreview({ message, preview }, context.ref),
+        context,
+      );
+    },
+  );
+}
 
 function messageField(cmd: string): v.GenericSchema<unknown, MessageId> {
   const error = `"${cmd}" needs the id of a "message"`;

@@ -9,20 +9,22 @@ const HISTORY_LIMIT = 500;
 const BAD_RANGE = '"from" and "limit" are whole numbers from 1';
 const count = v.pipe(v.number(BAD_RANGE), v.safeInteger(BAD_RANGE), v.minValue(1, BAD_RANGE));
 
-export const SESSION_COMMANDS: Readonly<Record<string, JsonCommand>> = {
-  'go-on': forkCommand('alone'),
-  'come-along': forkCommand('along'),
-  status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
-  check: fieldlessCommand(async ({ events, peer, ref }) =>
-    events.reply('findings', { findings: await peer.diagnose() }, ref),
-  ),
-  history: jsonCommand(
-    v.object({ from: v.optional(count, 1), limit: v.optional(count, HISTORY_LIMIT) }),
-    ({ from, limit }, { events, peer, ref }) => events.history(peer, from, limit, ref),
-  ),
-  leave: fieldlessCommand(({ session }) => session.quit('for-good')),
-  quit: fieldlessCommand(({ session }) => session.quit()),
-};
+export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
+  return {
+    'go-on': forkCommand('alone'),
+    'come-along': forkCommand('along'),
+    status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
+    check: fieldlessCommand(async ({ events, peer, ref }) =>
+      events.reply('findings', { findings: await peer.diagnose() }, ref),
+    ),
+    history: jsonCommand(
+      v.object({ from: v.optional(count, 1), limit: v.optional(count, HISTORY_LIMIT) }),
+      ({ from, limit }, { events, peer, ref }) => events.history(peer, from, limit, ref),
+    ),
+    leave: fieldlessCommand(({ session }) => session.quit('for-good')),
+    quit: fieldlessCommand(({ session }) => session.quit()),
+  };
+}
 
 function forkCommand(kind: ForkRequest['kind']): JsonCommand {
   return fieldlessCommand(({ events, ref, session }) => {
