@@ -114,7 +114,7 @@ start(line);
 /** Locks the data folder, or hands over to the instance that holds the lock. */
 function start(line: CommandLine): void {
   const root = line.data === null ? dataFolder(app.getPath('userData')) : resolve(line.data);
-  let groups: SettingsStore;
+  let store: SettingsStore;
   try {
     makePrivateFolder(root);
     app.setPath('userData', root);
@@ -127,7 +127,7 @@ function start(line: CommandLine): void {
     }
     ({ log, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
     keepDumps(dirname(logFile));
-    groups = openSettingsStore(root, log);
+    store = openSettingsStore(root, log);
   } catch (error) {
     const { makeWritable, newer, title, update } = t.failures.data;
     const [reason, remedy] =
@@ -145,7 +145,7 @@ function start(line: CommandLine): void {
   void app.whenReady().then(() => {
     app.off('open-url', keepLink);
     const link = links.find(isInviteLink) ?? line.link;
-    boot({ ...line, link }, root, groups);
+    boot({ ...line, link }, root, store);
   });
 }
 
@@ -163,19 +163,19 @@ function openerFor(
 }
 
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, groups: SettingsStore): void {
+function boot(line: CommandLine, root: string, store: SettingsStore): void {
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
-  nativeTheme.themeSource = groups.settings().theme;
-  speak(groups.settings().language, app.getLocale(), systemRegion());
+  nativeTheme.themeSource = store.settings().theme;
+  speak(store.settings().language, app.getLocale(), systemRegion());
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
     manager.get(group)?.commands?.files.whole(message) ?? null;
-  guardPage(groups.settings(), findFile);
+  guardPage(store.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.
   const window = openWindow({
-    groups,
+    store,
     preload,
     icon: developmentIcon(),
     hidden,
@@ -185,10 +185,10 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   const toFront = (): void => focusWindow(window);
   const tell = (event: PageEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
-  const services = openGroups(line, groups, { isFocused, tell, toFront });
+  const services = openGroups(line, store, { isFocused, tell, toFront });
   const { manager, neighbours, room, windowSession } = services;
-  const tray = openTray(groups, toFront);
-  const wakefulness = keepAwake(groups);
+  const tray = openTray(store, toFront);
+  const wakefulness = keepAwake(store);
   const run = (command: Command): void => {
     toFront();
     tell({ kind: 'command-chosen', payload: command });
@@ -199,7 +199,7 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   const menu = { data: root, logs, licences, developer: !app.isPackaged, run, inspectors };
   setMenu(menu);
   const loginWords = line.data === null ? [] : ['--data', root];
-  if (startsAtLogin(groups.settings())) renewStartAtLogin(loginWords, log);
+  if (startsAtLogin(store.settings())) renewStartAtLogin(loginWords, log);
   const applySettings = (now: Settings, before: Settings): void => {
     if (now.language !== before.language) {
       speak(now.language, app.getLocale(), systemRegion());
@@ -211,7 +211,7 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
     applyToSystem(now, before, loginWords);
   };
   const computer = createComputer({
-    ...{ inspectors, manager, windowSession, groups, room, applySettings },
+    ...{ inspectors, manager, windowSession, store, room, applySettings },
     openLink: (url) => openLink(window, url),
     lookAtPage: (url) => lookAtPage(window, url),
     askWhere: (title, form) => askWhere(window, title, form),
@@ -225,7 +225,7 @@ function boot(line: CommandLine, root: string, groups: SettingsStore): void {
   const controlSocket = answerCommands(root, null, log);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, windowSession, computer }, log);
-  leaveOnClose(window, { ...services, groups, tray });
+  leaveOnClose(window, { ...services, store, tray });
   followLinks(window, windowSession);
   // With neither a window nor a tray icon, the user could not reach the app.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
@@ -239,8 +239,8 @@ interface MainWindow {
 }
 
 /** Opens the user's groups and starts local discovery. */
-function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow) {
-  if (groups.groups().length > 0) prepareThread();
+function openGroups(line: CommandLine, store: SettingsStore, window: MainWindow) {
+  if (store.groups().length > 0) prepareThread();
   const views = new Views(log);
   const notifications = new Notifications((group, message) => {
     window.toFront();
@@ -248,7 +248,7 @@ function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow
     else void windowSession.showMessage(group, message);
   }, log);
   const notifier = new Notifier({
-    settings: () => groups.settings(),
+    settings: () => store.settings(),
     isFocused: window.isFocused,
     isSelected: (group) => windowSession.selected === group,
     show: (announcement) => notifications.show(announcement),
@@ -256,21 +256,21 @@ function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow
   });
   const neighbours = new Neighbours({
     log,
-    isWanted: () => groups.settings().nearby,
+    isWanted: () => store.settings().nearby,
     startsLate: asksPeople(),
     inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
     asked: (group, name) => notifier.asked(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.enterNearby(link, name),
     changed: () => manager.changed(),
   });
-  const room = new DiskQuota(() => groups.settings().fileRoom * GIGABYTE);
+  const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const suspendable = new SuspendablePeer(openerFor(line, { nearby: neighbours, room }));
   const rest = leaveForSleep(powerMonitor, suspendable, () => delaySleep(log), log);
   const { openNode } = suspendable;
-  const manager = new GroupManager({ openNode, views, groups, log, notifier, site, forgetInvite });
+  const manager = new GroupManager({ openNode, views, store, log, notifier, site, forgetInvite });
   const updates = openUpdates(() => manager.changed());
   const windowSession = new WindowSession({
-    ...{ manager, groups, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
+    ...{ manager, store, neighbours, version: app.getVersion(), prefill: prefillFrom(line) },
     update: () => updates.found,
     region: systemRegion(),
     accountName,
@@ -280,7 +280,7 @@ function openGroups(line: CommandLine, groups: SettingsStore, window: MainWindow
   });
   neighbours.renew();
   const readClipboard = async (): Promise<string> => clipboard.readText();
-  const firstStep = takeFirstStep({ manager, windowSession, groups, readClipboard }, line);
+  const firstStep = takeFirstStep({ manager, windowSession, store, readClipboard }, line);
   windowSession.wait(withTimeout(firstStep, patienceMs));
   return { manager, neighbours, notifications, rest, room, updates, windowSession, views };
 }
@@ -348,10 +348,10 @@ function guardPage({ spelling }: Settings, findFile: FindFile): void {
 }
 
 /** The tray icon appears once the desktop confirms that it has a tray. */
-function openTray(groups: SettingsStore, open: () => void): TrayIcon {
+function openTray(store: SettingsStore, open: () => void): TrayIcon {
   const tray = new TrayIcon({
     pictures: join(dirname(dist), 'build'),
-    isWanted: () => goesOnClosed(groups.settings()),
+    isWanted: () => goesOnClosed(store.settings()),
     open,
     quit: () => app.quit(),
   });
@@ -360,10 +360,10 @@ function openTray(groups: SettingsStore, open: () => void): TrayIcon {
 }
 
 /** Blocks system sleep while the always-on setting is on. */
-function keepAwake(groups: SettingsStore): Wakefulness {
+function keepAwake(store: SettingsStore): Wakefulness {
   const wakefulness = new Wakefulness({
     blocker: powerSaveBlocker,
-    isWanted: () => groups.settings().alwaysOn === true,
+    isWanted: () => store.settings().alwaysOn === true,
     isOnBattery: () => powerMonitor.isOnBatteryPower() || isDischarging(),
   });
   wakefulness.renew();

@@ -53,7 +53,7 @@ const record: GroupRecord = {
 };
 
 let root: string;
-let groups: SettingsStore;
+let store: SettingsStore;
 let sent: PageEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
@@ -69,7 +69,7 @@ let windowSession: WindowSession;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
-  groups = openSettingsStore(root, log);
+  store = openSettingsStore(root, log);
   sent = [];
   forgotten = [];
   news = [];
@@ -82,13 +82,13 @@ beforeEach(() => {
 afterEach(async () => {
   vi.useRealTimers();
   await manager.leave();
-  groups.flush();
+  store.flush();
   rmSync(root, { recursive: true });
 });
 
 /** Starts an app on the stored settings. */
 function begin(): void {
-  ({ manager, windowSession } = createGroupFixture(node.open, groups, {
+  ({ manager, windowSession } = createGroupFixture(node.open, store, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
     notifier: {
@@ -104,12 +104,12 @@ function begin(): void {
 /** Runs the startup action with these arguments. */
 function showFirst(...words: readonly string[]): Promise<void> {
   const readClipboard = (): Promise<string> => Promise.resolve('');
-  return takeFirstStep({ manager, windowSession, groups, readClipboard }, readCommandLine(words));
+  return takeFirstStep({ manager, windowSession, store, readClipboard }, readCommandLine(words));
 }
 
 /** Starts an app with these stored groups. */
 function know(...records: readonly Partial<GroupRecord>[]): void {
-  for (const one of records) groups.rememberGroup({ ...record, ...one });
+  for (const one of records) store.rememberGroup({ ...record, ...one });
   begin();
 }
 
@@ -155,8 +155,8 @@ describe('starting', () => {
     const ref = await openGroup();
     const { group, key } = ready;
     expect(shown()).toEqual({ kind: 'open', self: ada, key, group });
-    expect(groups.groups()).toMatchObject([{ ...ada, group, ref }]);
-    expect(node.options).toMatchObject({ data: groups.folderOf(ref), groupName: 'Lab' });
+    expect(store.groups()).toMatchObject([{ ...ada, group, ref }]);
+    expect(node.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
     node.tell({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
     expect(windowSession.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
   });
@@ -212,11 +212,11 @@ describe('stored groups', () => {
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     const { host } = ada;
     expect(node.opened).toMatchObject([
-      { data: groups.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
+      { data: store.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
       // The stored name and port, or a free port.
-      { data: groups.folderOf('other'), id: 9, name: null, host, port: 0 },
+      { data: store.folderOf('other'), id: 9, name: null, host, port: 0 },
     ]);
-    expect(groups.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
+    expect(store.group('known')).toMatchObject({ name: 'Ada L.', port: 6011 });
   });
 
   test('open concurrently', async () => {
@@ -256,18 +256,18 @@ describe('stored groups', () => {
     expect(shown()).toMatchObject({ kind: 'open' });
     await windowSession.leaveGroup({ group: 'damaged' });
     expect(windowSession.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
-    expect(existsSync(groups.folderOf('damaged'))).toBe(false);
-    expect(groups.group('damaged')).toBeNull();
+    expect(existsSync(store.folderOf('damaged'))).toBe(false);
+    expect(store.group('damaged')).toBeNull();
     expect(forgotten).toEqual(['bb']);
   });
 
   test('the data of a permanently left group is gone after the next start, even after an interruption', async () => {
     know({});
-    mkdirSync(groups.folderOf('left'), { recursive: true });
-    await setAside(groups.folderOf('left'));
+    mkdirSync(store.folderOf('left'), { recursive: true });
+    await setAside(store.folderOf('left'));
     node.early = [ready];
     await manager.openAll();
-    expect(readdirSync(groups.folder)).toEqual(['known']);
+    expect(readdirSync(store.folder)).toEqual(['known']);
   });
 
   test('a group whose folder was emptied is not confused with the new group that a peer founds there', async () => {
@@ -275,7 +275,7 @@ describe('stored groups', () => {
     node.early = [{ ...ready, group: 'bb' }];
     await showFirst();
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
-    expect(groups.group('known')).toMatchObject({ group: 'aa' });
+    expect(store.group('known')).toMatchObject({ group: 'aa' });
     expect(node.closed).toBe(1);
   });
 
@@ -316,7 +316,7 @@ test('two windows can select different groups', async () => {
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: PageEvent[] = [];
-  const second = openSession(manager, groups, { send: (event) => void heard.push(event) });
+  const second = openSession(manager, store, { send: (event) => void heard.push(event) });
   second.select('other');
   expect([windowSession.selected, second.selected]).toEqual(['known', 'other']);
   node.finalise([entryAt(1)], 'other');
@@ -528,7 +528,7 @@ describe('joining', () => {
   /** The app ends, and starts again. */
   async function restart(): Promise<void> {
     await manager.leave();
-    groups = openSettingsStore(root, log);
+    store = openSettingsStore(root, log);
     begin();
     await showFirst();
   }
@@ -576,7 +576,7 @@ describe('joining', () => {
     };
 
     function filesWith(text: string): readonly string[] {
-      groups.flush();
+      store.flush();
       const files = readdirSync(root).filter((name) => name.endsWith('.json'));
       return files.filter((name) => readFileSync(join(root, name), 'utf8').includes(text));
     }
@@ -623,7 +623,7 @@ describe('joining', () => {
     for (const invite of [old, newer])
       await windowSession.joinGroup({ ...form, seed: '', invite: invite ?? '' });
     expect(windowSession.view().groups).toHaveLength(1);
-    expect(groups.joins()).toMatchObject([{ invite: newer }]);
+    expect(store.joins()).toMatchObject([{ invite: newer }]);
   });
 
   test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
@@ -868,12 +868,12 @@ describe('an open group', () => {
     const ref = await openGroup();
     const sending = windowSession.composer.sendMessage({ group: ref, text: 'hello', re: null });
     windowSession.composer.saveDraft({ group: ref, text: '' });
-    groups.flush();
+    store.flush();
     expect(openSettingsStore(root, log).draft(ref)).toBe('hello');
     expect((await windowSession.getSnapshot({ group: ref }))?.draft).toBe('');
     settle(ok('01900000-0000-7000-8000-000000000009'));
     await sending;
-    groups.flush();
+    store.flush();
     expect(openSettingsStore(root, log).draft(ref)).toBe('');
   });
 
@@ -893,7 +893,7 @@ describe('an open group', () => {
     expect(await opening).toEqual(ok(null));
     expect(node.options).toMatchObject({ host: '0.0.0.0', id: 7 });
     await untilShown({ self: { host: '0.0.0.0' } });
-    expect(groups.groups()).toMatchObject([{ host: '0.0.0.0' }]);
+    expect(store.groups()).toMatchObject([{ host: '0.0.0.0' }]);
     expect(phases()).not.toContain('opening');
   });
 
@@ -916,7 +916,7 @@ describe('an open group', () => {
     // They can already connect.
     await place('here');
     expect(node.opened).toHaveLength(3);
-    expect(groups.groups()).toMatchObject([{ friends: 'here' }]);
+    expect(store.groups()).toMatchObject([{ friends: 'here' }]);
   });
 
   test('ignores markRead from the stale view while it is reopened', async () => {
@@ -942,7 +942,7 @@ describe('an open group', () => {
     node.refusal = 'PORT_IN_USE';
     expect((await manager.get(ref)?.opener.reopen())?.ok).toBe(false);
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'PORT_IN_USE' } });
-    expect(existsSync(groups.folderOf(ref))).toBe(true);
+    expect(existsSync(store.folderOf(ref))).toBe(true);
   });
 
   test('polls its status while it is selected, since latencies have no event', async () => {
@@ -953,7 +953,7 @@ describe('an open group', () => {
       return () => void polls.delete(poll);
     };
     windowSession.select(null);
-    windowSession = openSession(manager, groups, {
+    windowSession = openSession(manager, store, {
       statusPolls: { add },
       send: (event) => void sent.push(event),
     });
@@ -1012,7 +1012,7 @@ describe('an open group', () => {
   test('a diverged group stays marked as such, and offers an invite to rejoin', async () => {
     const ref = await openGroup();
     node.tell({ kind: 'status', status: { ...statusAt(1), diverged: true } });
-    expect(groups.group(ref)).toMatchObject({ diverged: true });
+    expect(store.group(ref)).toMatchObject({ diverged: true });
     windowSession.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     node.tell({ kind: 'status', status: statusAt(1) });

@@ -53,7 +53,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
       leave: async () => undefined,
     },
     windowSession: { setVisible: nothing },
-    groups: {
+    store: {
       joins: () => [],
       settings: () => ({}),
       group: () => known,
@@ -95,7 +95,7 @@ test('on Windows query-session-end the app leaves its groups and flushes its set
   };
   const window = Object.assign(new EventEmitter(), { webContents: page });
   const closing = {
-    groups: { flush: () => story.push('write') },
+    store: { flush: () => story.push('write') },
     rest: () => story.push('goodbye'),
   };
   leaveOnClose(window as unknown as BrowserWindow, closing as unknown as Closing);

@@ -34,7 +34,7 @@ const handOverMs = 3_000;
 export interface Closing {
   readonly manager: GroupManager;
   readonly windowSession: WindowSession;
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   readonly views: Pick<Views, 'close'>;
   readonly tray: Pick<TrayIcon, 'renew'>;
   readonly neighbours: Pick<Neighbours, 'hideAll'>;
@@ -63,7 +63,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
     void (async () => {
       const staysInTray = !quits && (await closing.tray.renew());
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
-      const isAlwaysOn = !quits && closing.groups.settings().alwaysOn === true;
+      const isAlwaysOn = !quits && closing.store.settings().alwaysOn === true;
       // An explicit quit skips the question about unfinished joins; a user who only closes the window may still be
       // waiting.
       const mayStop = async (): Promise<boolean> =>
@@ -81,7 +81,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
       quits = false;
       isClosing = false;
       closing.updates.keep();
-      if (staysInTray) await explainStay(closing.groups);
+      if (staysInTray) await explainStay(closing.store);
     })();
   });
   const { windowSession } = closing;
@@ -94,7 +94,7 @@ export function leaveOnClose(window: BrowserWindow, closing: Closing): void {
 }
 
 /** Quits on system shutdown or logout. The returned signal then aborts any open dialog. */
-function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): AbortSignal {
+function noticeSessionEnd(window: BrowserWindow, { store, rest }: Closing): AbortSignal {
   const end = new AbortController();
   const quit = (): void => {
     end.abort();
@@ -108,12 +108,12 @@ function noticeSessionEnd(window: BrowserWindow, { groups, rest }: Closing): Abo
   // Windows queries all programs first and ends them soon after they answer, so the app leaves and flushes on the
   // query. Electron 33's types lack this event.
   (window as NodeJS.EventEmitter).on('query-session-end', () => {
-    groups.flush();
+    store.flush();
     rest();
-    void lastWords(window).then(() => groups.flush());
+    void lastWords(window).then(() => store.flush());
   });
   window.on('session-end', () => {
-    groups.flush();
+    store.flush();
     quit();
   });
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, quit);
@@ -133,10 +133,10 @@ async function mayEnd(
 /** Asks for confirmation if a join is unfinished, since it makes no progress while the app is closed. */
 async function mayStopWaiting(
   window: BrowserWindow,
-  { groups }: Closing,
+  { store }: Closing,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  if (groups.joins().length === 0 || sessionEnd.aborted) return true;
+  if (store.joins().length === 0 || sessionEnd.aborted) return true;
   const { close, detail, keepWaiting, message } = t.joining.closing;
   return ask(window, sessionEnd, { message, detail, buttons: [keepWaiting, close] });
 }
@@ -147,13 +147,13 @@ async function mayStopWaiting(
  */
 async function keepsDoorOpen(
   window: BrowserWindow,
-  { groups, manager, updates }: Closing,
+  { store, manager, updates }: Closing,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   if (sessionEnd.aborted || updates.isTaken || manager.onlyHere.length > 0) return false;
-  const unasked = manager.onlyDoors.filter(({ ref }) => groups.group(ref)?.doorExplained !== true);
+  const unasked = manager.onlyDoors.filter(({ ref }) => store.group(ref)?.doorExplained !== true);
   if (unasked.length === 0) return false;
-  for (const { ref } of unasked) groups.note(ref, { doorExplained: true });
+  for (const { ref } of unasked) store.note(ref, { doorExplained: true });
   const { close, detail, keep, message } = t.closing.door;
   const names = unasked.map((group) => oneLine(group.card().name));
   return !(await ask(window, sessionEnd, {
@@ -181,13 +181,13 @@ async function ask(
 }
 
 async function leaveAndQuit(window: BrowserWindow, closing: Closing): Promise<void> {
-  const { groups, manager, neighbours, notifications, updates, views } = closing;
+  const { store, manager, neighbours, notifications, updates, views } = closing;
   window.hide();
   neighbours.hideAll();
   notifications.hideAll();
-  const explained = manager.isAnyOpen ? explain(groups, t.notifications.isAway) : null;
+  const explained = manager.isAnyOpen ? explain(store, t.notifications.isAway) : null;
   await Promise.all([manager.leave(), lastWords(window), explained]);
-  groups.flush();
+  store.flush();
   // Electron can crash if it exits while a worker is still running.
   await withTimeout(views.close(), lastWordsMs);
   window.destroy();
@@ -215,17 +215,17 @@ async function lastWords(window: BrowserWindow): Promise<void> {
 }
 
 /** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */
-async function explainStay(groups: SettingsStore): Promise<void> {
-  if (groups.joins().length > 0) await say(t.joining.goesOn);
-  else await explain(groups, t.notifications.goesOn);
+async function explainStay(store: SettingsStore): Promise<void> {
+  if (store.joins().length > 0) await say(t.joining.goesOn);
+  else await explain(store, t.notifications.goesOn);
 }
 
 /**
  * Explains once what closing the window means, since users of other chat apps expect to stay reachable. It counts as
  * explained only when the notification was shown, which not every system can do.
  */
-async function explain(groups: SettingsStore, words: Words): Promise<void> {
-  if (!groups.closingExplained()) await say(words, () => groups.noteClosingExplained());
+async function explain(store: SettingsStore, words: Words): Promise<void> {
+  if (!store.closingExplained()) await say(words, () => store.noteClosingExplained());
 }
 
 interface Words {

@@ -20,7 +20,7 @@ const link = 'lockstep://join/x';
 const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 
 let root: string;
-let groups: SettingsStore;
+let store: SettingsStore;
 let node: FakeNode;
 let manager: GroupManager;
 let windowSession: WindowSession;
@@ -30,7 +30,7 @@ let timesRead: number;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
-  groups = openSettingsStore(root, log);
+  store = openSettingsStore(root, log);
   node = new FakeNode();
   copied = '';
   timesRead = 0;
@@ -38,7 +38,7 @@ beforeEach(() => {
 
 afterEach(async () => {
   await manager.leave();
-  groups.flush();
+  store.flush();
   rmSync(root, { recursive: true });
 });
 
@@ -55,7 +55,7 @@ function know(...known: { readonly id: number; readonly ref: string; readonly at
       compared: [],
       diverged: false,
     };
-    groups.rememberGroup({ ...ada, port: 6001, id, ref, group: ready.group, title: '', ...seen });
+    store.rememberGroup({ ...ada, port: 6001, id, ref, group: ready.group, title: '', ...seen });
   }
 }
 
@@ -65,10 +65,10 @@ async function start(...words: string[]): Promise<void> {
     timesRead += 1;
     return Promise.resolve(copied);
   };
-  ({ manager, windowSession } = createGroupFixture(node.open, groups, {
+  ({ manager, windowSession } = createGroupFixture(node.open, store, {
     prefill: prefillFrom(line),
   }));
-  await takeFirstStep({ manager, windowSession, groups, readClipboard }, line);
+  await takeFirstStep({ manager, windowSession, store, readClipboard }, line);
 }
 
 test('a default port is replaced if another app takes it first', async () => {
@@ -97,9 +97,9 @@ test.each<[string, object]>([
   node.early = [ready];
   await start(...words.split(' '));
   expect(windowSession.view().selected).toBe('aa');
-  expect(node.opened[0]).toMatchObject({ ...options, data: groups.folderOf('aa') });
+  expect(node.opened[0]).toMatchObject({ ...options, data: store.folderOf('aa') });
   await vi.waitFor(() => expect(node.opened).toHaveLength(2));
-  expect(node.opened[1]).toMatchObject({ ...asItWas, id: 5, data: groups.folderOf('bb') });
+  expect(node.opened[1]).toMatchObject({ ...asItWas, id: 5, data: store.folderOf('bb') });
 });
 
 test.each<[string, object]>([
@@ -111,7 +111,7 @@ test.each<[string, object]>([
   know({ id: 7, ref: 'aa', at: 1 });
   await start('--id', '8', ...words.split(' '));
   expect(node.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
-  expect(node.opened[0]?.data).not.toBe(groups.folderOf('aa'));
+  expect(node.opened[0]?.data).not.toBe(store.folderOf('aa'));
   expect(windowSession.view().groups).toHaveLength(2);
 });
 
@@ -165,7 +165,7 @@ describe('an invite on the clipboard', () => {
   /** The app ends, and starts again. */
   async function startAgain(): Promise<void> {
     await manager.leave();
-    groups = openSettingsStore(root, log);
+    store = openSettingsStore(root, log);
     await start();
   }
 

@@ -30,7 +30,7 @@ export function prefillFrom(line: CommandLine): Prefill {
 export interface FirstStepOptions {
   readonly manager: GroupManager;
   readonly windowSession: WindowSession;
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   readonly readClipboard: () => Promise<string>;
 }
 
@@ -44,15 +44,15 @@ export async function takeFirstStep(options: FirstStepOptions, line: CommandLine
 }
 
 async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<void> {
-  const { groups, manager, windowSession } = options;
-  const isFirstStart = groups.takeFirstStart();
+  const { store, manager, windowSession } = options;
+  const isFirstStart = store.takeFirstStart();
   const [problem] = line.problems;
   if (problem !== undefined) {
     windowSession.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
     return;
   }
   if (line.link !== null) return windowSession.showInvite(line.link);
-  const known = groups.groups();
+  const known = store.groups();
   const meant = known.find(({ id }) => line.id === null || line.id === id);
   const { id: _own, invite: _offered, ...asked } = prefillFrom(line);
   if (meant !== undefined) {
@@ -61,7 +61,7 @@ async function showFirst(options: FirstStepOptions, line: CommandLine): Promise<
     return;
   }
   const entered = actsByItself(line) ? await enter(windowSession, line) : null;
-  const [joining] = groups.joins();
+  const [joining] = store.joins();
   if (entered?.ok === true) return;
   if (entered !== null) windowSession.showForm({}, entered.error);
   else if (joining !== undefined) windowSession.select(joining.ref);

@@ -20,7 +20,7 @@ import type { Sights } from './inspector/inspector-windows.ts';
 export interface ComputerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly windowSession: Pick<WindowSession, 'showInvite'>;
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<Sights, 'inspect' | 'openLab'>;
   /** Applies changed settings. */
@@ -42,7 +42,7 @@ export interface ComputerOptions {
 }
 
 export function createComputer(options: ComputerOptions): Answers<typeof COMPUTER_REQUESTS> {
-  const { applySettings, askWhere, askWhereFile, groups, manager, lookAtPage, openLink } = options;
+  const { applySettings, askWhere, askWhereFile, store, manager, lookAtPage, openLink } = options;
   const { hasTray, room, showProgress, inspectors, takeUpdate, windowSession } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
@@ -69,7 +69,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
         saved = path;
       },
     }),
-    ...createDraftFiles(groups),
+    ...createDraftFiles(store),
     showExported: () => {
       if (saved !== null) shell.showItemInFolder(saved);
       return null;
@@ -83,8 +83,8 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       return null;
     },
     saveSettings: (settings) => {
-      const before = groups.settings();
-      groups.saveSettings(settings);
+      const before = store.settings();
+      store.saveSettings(settings);
       applySettings(settings, before);
       return null;
     },
@@ -98,7 +98,7 @@ export function createComputer(options: ComputerOptions): Answers<typeof COMPUTE
       await clipboard.writeText(text);
       return true;
     },
-    lookAtPage: ({ url }) => (groups.settings().linkPreviews ? lookAtPage(url) : null),
+    lookAtPage: ({ url }) => (store.settings().linkPreviews ? lookAtPage(url) : null),
     openLink: async ({ url }) => {
       await (isInviteLink(url) ? windowSession.showInvite(url) : openLink(url));
       return null;

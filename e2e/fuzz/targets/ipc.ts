@@ -185,8 +185,8 @@ function changedArguments(random: Random, args: unknown): unknown {
 async function sendRequests(input: Input): Promise<void> {
   const logged: string[] = [];
   const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
-  const groups = new SettingsStore(root, remembered, log);
-  const { manager, windowSession } = createGroupFixture(openPeer, groups, { log });
+  const store = new SettingsStore(root, remembered, log);
+  const { manager, windowSession } = createGroupFixture(openPeer, store, { log });
   const applySettings = (): void => undefined;
   const askWhere = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
@@ -207,7 +207,7 @@ async function sendRequests(input: Input): Promise<void> {
     takeUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
   };
-  const computer = createComputer({ manager, windowSession, groups, ...desktop });
+  const computer = createComputer({ manager, windowSession, store, ...desktop });
   serveRequests({ groups: manager, windowSession, computer }, log);
   await manager.openAll();
   opened.length = 0;
@@ -225,7 +225,7 @@ async function sendRequests(input: Input): Promise<void> {
   }
   for (const url of opened) demand(/^(https?|mailto):/.test(url), `opened ${url}`);
   await manager.leave();
-  groups.flush();
+  store.flush();
 }
 
 /** What the text stands for; undefined if it is no JSON. */

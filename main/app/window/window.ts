@@ -24,7 +24,7 @@ export const background = { light: '#f6f6f4', dark: '#141514' } as const;
 const unreadColour = [0x3b, 0x3b, 0xd9, 0xff];
 
 export interface WindowOptions {
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   /** Path of the bundled preload script. */
   readonly preload: string;
   readonly icon: string | null;
@@ -37,11 +37,11 @@ export interface WindowOptions {
 
 /** Opens the main window, which is shown once it is ready. */
 export function openWindow(options: WindowOptions): BrowserWindow {
-  const { groups, hidden, icon, log, preload, tile } = options;
+  const { store, hidden, icon, log, preload, tile } = options;
   const areas = screen.getAllDisplays().map((display) => display.workArea);
   const place =
     tile === null
-      ? usablePlace(groups.place(), areas)
+      ? usablePlace(store.place(), areas)
       : placeOfTile(tile, screen.getPrimaryDisplay().workArea);
   const window = new BrowserWindow({
     ...(place ?? firstSize),
@@ -55,9 +55,9 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   });
   confine(window.webContents, PAGE_URL, log);
   offerContextMenu(window);
-  if (tile === null) rememberPlace(window, groups);
+  if (tile === null) rememberPlace(window, store);
   reloadAfterCrash(window, log);
-  window.webContents.on('dom-ready', () => applyTextSize(window, groups.settings()));
+  window.webContents.on('dom-ready', () => applyTextSize(window, store.settings()));
   // Zooming with the mouse wheel, on platforms that have it.
   window.webContents.on('zoom-changed', (_event, direction) => {
     const payload = direction === 'in' ? 'larger-text' : 'smaller-text';
@@ -66,7 +66,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   window.on('page-title-updated', (_event, title) => showUnread(window, unreadIn(title)));
   whenReadyToShow(window, () => {
     if (hidden) return;
-    if (tile === null && groups.place()?.maximized === true) window.maximize();
+    if (tile === null && store.place()?.maximized === true) window.maximize();
     window.show();
   });
   window.loadURL(PAGE_URL).catch((error: Error) => {
@@ -121,10 +121,10 @@ function unreadIn(title: string): number {
   return Number(/^\((\d{1,6})\)/.exec(title)?.[1] ?? 0);
 }
 
-function rememberPlace(window: BrowserWindow, groups: SettingsStore): void {
+function rememberPlace(window: BrowserWindow, store: SettingsStore): void {
   const remember = (): void => {
     if (window.isMinimized() || window.isFullScreen()) return;
-    groups.savePlace({ ...window.getNormalBounds(), maximized: window.isMaximized() });
+    store.savePlace({ ...window.getNormalBounds(), maximized: window.isMaximized() });
   };
   window.on('resized', remember);
   window.on('moved', remember);

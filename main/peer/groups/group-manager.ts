@@ -47,8 +47,8 @@ export class GroupManager {
 
   constructor(options: GroupManagerOptions) {
     this.#options = options;
-    const { groups } = options;
-    for (const { ref } of [...groups.groups(), ...groups.joins()]) {
+    const { store } = options;
+    for (const { ref } of [...store.groups(), ...store.joins()]) {
       this.#listed.set(ref, this.#newGroup(ref));
     }
   }
@@ -64,9 +64,8 @@ export class GroupManager {
 
   /** The groups, most recently active first. A group that is being joined counts as the most recent. */
   list(): readonly OpenGroup[] {
-    const { groups } = this.#options;
-    const activeAt = ({ ref }: OpenGroup): number =>
-      groups.group(ref)?.activeAt ?? Number.MAX_VALUE;
+    const { store } = this.#options;
+    const activeAt = ({ ref }: OpenGroup): number => store.group(ref)?.activeAt ?? Number.MAX_VALUE;
     return [...this.#listed.values()].sort((a, b) => activeAt(b) - activeAt(a));
   }
 
@@ -98,15 +97,15 @@ export class GroupManager {
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
   async openAll(): Promise<void> {
-    const { groups, log } = this.#options;
-    const waiting = groups.groups().values();
+    const { store, log } = this.#options;
+    const waiting = store.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
       for (const record of waiting) await this.#openIdle(record.ref, toReopen(record));
     };
     await Promise.all(Array.from({ length: opensAtOnce }, openNext));
-    for (const join of groups.joins()) await this.#openIdle(join.ref, toJoinOn(join));
-    if (!this.#ended) await removeSetAside(groups.folder, log);
+    for (const join of store.joins()) await this.#openIdle(join.ref, toJoinOn(join));
+    if (!this.#ended) await removeSetAside(store.folder, log);
   }
 
   async #openIdle(ref: GroupRef, opening: Opening): Promise<void> {
@@ -144,7 +143,7 @@ export class GroupManager {
     // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupRecord): boolean =>
       group === id || this.get(ref)?.groupId === id;
-    const known = this.#options.groups
+    const known = this.#options.store
       .groups()
       .filter(isFor)
       .map(({ ref }) => this.get(ref));
@@ -153,7 +152,7 @@ export class GroupManager {
 
   /** Takes a group out of the list and leaves it. */
   async drop(group: OpenGroup, how?: Leaving): Promise<void> {
-    this.#options.groups.forgetJoin(group.ref);
+    this.#options.store.forgetJoin(group.ref);
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
     for (const listener of this.#listeners) listener.forget(group.ref);
@@ -163,15 +162,15 @@ export class GroupManager {
 
   /** Leaves the group permanently and deletes all its local data. */
   async leaveForGood(group: OpenGroup): Promise<void> {
-    const { forgetInvite, groups, log } = this.#options;
+    const { forgetInvite, store, log } = this.#options;
     const { ref } = group;
     await this.drop(group, 'for-good');
-    const id = groups.group(ref)?.group;
-    const aside = await setAside(groups.folderOf(ref));
-    groups.forgetGroup(ref);
+    const id = store.group(ref)?.group;
+    const aside = await setAside(store.folderOf(ref));
+    store.forgetGroup(ref);
     await removeFolder(aside, log);
     // If the user has rejoined the same group, that membership still needs the invite.
-    const isElsewhere = groups.groups().some((other) => other.group === id);
+    const isElsewhere = store.groups().some((other) => other.group === id);
     if (id !== undefined && !isElsewhere) await forgetInvite(id);
   }
 
@@ -204,7 +203,7 @@ export class GroupManager {
       },
       changed: () => this.changed(),
       refused: () => {
-        this.#options.groups.forgetJoin(ref);
+        this.#options.store.forgetJoin(ref);
         for (const listener of this.#listeners) listener.refuse(group);
         this.changed();
       },

@@ -34,7 +34,7 @@ import type { Prefill } from './window/onboarding-defaults.ts';
 
 export interface GroupOpenerOptions {
   readonly openNode: OpenNode<RestingNode>;
-  readonly groups: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>;
+  readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>;
   readonly log: Logger;
   /** Passed to each peer that is opened. */
   readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
@@ -226,13 +226,13 @@ export class GroupOpener {
   }
 
   #record(): GroupRecord | null {
-    return this.#options.groups.group(this.#ref);
+    return this.#options.store.group(this.#ref);
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, goOn, groupName, identity, invite, code, seeds } = attempt.opening;
-    const { groups, log, openNode, presence } = this.#options;
-    const data = groups.folderOf(this.#ref);
+    const { store, log, openNode, presence } = this.#options;
+    const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
       this.#onNodeEvent(attempt, { kind: 'file', ...file });
     const onFinal = (entries: readonly Entry[]): void => this.#listener.onFinal(attempt, entries);
@@ -404,7 +404,7 @@ export class GroupOpener {
     if (attempt !== this.#attempt || attempt.failed) return;
     const name = attempt.opening.identity.name ?? selfIn(peer.status())?.name ?? record?.name ?? '';
     const self: Identity = { id, name, host, port };
-    this.#options.groups.rememberGroup({
+    this.#options.store.rememberGroup({
       ...(record ?? { ...newRecord, openedAt, activeAt: openedAt, joinedAt: openedAt }),
       ...self,
       ref: this.#ref,
@@ -431,9 +431,9 @@ export class GroupOpener {
 
   /** Closes the peer at once, and deletes its folder unless the group is stored. */
   async #discard({ conversation, peer }: OpeningAttempt): Promise<void> {
-    const { groups, log } = this.#options;
+    const { store, log } = this.#options;
     await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
-    if (this.#record() === null) await removeFolder(groups.folderOf(this.#ref), log);
+    if (this.#record() === null) await removeFolder(store.folderOf(this.#ref), log);
   }
 }
 

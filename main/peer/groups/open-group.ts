@@ -61,7 +61,7 @@ import { StatusNews } from './window/status-throttle.ts';
 export interface OpenGroupOptions {
   readonly openNode: OpenNode<RestingNode>;
   readonly views: Pick<Views, 'open'>;
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   readonly log: Logger;
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
@@ -92,7 +92,7 @@ export class OpenGroup implements GroupAnswers {
     this.#options = options;
     this.opener = this.#createOpener();
     this.readState = new ReadState(ref, {
-      groups: options.groups,
+      store: options.store,
       conversation: () => this.#conversation,
       isRendererStale: () => this.opener.attempt?.isShown === false,
       onRead: () => {
@@ -102,15 +102,15 @@ export class OpenGroup implements GroupAnswers {
       },
     });
     this.presences = new Presences({
-      settings: () => options.groups.settings(),
+      settings: () => options.store.settings(),
       readTo: () => this.#record()?.readTo ?? 0,
       show: (presence) => this.#openPeer()?.sendPresence(presence),
       changed: () => this.#emitPresence(),
       known: this.#record()?.people ?? {},
-      remember: (people) => options.groups.note(ref, { people }),
+      remember: (people) => options.store.note(ref, { people }),
     });
     this.sharing = new Sharing({
-      isAllowed: () => options.groups.settings().shareProtocol,
+      isAllowed: () => options.store.settings().shareProtocol,
       changed: () => this.#emitPresence(),
     });
   }
@@ -220,7 +220,7 @@ export class OpenGroup implements GroupAnswers {
   async placeFriends({ friends }: Asked<'placeFriends'>): Promise<Result<null, FormError>> {
     const opened = await this.#openTo(friends);
     if (opened.ok) {
-      this.#options.groups.placeFriends(this.ref, friends);
+      this.#options.store.placeFriends(this.ref, friends);
       this.#options.changed();
     }
     return opened;
@@ -245,7 +245,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   announceGroup({ announced }: Asked<'announceGroup'>): null {
-    this.#options.groups.announce(this.ref, announced);
+    this.#options.store.announce(this.ref, announced);
     this.#options.changed();
     return null;
   }
@@ -256,7 +256,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #record(): GroupRecord | null {
-    return this.#options.groups.group(this.ref);
+    return this.#options.store.group(this.ref);
   }
 
   get #conversation(): Conversation | null {
@@ -268,7 +268,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #createOpener(): GroupOpener {
-    const { notifier, changed, groups, log, openNode, refused, site, tell } = this.#options;
+    const { notifier, changed, store, log, openNode, refused, site, tell } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
       seen: (who: PeerKey, does: Presence) => {
@@ -284,7 +284,7 @@ export class OpenGroup implements GroupAnswers {
         const conversation = this.#createConversation(attempt, peer, known);
         const commands = new UserCommands({
           ...{ node: peer, conversation, group, site },
-          noteCompared: (compared) => groups.note(this.ref, { compared }),
+          noteCompared: (compared) => store.note(this.ref, { compared }),
         });
         return { conversation, commands };
       },
@@ -302,7 +302,7 @@ export class OpenGroup implements GroupAnswers {
       onRefused: refused,
       onLeaving: (peer) => this.presences.part(peer.status().peers),
     };
-    return new GroupOpener(this.ref, { groups, log, openNode, presence }, listener);
+    return new GroupOpener(this.ref, { store, log, openNode, presence }, listener);
   }
 
   #onFinal(attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {
@@ -369,22 +369,22 @@ export class OpenGroup implements GroupAnswers {
     const said = this.#conversation?.newest ?? null;
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(said?.sentAt ?? 0, Date.now());
-    if (said !== null) this.#options.groups.note(this.ref, { activeAt });
+    if (said !== null) this.#options.store.note(this.ref, { activeAt });
     this.#options.changed();
   }
 
   #onStatus(status: NodeStatus): void {
-    const { changed, groups, tell } = this.#options;
+    const { changed, store, tell } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
     if (hasOtherTopics) void this.count();
     this.#isBehind = isBehind(status);
     this.presences.meet(status.peers, heardByOthers(status));
-    if (status.diverged) groups.noteDiverged(this.ref);
+    if (status.diverged) store.noteDiverged(this.ref);
     const title = titleOf(status);
     const name = selfIn(status)?.name ?? null;
-    if (title !== null) groups.note(this.ref, { title });
-    if (name !== null) groups.note(this.ref, { name });
+    if (title !== null) store.note(this.ref, { title });
+    if (name !== null) store.note(this.ref, { name });
     if (this.phase.kind === 'open') tell({ kind: 'status-changed', payload: status });
     changed();
   }
@@ -406,7 +406,7 @@ export class OpenGroup implements GroupAnswers {
     const { ahead, now } = node.clocks;
     const known = Object.entries({ ...this.#record()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, wrong]) => wrong !== 0));
-    this.#options.groups.note(this.ref, { clocks });
+    this.#options.store.note(this.ref, { clocks });
     return { now, ahead: clocks };
   }
 
@@ -415,11 +415,11 @@ export class OpenGroup implements GroupAnswers {
     peer: RestingNode,
     known: Pick<ConversationOptions, 'group' | 'onFailed' | 'self'>,
   ): Conversation {
-    const { notifier, changed, groups, views } = this.#options;
+    const { notifier, changed, store, views } = this.#options;
     return new Conversation({
       ...known,
       views,
-      folder: groups.folderOf(this.ref),
+      folder: store.folderOf(this.ref),
       isCut: attempt.opening.goOn !== undefined,
       commit: peer.status().commit,
       readTo: this.#record()?.readTo ?? null,

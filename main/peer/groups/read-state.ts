@@ -9,7 +9,7 @@ import type { Conversation } from './conversation.ts';
 import type { GroupRecord, SettingsStore } from './settings-store.ts';
 
 export interface ReadStateOptions {
-  readonly groups: Pick<SettingsStore, 'group' | 'muteTopic' | 'note'>;
+  readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'note'>;
   /** Null while the group is not open. */
   readonly conversation: () => Conversation | null;
   /** True while the group is being reopened and the renderer still shows the previous conversation. */
@@ -36,7 +36,7 @@ export class ReadState implements ReadStateAnswers {
     }
     this.#conversation?.markRead(seq);
     const readTo = Math.max(seq, this.#record()?.readTo ?? 0);
-    this.#options.groups.note(this.#ref, { readTo });
+    this.#options.store.note(this.#ref, { readTo });
     this.#options.onRead();
     return null;
   }
@@ -45,7 +45,7 @@ export class ReadState implements ReadStateAnswers {
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#conversation;
     if (conversation === null) return;
-    this.#options.groups.note(this.#ref, { readIn: { ...this.#record()?.readIn, [topic]: seq } });
+    this.#options.store.note(this.#ref, { readIn: { ...this.#record()?.readIn, [topic]: seq } });
     conversation.markReadIn(topic);
     await conversation.count();
     const isAllRead =
@@ -54,13 +54,13 @@ export class ReadState implements ReadStateAnswers {
   }
 
   async showTopic({ topic }: Asked<'showTopic'>): Promise<null> {
-    this.#options.groups.note(this.#ref, { topic: topic ?? undefined });
+    this.#options.store.note(this.#ref, { topic: topic ?? undefined });
     await this.#conversation?.show(topic);
     return null;
   }
 
   async muteTopic({ isMuted, topic }: Asked<'muteTopic'>): Promise<null> {
-    this.#options.groups.muteTopic(this.#ref, topic, isMuted);
+    this.#options.store.muteTopic(this.#ref, topic, isMuted);
     await this.#conversation?.count();
     return null;
   }
@@ -68,15 +68,15 @@ export class ReadState implements ReadStateAnswers {
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
     const { readIn = {}, readTo = null } = this.#record() ?? {};
-    if (readTo !== null && readTo > after) this.#options.groups.note(this.#ref, { readTo: after });
+    if (readTo !== null && readTo > after) this.#options.store.note(this.#ref, { readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0) this.#options.groups.note(this.#ref, { readIn: Object.fromEntries(kept) });
+    if (kept.length > 0) this.#options.store.note(this.#ref, { readIn: Object.fromEntries(kept) });
   }
 
   #record(): GroupRecord | null {
-    return this.#options.groups.group(this.#ref);
+    return this.#options.store.group(this.#ref);
   }
 
   get #conversation(): Conversation | null {

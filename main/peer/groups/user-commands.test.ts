@@ -9,10 +9,10 @@ import { FakeNode, ready } from './testing/fake-node.ts';
 
 test("invites for the renderer point to the build's site; those passed between apps are plain", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
-  const groups = openSettingsStore(folder, createLogger({ level: 'silent' }));
+  const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const node = new FakeNode();
   node.early = [ready];
-  const { manager, windowSession } = createGroupFixture(node.open, groups, {
+  const { manager, windowSession } = createGroupFixture(node.open, store, {
     site: 'https://a.example',
   });
   try {
@@ -31,7 +31,7 @@ test("invites for the renderer point to the build's site; those passed between a
     expect(await commands?.inviteForOne()).toBe('lockstep://x');
   } finally {
     await manager.leave();
-    groups.flush();
+    store.flush();
     rmSync(folder, { recursive: true });
   }
 });

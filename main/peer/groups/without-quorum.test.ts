@@ -21,17 +21,17 @@ import { openSettingsStore } from './settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 
 function appAt(root: string) {
-  const groups = openSettingsStore(root, SILENT);
+  const store = openSettingsStore(root, SILENT);
   const { manager, windowSession } = createGroupFixture(
     (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
-    groups,
+    store,
   );
   const close = async (): Promise<void> => {
     await manager.leave();
-    groups.flush();
+    store.flush();
   };
   onTestFinished(close);
-  return { close, groups, manager, windowSession };
+  return { close, store, manager, windowSession };
 }
 
 /**
@@ -39,7 +39,7 @@ function appAt(root: string) {
  */
 async function leftAlone() {
   const root = temporaryFolder();
-  const { close, groups, manager, windowSession } = appAt(root);
+  const { close, store, manager, windowSession } = appAt(root);
   await windowSession.startGroup({
     id: 1,
     name: 'Ada',
@@ -64,10 +64,10 @@ async function leftAlone() {
   await until(() => expect(node.status().established).toBe(false));
   const exported = async (): Promise<string> =>
     text(plainTextOf(valueOf(await ada.source('Lab', () => undefined))));
-  const folder = groups.folderOf(ref);
+  const folder = store.folderOf(ref);
   const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
   return {
-    groups,
+    store,
     ref,
     root,
     settings,
@@ -116,7 +116,7 @@ test('a projection that missed such a deletion applies it at the next start', as
 }, 60_000);
 
 test('a deletion removes the drafts that edit its message, in every topic', async () => {
-  const { groups, message, node, ref: group, settings, windowSession } = await leftAlone();
+  const { store, message, node, ref: group, settings, windowSession } = await leftAlone();
   const waiting = valueOf(await node.messages.sendMessage('not final'));
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
@@ -129,7 +129,7 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
   });
   windowSession.composer.saveAim({ group, aim: edit(waiting, 'still not final'), topic: food });
   windowSession.composer.saveDraft({ group, text: 'a new message' });
-  groups.flush();
+  store.flush();
   expect(settings()).toMatch(SECRET);
   valueOf(await node.messages.deleteMessage({ message }));
   await until(() => expect(settings()).not.toMatch(SECRET));
@@ -137,7 +137,7 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
   valueOf(await node.messages.deleteMessage({ message: waiting }));
   await until(() => expect(settings()).not.toContain('still not final'));
   // A draft left by a crash is removed before the renderer gets it.
-  groups.saveAim(group, edit(message, 'under the quincetree!'));
+  store.saveAim(group, edit(message, 'under the quincetree!'));
   expect(await windowSession.getSnapshot({ group })).toMatchObject({
     aim: null,
     draft: 'a new message',

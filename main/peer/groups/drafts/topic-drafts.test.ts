@@ -20,7 +20,7 @@ const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' }
 
 let root: string;
 let node: FakeNode;
-let groups: SettingsStore;
+let store: SettingsStore;
 let manager: GroupManager;
 let windowSession: WindowSession;
 
@@ -52,15 +52,15 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
   node = new FakeNode();
   node.early = [ready];
   node.status = (commit) => ({ ...statusAt(commit), topics });
-  groups = openSettingsStore(root, log);
-  ({ manager, windowSession } = createGroupFixture(node.open, groups));
+  store = openSettingsStore(root, log);
+  ({ manager, windowSession } = createGroupFixture(node.open, store));
   await manager.openAll();
   await expect.poll(() => manager.get(group)?.phase.kind).toBe('open');
 }
 
 async function quit(): Promise<void> {
   await manager.leave();
-  groups.flush();
+  store.flush();
 }
 
 async function draftIn(topic: string | null) {
@@ -124,5 +124,5 @@ test('the draft of a topic that no longer exists moves to the view of all topics
   writeReleased(TRIP, { drafts: { club: 'the tent' } });
   await start([FOOD]);
   expect(await draftIn(null)).toEqual(['the tent', null]);
-  expect(groups.draftTopics(group)).toEqual([undefined]);
+  expect(store.draftTopics(group)).toEqual([undefined]);
 });

@@ -17,33 +17,33 @@ type Given = Partial<GroupManagerOptions & WindowSessionOptions>;
 
 export function createGroupFixture(
   open: OpenNode<Node>,
-  groups: SettingsStore,
+  store: SettingsStore,
   given: Given = {},
 ): { readonly manager: GroupManager; readonly windowSession: WindowSession } {
   const manager = new GroupManager({
     openNode: new SuspendablePeer(open).openNode,
     views: localViews,
-    groups,
+    store,
     site: null,
     log: createLogger({ level: 'silent' }),
     forgetInvite: later,
     notifier: { correct: nothing, hear: nothing, letIn: nothing, seen: nothing, turned: nothing },
     ...given,
   });
-  return { manager, windowSession: openSession(manager, groups, given) };
+  return { manager, windowSession: openSession(manager, store, given) };
 }
 
 /** Opens a window session on these groups. */
 export function openSession(
   manager: GroupManager,
-  groups: SettingsStore,
+  store: SettingsStore,
   given: Partial<WindowSessionOptions> = {},
 ): WindowSession {
   const asking = { answer: nothing, ask: later, giveUp: nothing, search: nothing };
   const neighbours = { ...asking, hide: nothing, show: later };
   return new WindowSession({
     manager,
-    groups,
+    store,
     neighbours: { ...neighbours, view: () => NOBODY_NEARBY },
     region: 'en-GB',
     version: '0.0.0',

@@ -22,7 +22,7 @@ import type { SettingsStore } from '../settings-store.ts';
 
 export interface ComposerStateOptions {
   readonly manager: Pick<GroupManager, 'get'>;
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   readonly onDraftChanged: () => void;
   readonly onEarlyChanged: () => void;
 }
@@ -48,7 +48,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
       messages.sendMessage(text, { re: re ?? undefined, topic }),
     );
     // A reply goes into its parent's topic even from the all-topics view, whose draft it then belongs to.
-    const isInTopic = this.#options.groups.group(ref)?.topic !== undefined;
+    const isInTopic = this.#options.store.group(ref)?.topic !== undefined;
     return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
   }
 
@@ -65,22 +65,22 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
   }
 
   #changeEarly(ref: GroupRef, change: (texts: readonly string[]) => readonly string[]): void {
-    const { groups, manager } = this.#options;
+    const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group === null) return;
     const to = addresseeOf(group);
-    groups.saveEarly(to, change(groups.early(to)));
+    store.saveEarly(to, change(store.early(to)));
     this.#options.onEarlyChanged();
   }
 
   /** Sends the early messages if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
   flushEarly(ref: GroupRef): void {
-    const { groups, manager } = this.#options;
+    const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group?.phase.kind !== 'open') return;
     const to = addresseeOf(group);
-    for (const text of groups.early(to)) void this.sendMessage({ group: ref, text, re: null });
-    groups.saveEarly(to, []);
+    for (const text of store.early(to)) void this.sendMessage({ group: ref, text, re: null });
+    store.saveEarly(to, []);
   }
 
   /** Persists a draft, even while its group is closing. */
@@ -105,8 +105,8 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     const of = this.#options.manager.get(group);
     if (of === null) return null;
     of.presences.typed(aim?.kind !== 'edit' || aim.typed === aim.text);
-    this.#options.groups.saveAim(group, aim, topic);
-    void dropDeletedEdits(this.#options.groups, of);
+    this.#options.store.saveAim(group, aim, topic);
+    void dropDeletedEdits(this.#options.store, of);
     return null;
   }
 
@@ -117,25 +117,25 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
 
   /** The draft state and the early messages that a group's card shows. */
   onCard(group: OpenGroup): Pick<GroupCard, 'draftTopics' | 'early' | 'hasDraft' | 'shownTopic'> {
-    const early = group.phase.kind === 'open' ? [] : this.#options.groups.early(addresseeOf(group));
+    const early = group.phase.kind === 'open' ? [] : this.#options.store.early(addresseeOf(group));
     return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early }) };
   }
 
   discardEarly(group: OpenGroup): void {
-    this.#options.groups.saveEarly(addresseeOf(group), []);
+    this.#options.store.saveEarly(addresseeOf(group), []);
   }
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): Drafts {
     const key = draftKey(ref, topic);
-    const known = this.#drafts.get(key) ?? new Drafts(this.#options.groups, ref, topic);
+    const known = this.#drafts.get(key) ?? new Drafts(this.#options.store, ref, topic);
     this.#drafts.set(key, known);
     return known;
   }
 
   #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
-    const { groups } = this.#options;
-    const shownTopic = groups.group(ref)?.topic;
-    const draftTopics = groups
+    const { store } = this.#options;
+    const shownTopic = store.group(ref)?.topic;
+    const draftTopics = store
       .draftTopics(ref)
       .filter((topic) => this.#draftOf(ref, topic).words() !== '')
       .map((topic) => topic ?? null);
@@ -145,13 +145,13 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
 
   /** A fork may have dropped topics. Their drafts move to the view of all topics. */
   adoptOrphans(ref: GroupRef, topics: readonly TopicView[] = []): void {
-    const { groups } = this.#options;
-    for (const topic of groups.draftTopics(ref)) {
+    const { store } = this.#options;
+    for (const topic of store.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
       const orphan = this.#draftOf(ref, topic);
       this.#draftOf(ref, undefined).takeBack(orphan.words());
       orphan.setWords('');
-      groups.saveAim(ref, null, topic);
+      store.saveAim(ref, null, topic);
     }
   }
 }

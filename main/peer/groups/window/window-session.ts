@@ -40,7 +40,7 @@ import type { SharedTimer } from '../../network/shared-timer.ts';
 
 export interface WindowSessionOptions {
   readonly manager: GroupManager;
-  readonly groups: SettingsStore;
+  readonly store: SettingsStore;
   /** Local discovery. */
   readonly neighbours: Pick<
     Neighbours,
@@ -90,17 +90,17 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   #cardsTimer: Timer | null = null;
 
   constructor(options: WindowSessionOptions) {
-    const { groups, manager, prefill, send, version } = options;
+    const { store, manager, prefill, send, version } = options;
     this.#options = options;
     this.#events = new EventBatcher(send);
     this.#poller = new StatusPoller(options.statusPolls, () => this.#renewStatus());
     this.composer = new ComposerState({
       manager,
-      groups,
+      store,
       onDraftChanged: () => this.renew(),
       onEarlyChanged: () => this.#emitAppView(),
     });
-    this.#selected = [...groups.groups(), ...groups.joins()][0]?.ref ?? null;
+    this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
     const proposed = { id: null, name: '', host: EVERYWHERE, port: FIRST_PORT };
     this.#start = { proposed, invite: '', isCopied: false, error: null, version };
@@ -119,11 +119,11 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
 
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
-    const { groups, manager, neighbours } = this.#options;
+    const { store, manager, neighbours } = this.#options;
     return {
       groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
       selected: this.#selected,
-      settings: groups.settings(),
+      settings: store.settings(),
       region: this.#options.region,
       ...(this.#options.isTile === true && { isTile: true }),
       start: this.#start,
@@ -141,8 +141,8 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   }
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<Snapshot | null> {
-    const { groups, manager } = this.#options;
-    await Promise.all([manager.get(ref)?.count(), dropDeletedEdits(groups, manager.get(ref))]);
+    const { store, manager } = this.#options;
+    await Promise.all([manager.get(ref)?.count(), dropDeletedEdits(store, manager.get(ref))]);
     this.#events.flush();
     const group = manager.get(ref);
     if (group === null) return null;
@@ -154,7 +154,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     if (view.status !== null && topic === undefined)
       this.composer.adoptOrphans(ref, view.status.topics);
     const draft = isOpen || view.phase.kind === 'joining' ? this.composer.textOf(ref, topic) : '';
-    return { ...view, draft, aim: isOpen ? groups.aim(ref, topic) : null, notice };
+    return { ...view, draft, aim: isOpen ? store.aim(ref, topic) : null, notice };
   }
 
   selectGroup({ group }: Args<'selectGroup'>): null {
@@ -181,12 +181,12 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
       invite: invite === '' ? null : invite,
       code: code === '' ? null : code,
     };
-    const { groups, manager } = this.#options;
-    const ref = groups.newRef();
+    const { store, manager } = this.#options;
+    const ref = store.newRef();
     const joined = await this.#enter(toJoin(wished, through), ref);
     if (joined.ok) this.#endJoins(groupOf(invite));
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
-    if (isJoining) groups.rememberJoin({ ref, ...wished, ...through });
+    if (isJoining) store.rememberJoin({ ref, ...wished, ...through });
     return joined;
   }
 
@@ -259,7 +259,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
 
   /** Selects a group, or the start screen for null. The other groups stay open. */
   select(ref: GroupRef | null): void {
-    const { groups, manager } = this.#options;
+    const { store, manager } = this.#options;
     const group = ref === null ? null : manager.get(ref);
     if ((ref !== null && group === null) || manager.hasEnded) return;
     if (group !== null && group.opener.refusal !== null) {
@@ -271,7 +271,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
     if (ref === null) {
       void this.propose();
     } else {
-      groups.note(ref, { openedAt: Date.now() });
+      store.note(ref, { openedAt: Date.now() });
       this.#start = { ...this.#start, error: null };
     }
     this.#emitAppView();
@@ -326,9 +326,9 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
    * snapshot.
    */
   hear(ref: GroupRef, event: GroupEvent): void {
-    const { groups, manager } = this.#options;
+    const { store, manager } = this.#options;
     if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
-    if (mayBringDeletion(event)) void dropDeletedEdits(groups, manager.get(ref));
+    if (mayBringDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#notices.set(ref, event.payload);
       return;
@@ -363,7 +363,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   /** Opens a new group. The form stays on screen until the peer has started. */
   async #enter(
     opening: Opening,
-    ref = this.#options.groups.newRef(),
+    ref = this.#options.store.newRef(),
   ): Promise<Result<null, FormError>> {
     const before = this.#selected;
     const { port } = opening.identity;
@@ -404,7 +404,7 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
   /** The unfinished joins whose invite is for the group with this id. */
   #joinsTo(id: string | null): readonly JoinRecord[] {
     if (id === null) return [];
-    return this.#options.groups.joins().filter(({ invite }) => groupOf(invite ?? '') === id);
+    return this.#options.store.joins().filter(({ invite }) => groupOf(invite ?? '') === id);
   }
 
   /** Returns to the form after a failed join, with the error at its field. */
@@ -416,8 +416,8 @@ export class WindowSession implements Answers<typeof VIEWER_REQUESTS>, GroupList
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
   async propose(): Promise<NewIdentity> {
-    const { accountName, groups } = this.#options;
-    const proposed = await proposeIdentity(groups.groups(), this.#prefill, accountName);
+    const { accountName, store } = this.#options;
+    const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
     this.#start = { ...this.#start, proposed };
     this.renew();
     return proposed;
