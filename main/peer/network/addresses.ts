@@ -5,7 +5,6 @@
 import { PEER_ID_MAX, type PeerId } from '../../../shared/model.ts';
 import { ADDRESS_BYTES_MAX } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { machineHosts } from '../../platform/network/interfaces.ts';
 import { isIPv4, isIPv6 } from './ip.ts';
 
 /** The first port that the app proposes for a new group. */
@@ -114,8 +113,8 @@ export function joinAddresses(first: string, second: string): string {
   return `${kept},${second}`;
 }
 
-/** Whether dialling `address` would reach the listener at `listening` on this machine. */
-export function isOwn(address: Address, listening: Address, machine = machineHosts()): boolean {
+/** Whether dialling `address` would reach the listener at `listening`. `machine`: this machine's addresses. */
+export function isOwn(address: Address, listening: Address, machine: readonly string[]): boolean {
   if (address.port !== listening.port) return false;
   const [host, own] = [numeric(address.host), numeric(listening.host)];
   if (host === own || isEveryInterface(host)) return true;

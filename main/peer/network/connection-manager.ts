@@ -60,10 +60,10 @@ const ENCODED_KEPT = 4;
 /** Opens nothing before `listen`. Only tests pass `versions`. */
 export function createConnections(
   options: ConnectionsOptions,
-  carrier: Transport = network.createTransport(),
+  transport: Transport = network.createTransport(),
   versions: Versions = VERSIONS,
 ): Connections {
-  return new Linker(options, carrier, versions);
+  return new Linker(options, transport, versions);
 }
 
 interface PacedLink extends Link {
@@ -73,15 +73,15 @@ interface PacedLink extends Link {
 
 class Linker implements Connections {
   readonly #options: ConnectionsOptions;
-  readonly #carrier: Transport;
+  readonly #transport: Transport;
   readonly #versions: Versions;
   readonly #calls: Calls;
-  readonly #passing: Relay;
-  readonly #gate = new ConnectionLimiter(() => performance.now());
+  readonly #relay: Relay;
+  readonly #limiter = new ConnectionLimiter(() => performance.now());
   readonly #startedAt = performance.now();
   readonly #connections = new Set<Connection>();
   /** The limiter slots of inbound connections that are not authenticated yet. */
-  readonly #guests = new Map<Connection, Guest>();
+  readonly #slots = new Map<Connection, Guest>();
   /** Connections whose other end belongs to the group, or may join it. */
   readonly #judged = new WeakSet<Connection>();
   readonly #links = new Map<PeerId, PacedLink>();
@@ -94,14 +94,14 @@ class Linker implements Connections {
   readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
   #encodedNext = 0;
 
-  constructor(options: ConnectionsOptions, carrier: Transport, versions: Versions) {
+  constructor(options: ConnectionsOptions, transport: Transport, versions: Versions) {
     const nameBytes = encodeUtf8(options.self.name).length;
     assert(nameBytes <= NAME_BYTES_MAX, 'the name is longer than a HELLO carries');
     this.#options = options;
-    this.#carrier = carrier;
+    this.#transport = transport;
     this.#versions = versions;
     this.#group = options.group;
-    this.#passing = new Relay({
+    this.#relay = new Relay({
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, guest) => this.#accept(channel, guest),
       send: (to, frame) => this.#links.get(to)?.connection.send(frame),
@@ -109,8 +109,8 @@ class Linker implements Connections {
     });
     this.#calls = new Calls({
       options,
-      carrier,
-      passing: this.#passing,
+      transport,
+      relay: this.#relay,
       links: this.#links,
       connect: (channel) => this.#connect(channel, 'dialler'),
       isClosing: () => this.#closing !== null,
@@ -135,12 +135,12 @@ class Linker implements Connections {
       presence: ({ hello }, presence) => {
         if (hello !== null) options.handlers.presence(hello.key, presence);
       },
-      pass: ({ hello }, payload) => hello !== null && this.#passing.receive(hello.id, payload),
+      pass: ({ hello }, payload) => hello !== null && this.#relay.receive(hello.id, payload),
       feature: ({ hello }, feature, content) => {
         const take = options.frames.get(feature);
         return hello === null || take === undefined || take(hello.id, content);
       },
-      read: (connection, traffic) => this.#pace(connection, traffic),
+      read: (connection, traffic) => this.#throttle(connection, traffic),
       ended: (connection, ending) => this.#ended(connection, ending),
     };
   }
@@ -149,7 +149,7 @@ class Linker implements Connections {
     const host = bareHost(this.#options.host);
     const at = { host, port: this.#options.port };
     const { hostMissing } = this.#options.handlers;
-    const listening = await this.#carrier.listen(at, {
+    const listening = await this.#transport.listen(at, {
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, guest) => this.#accept(channel, guest),
       found: (isFound, missing) => this.#found(isFound, missing),
@@ -160,7 +160,7 @@ class Linker implements Connections {
     if (!listening.ok) return err(listenError(listening.error, at));
     this.#listening = listening.value;
     this.#watchedAt = performance.now();
-    this.#stopWatching = watches.add(() => this.#lookForSilence());
+    this.#stopWatching = watches.add(() => this.#checkIdle());
     this.#calls.start();
     return ok(this.#listening);
   }
@@ -198,8 +198,8 @@ class Linker implements Connections {
     if (connection === undefined) return 0;
     const way = connection.way();
     // The bytes of a relayed connection also queue on the connection to the relay.
-    const passer = way.kind === 'passed' ? this.#links.get(way.by)?.connection : undefined;
-    return connection.waitingBytes + (passer?.waitingBytes ?? 0);
+    const relay = way.kind === 'passed' ? this.#links.get(way.by)?.connection : undefined;
+    return connection.waitingBytes + (relay?.waitingBytes ?? 0);
   }
 
   #found(isFound: boolean, missing?: string): void {
@@ -228,12 +228,12 @@ class Linker implements Connections {
   farLinks(): readonly FarLink[] {
     return [...this.#links.values()].flatMap(({ connection, peer }) => {
       const way = connection.way();
-      return way.kind === 'direct' ? [] : { to: peer.id, through: this.#passerOn(way) };
+      return way.kind === 'direct' ? [] : { to: peer.id, through: this.#relayOf(way) };
     });
   }
 
   /** The connected peer that relays this route; null if none does. A DHT relay is identified by its DHT key. */
-  #passerOn(way: Route): PeerId | null {
+  #relayOf(way: Route): PeerId | null {
     if (way.kind === 'passed') return way.by;
     if (way.kind !== 'relayed') return null;
     const holds = (address: Address): boolean => dhtKeyOf(address) === way.key;
@@ -276,11 +276,11 @@ class Linker implements Connections {
   async #close(): Promise<void> {
     this.#calls.stop();
     this.#stopWatching();
-    const carrier = this.#carrier.close();
+    const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
     await this.#endAll(({ isPassed }) => isPassed);
-    for (const id of this.#links.keys()) this.#passing.lost(id);
-    await Promise.all([carrier, this.#endAll(() => true)]);
+    for (const id of this.#links.keys()) this.#relay.lost(id);
+    await Promise.all([transport, this.#endAll(() => true)]);
   }
 
   async #endAll(which: (connection: Connection) => boolean): Promise<void> {
@@ -312,12 +312,12 @@ class Linker implements Connections {
   }
 
   #enter(from: string, close: () => void): Guest | null {
-    return this.#closing === null ? this.#gate.enter(from, close) : null;
+    return this.#closing === null ? this.#limiter.enter(from, close) : null;
   }
 
   #accept(channel: Channel, guest: Guest): void {
     const connection = this.#connect(channel, 'acceptor');
-    if (connection !== null) this.#guests.set(connection, guest);
+    if (connection !== null) this.#slots.set(connection, guest);
   }
 
   /** Returns null, and closes the channel, during shutdown. */
@@ -332,9 +332,9 @@ class Linker implements Connections {
   }
 
   /** Releases the connection's limiter slot. */
-  #letIn(connection: Connection): void {
-    this.#guests.get(connection)?.leave();
-    this.#guests.delete(connection);
+  #releaseSlot(connection: Connection): void {
+    this.#slots.get(connection)?.leave();
+    this.#slots.delete(connection);
   }
 
   /** Checks a HELLO that is not authenticated yet. Null continues the handshake. */
@@ -381,7 +381,7 @@ class Linker implements Connections {
       connection.refuse(refusal);
       return;
     }
-    this.#letIn(connection);
+    this.#releaseSlot(connection);
     this.#judged.add(connection);
     await this.#judge(connection);
   }
@@ -491,7 +491,7 @@ class Linker implements Connections {
   }
 
   /** Throttles a peer that has never been a voter: returns how long to pause reading from it, milliseconds. */
-  #pace(connection: Connection, traffic: Traffic): number {
+  #throttle(connection: Connection, traffic: Traffic): number {
     const { isNewcomer } = this.#options;
     const link = this.#links.get(connection.hello?.id ?? 0);
     if (link?.connection !== connection || !isNewcomer(link.peer.key)) return 0;
@@ -502,7 +502,7 @@ class Linker implements Connections {
 
   #replace(link: Link, why: string): void {
     this.#links.delete(link.peer.id);
-    this.#passing.lost(link.peer.id);
+    this.#relay.lost(link.peer.id);
     link.connection.destroy(why);
     this.#options.log.info('link-replaced', { peer: link.peer.id, why });
     this.#options.handlers.disconnected(link.peer.id, false);
@@ -510,7 +510,7 @@ class Linker implements Connections {
 
   #ended(connection: Connection, ending: Ending): void {
     this.#connections.delete(connection);
-    this.#letIn(connection);
+    this.#releaseSlot(connection);
     if (this.#closing !== null) return;
     this.#report(connection, ending);
     const link = connection.peer === null ? undefined : this.#links.get(connection.peer.id);
@@ -540,12 +540,12 @@ class Linker implements Connections {
   #lost(link: Link, ending: Ending): void {
     const { id } = link.peer;
     this.#links.delete(id);
-    this.#passing.lost(id);
+    this.#relay.lost(id);
     this.#options.log.info('link-down', { peer: id, why: ending.why });
     this.#calls.lost(link, ending);
   }
 
-  #lookForSilence(): void {
+  #checkIdle(): void {
     const now = performance.now();
     const late = now - this.#watchedAt > 2 * WATCH_MS;
     this.#watchedAt = now;

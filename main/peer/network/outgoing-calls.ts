@@ -3,6 +3,7 @@
  * tracks the outcome of each attempt. dialler.ts schedules the attempts; liveness-check.ts checks a peer whose
  * connection has closed.
  */
+import { network } from '#platform/network';
 import type { DeadEnd } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
@@ -34,8 +35,8 @@ export interface Link {
 
 interface CallsOwner {
   readonly options: ConnectionsOptions;
-  readonly carrier: Transport;
-  readonly passing: Relay;
+  readonly transport: Transport;
+  readonly relay: Relay;
   readonly links: ReadonlyMap<PeerId, Link>;
   /** Starts the handshake on a channel; null during shutdown. */
   readonly connect: (channel: Channel) => Connection | null;
@@ -56,7 +57,7 @@ interface Call {
 export class Calls {
   readonly #owner: CallsOwner;
   readonly #dialler: Dialler;
-  readonly #verdicts: Verdicts;
+  readonly #liveness: Verdicts;
   /** The attempt behind each outbound connection. */
   readonly #answered = new WeakMap<Connection, Call>();
   /** Peers that are being dialled through a relay. */
@@ -70,13 +71,13 @@ export class Calls {
     const { dialOverrides, handlers } = owner.options;
     this.#dialler = new Dialler(
       {
-        linked: (id) => this.isWellLinked(id) || this.#verdicts.has(id),
+        linked: (id) => this.isWellLinked(id) || this.#liveness.has(id),
         open: (target, address) => void this.#dial({ target, address, redial: null }),
         random: Math.random,
       },
       dialOverrides,
     );
-    this.#verdicts = new Verdicts({
+    this.#liveness = new Verdicts({
       redial: (id, address) => void this.#dial({ target: null, address, redial: id }),
       decided: (id, isGone, short) => {
         handlers.disconnected(id, isGone);
@@ -93,7 +94,7 @@ export class Calls {
 
   stop(): void {
     this.#dialler.stop();
-    this.#verdicts.stop();
+    this.#liveness.stop();
   }
 
   setPeers(members: readonly Member[]): void {
@@ -131,12 +132,12 @@ export class Calls {
   #dialSeeds(): void {
     for (const seed of this.#seeds) this.#dialSeed(seed);
     if (!this.#owner.isJoining() || !this.#seeds.every((seed) => this.#isOwn(seed))) return;
-    for (const seed of this.#seeds) this.#tellDeadEnd(seed, 'itself');
+    for (const seed of this.#seeds) this.#reportDeadEnd(seed, 'itself');
   }
 
   #isOwn(seed: SeedAddress): boolean {
     const listening = this.#owner.listening();
-    return listening !== null && isOwn(seed, listening);
+    return listening !== null && isOwn(seed, listening, network.machineHosts());
   }
 
   /** Connected, and not through a member's relay. */
@@ -145,10 +146,10 @@ export class Calls {
   }
 
   async #dial(call: Call): Promise<void> {
-    const { carrier, isClosing, links } = this.#owner;
+    const { transport, isClosing, links } = this.#owner;
     if (isClosing()) return;
     const linked = [...links.values()].flatMap(({ peer }) => parseAddressList(peer.address));
-    const channel = await carrier.dial(call.address, linked);
+    const channel = await transport.dial(call.address, linked);
     if (channel.ok) this.#greet(channel.value, call);
     else if (!isClosing()) this.#unreached(call, channel.error);
   }
@@ -159,12 +160,12 @@ export class Calls {
   }
 
   /** Asks connected members to relay to a peer that answers at none of its addresses. */
-  async #seekPasser(target: Target, address: Address): Promise<void> {
+  async #dialThroughRelay(target: Target, address: Address): Promise<void> {
     const { id } = target;
     if (id === null || !this.#dialler.isLast(target)) return;
-    if (this.#calling.has(id) || this.#owner.links.has(id) || this.#verdicts.has(id)) return;
+    if (this.#calling.has(id) || this.#owner.links.has(id) || this.#liveness.has(id)) return;
     this.#calling.add(id);
-    const channel = await this.#owner.passing.dial(id, this.#passersTo(id));
+    const channel = await this.#owner.relay.dial(id, this.#relaysTo(id));
     this.#calling.delete(id);
     if (channel !== null) this.#greet(channel, { target: null, redial: null, address });
   }
@@ -174,7 +175,7 @@ export class Calls {
    * the holder of an old invite could stall the attempt by never answering. The order starts at a random member,
    * because one may answer the call and then forward nothing.
    */
-  *#passersTo(id: PeerId): Iterable<PeerId> {
+  *#relaysTo(id: PeerId): Iterable<PeerId> {
     const { isClosing, links, options } = this.#owner;
     const all = [...links.values()];
     const first = Math.floor(Math.random() * all.length);
@@ -191,16 +192,16 @@ export class Calls {
     this.#owner.options.log.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) {
       const found = kind === 'refused' ? 'gone' : kind === 'cut' ? 'cut' : 'unknown';
-      this.#verdicts.redialled(redial, found);
+      this.#liveness.redialled(redial, found);
     }
     if (target === null) return;
-    if (target.seed) this.#tellDeadEnd(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
-    void this.#seekPasser(target, address);
+    if (target.seed) this.#reportDeadEnd(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
+    void this.#dialThroughRelay(target, address);
     this.#dialler.failed(target, false);
   }
 
   /** Reports why a seed is unusable, once until the cause changes. */
-  #tellDeadEnd(at: Address, deadEnd: DeadEnd, why = ''): void {
+  #reportDeadEnd(at: Address, deadEnd: DeadEnd, why = ''): void {
     const address = formatAddress(at);
     if (this.#owner.isClosing() || this.#deadEnds.get(address) === deadEnd) return;
     this.#deadEnds.set(address, deadEnd);
@@ -220,7 +221,7 @@ export class Calls {
 
   /** The connection's handshake is complete. */
   linked(id: PeerId, connection: Connection): void {
-    this.#verdicts.decide(id, false);
+    this.#liveness.decide(id, false);
     const call = this.#answered.get(connection);
     if (call !== undefined) this.#deadEnds.delete(formatAddress(call.address));
     // While the connection is relayed, dialling continues in search of a direct one.
@@ -232,14 +233,14 @@ export class Calls {
     const call = this.#answered.get(connection);
     if (call === undefined || ending.stage === 'up') return;
     const { address, redial, target } = call;
-    if (redial !== null) this.#verdicts.redialled(redial, foundBy(ending));
+    if (redial !== null) this.#liveness.redialled(redial, foundBy(ending));
     if (target === null) return;
     const deadEnd = target.seed ? deadEndOf(ending, this.#owner.isJoining()) : null;
-    if (deadEnd !== null) this.#tellDeadEnd(address, deadEnd, ending.why);
+    if (deadEnd !== null) this.#reportDeadEnd(address, deadEnd, ending.why);
     const refused = ending.refusal !== null && !QUIET.has(ending.refusal.code);
     const { hello } = connection;
     const isOther = !target.seed && hello !== null && hello.id !== target.id;
-    if (isOther) void this.#seekPasser(target, address);
+    if (isOther) void this.#dialThroughRelay(target, address);
     this.#dialler.failed(target, refused || isOther);
   }
 
@@ -247,7 +248,7 @@ export class Calls {
   lost({ connection, peer, upAt }: Link, { refusal }: Ending): void {
     if (refusal === null) {
       const livedMs = performance.now() - upAt;
-      this.#verdicts.begin(peer, livedMs, this.#redialAddress(peer, connection));
+      this.#liveness.begin(peer, livedMs, this.#redialAddress(peer, connection));
       return;
     }
     this.#owner.options.handlers.disconnected(peer.id, false);

@@ -23,7 +23,7 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Nearby } from '../../platform/mdns/discovery.ts';
+import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
 import { type Invitation, parseInvite } from '../keys/invite.ts';
@@ -92,7 +92,7 @@ export interface PeerOptions {
   /** Called when the members that hold a file change. Changes of the local copy are events. */
   readonly onHolders?: (file: FileState) => void;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
-  readonly nearby?: Pick<Nearby, 'seek'> | null;
+  readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
   /** Typing indicators and read receipts. A headless peer has none. */
   readonly presence?: {
     /** The user's read position, sent to each peer that connects; 0 to keep it private. */

@@ -1,4 +1,5 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
+import { network as platformNetwork } from '#platform/network';
 import { must } from '../../../shared/assert.ts';
 import type { NodeError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
@@ -131,7 +132,7 @@ export class Startup {
     if (group.current !== null || invite !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
-      return parsed.ok && !isOwn(parsed.value, metadata.now);
+      return parsed.ok && !isOwn(parsed.value, metadata.now, platformNetwork.machineHosts());
     });
   }
 

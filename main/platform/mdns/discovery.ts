@@ -51,7 +51,7 @@ interface NearbyOptions {
 
 export class Nearby implements LocalDiscovery {
   readonly #options: NearbyOptions;
-  readonly #air: Air;
+  readonly #socket: Air;
   readonly #members = new Members();
   readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
   /** The groups that this machine announces, by id. */
@@ -63,10 +63,10 @@ export class Nearby implements LocalDiscovery {
 
   constructor(
     options: NearbyOptions,
-    openAir: (listener: Listener) => Air = (listener) => new MdnsSocket(options, listener),
+    openSocket: (listener: Listener) => Air = (listener) => new MdnsSocket(options, listener),
   ) {
     this.#options = options;
-    this.#air = openAir({
+    this.#socket = openSocket({
       tuned: () => this.#tuned(),
       heard: (datagram, from) => {
         for (const word of readWords(datagram)) this.#hear(word, from);
@@ -92,12 +92,12 @@ export class Nearby implements LocalDiscovery {
   }
 
   async show(name: string, decide: (asker: Asker) => Promise<string | null>): Promise<() => void> {
-    const carrier = createTlsTransport();
-    const gate = new ConnectionLimiter(() => performance.now());
-    const listening = await carrier.listen(
+    const transport = createTlsTransport();
+    const limiter = new ConnectionLimiter(() => performance.now());
+    const listening = await transport.listen(
       { host: '0.0.0.0', port: 0 },
       {
-        enter: (from, close) => gate.enter(from, close),
+        enter: (from, close) => limiter.enter(from, close),
         accepted: (channel) => void answerAsker(channel, decide),
         found: () => undefined,
         moved: () => undefined,
@@ -111,7 +111,7 @@ export class Nearby implements LocalDiscovery {
     this.#talk();
     return () => {
       this.#hide(id);
-      void carrier.close();
+      void transport.close();
     };
   }
 
@@ -119,11 +119,11 @@ export class Nearby implements LocalDiscovery {
     this.#isClosed = true;
     for (const id of this.#shown.keys()) this.#hide(id);
     clearTimeout(this.#timer);
-    this.#air.close();
+    this.#socket.close();
   }
 
   #hide(id: string): void {
-    if (this.#shown.delete(id)) this.#air.say(() => writeWord({ kind: 'goodbye', id }));
+    if (this.#shown.delete(id)) this.#socket.say(() => writeWord({ kind: 'goodbye', id }));
   }
 
   /** The socket has opened or the network has changed: discovery starts afresh. */
@@ -139,8 +139,8 @@ export class Nearby implements LocalDiscovery {
     clearTimeout(this.#timer);
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
-      this.#air.say(() => writeWord({ kind: 'question', number: this.#members.ask() }));
-      for (const group of this.#shown.values()) this.#air.say(() => writeWord(group));
+      this.#socket.say(() => writeWord({ kind: 'question', number: this.#members.ask() }));
+      for (const group of this.#shown.values()) this.#socket.say(() => writeWord(group));
       this.#talk(Math.min(Math.max(3 * waitMs, AGAIN_MS), AGAIN_MS_MAX));
     }, waitMs);
   }
@@ -165,12 +165,12 @@ export class Nearby implements LocalDiscovery {
   #hearQuestion(number: Uint8Array | null, from: string): void {
     const isOwn = number !== null && this.#members.hasAsked(number);
     if (isOwn || !this.#questions.take(from)) return;
-    for (const group of this.#shown.values()) this.#air.say(() => writeWord(group), from);
+    for (const group of this.#shown.values()) this.#socket.say(() => writeWord(group), from);
     if (number !== null) this.#answer(number, from);
   }
 
   #answer(number: Uint8Array, to: string): void {
-    this.#air.say((host) => writeWord(this.#members.answer(number, host)), to);
+    this.#socket.say((host) => writeWord(this.#members.answer(number, host)), to);
   }
 
   #hearGroup({ id, name, port }: GroupWord, host: string): void {

@@ -56,7 +56,7 @@ interface Network {
 export class MdnsSocket implements Air {
   readonly #options: RadioOptions;
   readonly #listener: Listener;
-  readonly #quota = new SourceRateLimiter(DATAGRAMS_A_SECOND);
+  readonly #limiter = new SourceRateLimiter(DATAGRAMS_A_SECOND);
   readonly #unwatch: () => void;
   #networks: readonly Network[] = [];
   /** Null while the port can't be bound. */
@@ -147,7 +147,7 @@ export class MdnsSocket implements Air {
 
   #hear(datagram: Buffer, from: string): void {
     if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(FOR_LOCKSTEP)) return;
-    if (!this.#networks.some((network) => isIn(network, from)) || !this.#quota.take(from)) return;
+    if (!this.#networks.some((network) => isIn(network, from)) || !this.#limiter.take(from)) return;
     this.#listener.heard(datagram, from);
   }
 }

@@ -6,8 +6,6 @@ import { createServer } from 'node:net';
 import { bareHost, isEveryInterface } from '../../peer/network/addresses.ts';
 import { asksPeople } from './firewall.ts';
 
-export { FIRST_PORT } from '../../peer/network/addresses.ts';
-
 /** Ports that are tried before the system is asked for an ephemeral one. */
 const attemptsMax = 200;
 

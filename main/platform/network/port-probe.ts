@@ -25,8 +25,8 @@ export async function probePort(
   platform: NodeJS.Platform = process.platform,
 ): Promise<Answer> {
   const { host } = address;
-  const carrier = createTlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
-  const tried = await carrier.dial(address);
+  const transport = createTlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
+  const tried = await transport.dial(address);
   if (tried.ok) {
     tried.value.stream.destroy();
     return 'answers';

@@ -22,8 +22,8 @@ import {
 import type { Traffic } from '../read-budget.ts';
 
 /** Shared by all groups of this process. */
-const halfFrames = new CommonLimit(HALF_FRAMES_BYTES_MAX);
-const resting = new CommonLimit(RESTING_BYTES_MAX);
+const partialFrames = new CommonLimit(HALF_FRAMES_BYTES_MAX);
+const pausedChunks = new CommonLimit(RESTING_BYTES_MAX);
 
 export interface Reading {
   /** Handles a frame's payload. True if its memory may be reused after the call. */
@@ -103,16 +103,16 @@ export class FrameReader {
     while (!this.#isOver()) {
       const payload = this.#decoder.next();
       if (payload === null) break;
-      halfFrames.hold(this.#stream, 0);
+      partialFrames.hold(this.#stream, 0);
       if (this.#owner.frame(payload)) this.#decoder.reuse();
       traffic.frames++;
       if (traffic.frames < FRAMES_AT_ONCE) continue;
-      if (this.#rests(traffic)) return true;
+      if (this.#pauseIfDue(traffic)) return true;
       traffic = { reads: 0, bytes: 0, frames: 0 };
     }
     if (this.#decoder.error === null) {
-      halfFrames.hold(this.#stream, this.#decoder.heldBytes);
-      return this.#rests(traffic);
+      partialFrames.hold(this.#stream, this.#decoder.heldBytes);
+      return this.#pauseIfDue(traffic);
     }
     this.#owner.damaged(this.#decoder.error);
     return false;
@@ -122,7 +122,7 @@ export class FrameReader {
    * Pauses reading for as long as the owner asks, or for one turn of the event loop after {@link WORK_AT_ONCE}. True if
    * it paused.
    */
-  #rests(traffic: Omit<Traffic, 'sentBytes'>): boolean {
+  #pauseIfDue(traffic: Omit<Traffic, 'sentBytes'>): boolean {
     if (this.#state !== 'up') return false;
     const ms = this.#owner.pause(traffic);
     this.#work += traffic.reads + traffic.frames;
@@ -130,26 +130,26 @@ export class FrameReader {
     this.#work = 0;
     this.#stream.pause();
     this.#lastReadAt = performance.now() + ms;
-    if (ms === 0) runtime.setImmediate(() => this.#goOn());
-    else this.#restUntil(this.#lastReadAt);
+    if (ms === 0) runtime.setImmediate(() => this.#resume());
+    else this.#pauseUntil(this.#lastReadAt);
     return true;
   }
 
   /** A read in progress may buffer thousands of chunks during the pause, so their memory is polled. */
-  #restUntil(end: number): void {
+  #pauseUntil(end: number): void {
     const ms = end - performance.now();
     if (ms <= 0) {
-      this.#goOn();
+      this.#resume();
       return;
     }
     const bytes = this.#stream.readableLength * PIECE_BYTES;
-    resting.hold(this.#stream, Math.min(bytes, RESTING_BYTES));
-    runtime.unref(setTimeout(() => this.#restUntil(end), Math.min(ms, REST_LOOK_MS)));
+    pausedChunks.hold(this.#stream, Math.min(bytes, RESTING_BYTES));
+    runtime.unref(setTimeout(() => this.#pauseUntil(end), Math.min(ms, REST_LOOK_MS)));
   }
 
   /** Resumes after a pause, starting with the frames already received. */
-  #goOn(): void {
-    resting.hold(this.#stream, 0);
+  #resume(): void {
+    pausedChunks.hold(this.#stream, 0);
     if (!this.#drain({ reads: 0, bytes: 0 })) this.#stream.resume();
   }
 }

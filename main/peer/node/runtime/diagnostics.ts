@@ -2,11 +2,10 @@
  * Connectivity diagnostics, in both directions: probes the addresses of disconnected members, and asks a connected
  * member to call back.
  */
+import { network } from '#platform/network';
 import type { Answer, Finding } from '../../../../shared/diagnostics/findings.ts';
 import { belongs, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
-import { commandToLetIn } from '../../../platform/network/firewall.ts';
-import { probePort } from '../../../platform/network/port-probe.ts';
 import {
   type Address,
   dhtKeyOf,
@@ -60,8 +59,8 @@ interface Missed {
 /** A peer that listens on loopback only advertises an address that leads the others to their own machines. */
 export async function probeAddress(place: Address, listening: Address | null): Promise<Answer> {
   // Home networks share private addresses, so the probe would reach this very peer.
-  const isThisPeer = listening !== null && isOwn(place, listening);
-  const answer = isThisPeer ? 'other-network' : await probePort(place);
+  const isThisPeer = listening !== null && isOwn(place, listening, network.machineHosts());
+  const answer = isThisPeer ? 'other-network' : await network.probePort(place);
   return isForItself(place) && answer !== 'answers' ? 'for-itself' : answer;
 }
 
@@ -170,7 +169,7 @@ export class Diagnostics {
     const isReached = helper === undefined ? null : await this.#requestCallback(helper.id);
     if (isReached === true) return [{ kind: 'called' }];
     const kind = isReached === null ? 'nobody-to-call' : 'not-called';
-    return [{ kind, port, command: commandToLetIn(port) }];
+    return [{ kind, port, command: network.firewallCommand(port) }];
   }
 
   /** Null after a timeout. */
@@ -192,7 +191,7 @@ export class Diagnostics {
     if (member === undefined || now - this.#calledAt < CALLS_APART_MS) return;
     this.#calledAt = now;
     const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
-    const answers = await Promise.all(places.map((place) => probePort(place)));
+    const answers = await Promise.all(places.map((place) => network.probePort(place)));
     this.#deps.network.sendPresence(
       { kind: 'called', isReached: answers.includes('answers') },
       member.id,

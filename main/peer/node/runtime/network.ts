@@ -1,4 +1,5 @@
 /** The network side of one peer: its listening address, its transport, and the connections to the other members. */
+import { network } from '#platform/network';
 import { must } from '../../../../shared/assert.ts';
 import { OWN_FEATURES } from '../../../../shared/features.ts';
 import type { NodeError, PeerId, Reachability } from '../../../../shared/model.ts';
@@ -6,11 +7,8 @@ import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import { createDhtTransport } from '../../../platform/network/dht-transport.ts';
-import { createTlsTransport } from '../../../platform/network/tls-transport.ts';
 import { incomplete } from '../../missing-addon.ts';
 import type { Identity } from '../../keys/identity.ts';
-import { combineTransports } from '../../network/combined-transport.ts';
 import { createConnections } from '../../network/connection-manager.ts';
 import type {
   ConnectionHandlers,
@@ -206,13 +204,12 @@ export class PeerNetwork {
   }
 
   #createTransport(): Transport {
-    const near = createTlsTransport();
     const { checked, group, identity, metadata, options } = this.#deps;
-    if (!metadata.now.anywhere) return near;
+    if (!metadata.now.anywhere) return network.createTransport();
     const { bootstrap = null } = options;
     const sought = (): Uint8Array | null => group.current?.id ?? checked.invite?.group ?? null;
     const { privateKey } = identity;
-    return combineTransports(near, createDhtTransport({ privateKey, bootstrap, group: sought }));
+    return network.createTransport({ privateKey, bootstrap, group: sought });
   }
 
   #handlers(): ConnectionHandlers {
