@@ -1,4 +1,4 @@
-/** The packages of which a target of the build has taken something in, as its source maps tell. */
+/** Lists the npm packages bundled into a build target, from its source maps. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../scripts/lib/paths.mjs';

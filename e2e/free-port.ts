@@ -1,7 +1,6 @@
 /**
- * Ports for programs that a test starts. They lie below the ports that systems hand out by themselves (Linux from
- * 32768, others from 49152). A port from that range could go to another program between this look and the start of
- * the program that it is for, and that program would then never open.
+ * Allocates test ports below the ephemeral range (from 32768 on Linux, 49152 elsewhere). The OS could give an ephemeral
+ * port to another process between the probe and the start of the program under test.
  */
 import { createServer } from 'node:net';
 

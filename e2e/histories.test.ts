@@ -1,4 +1,4 @@
-/** The checkers find what they are for: a sound history passes, and each broken guarantee is named. */
+/** Tests the history checker: a valid history passes, and each violated guarantee is reported. */
 import { expect, test } from 'vitest';
 import { Histories } from './processes/histories.ts';
 import type { FinalEvent, PeerEvent } from './processes/peer-process.ts';

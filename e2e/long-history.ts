@@ -1,6 +1,6 @@
 /**
- * A data folder with a long conversation in it, as a member has it after years: signed messages of several authors, a
- * change of leaders now and then. The same numbers always make the same texts.
+ * Generates a data folder with years of history: signed messages by several authors and occasional leader changes. The
+ * texts are deterministic.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What a process uses, as Linux tells it in /proc. Elsewhere it is not a number. */
+/** CPU and memory usage of a process, from Linux's /proc; NaN on other systems. */
 import { readFileSync } from 'node:fs';
 
 /** Processor time so far, milliseconds. */

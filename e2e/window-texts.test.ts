@@ -1,4 +1,4 @@
-/** Window tests take the product's words from its catalogues, so that rewording a text breaks none of them. */
+/** Checks that window tests take UI texts from the i18n catalogues, so that rewording a text breaks no test. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,6 +1,6 @@
 /**
- * Scenes of the gallery under axe, in both themes: states that real windows are in for a moment, or seldom. Then the
- * dialogs of a group, a window in which everything is twice as large, and the states that need a real peer.
+ * Runs axe in both themes on gallery scenes (transient and rare states), the group dialogs, a window at 200 % zoom, and
+ * the states that need a real peer.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';

@@ -1,6 +1,6 @@
 /**
- * The main states under axe, in both themes: whatever it finds is a failure. And the keyboard reaches everything that
- * a person needs to join and to write. All tests have one window; accessibility.long.test.ts has the rarer states.
+ * Runs axe on the main states in both themes, and checks that joining and writing work by keyboard. The tests share one
+ * window; accessibility.long.test.ts covers the rarer states.
  */
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** People who do not meet at first, or not for days: nobody ends up alone without a word, and nobody is given up too early. */
+/**
+ * Members who are unreachable at first, or for days: the app explains a failed join, and does not offer a fork too
+ * early.
+ */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';

@@ -1,6 +1,4 @@
-/**
- * Finds what hinders people who use the app by keyboard or with a screen reader, as far as a program can tell.
- */
+/** Automated accessibility audit of a window with axe-core. */
 import { AxeBuilder } from '@axe-core/playwright';
 import type { App } from './electron-app.ts';
 

@@ -1,4 +1,4 @@
-/** A program that plays a part of the computer on a D-Bus of its own; the apps on that bus take it for the real one. */
+/** Runs a fake system service on a private D-Bus, which the apps under test use in place of the real one. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';

@@ -1,6 +1,6 @@
 /**
- * The conversation as it lies on screen: what only a laid-out page can tell. All tests have one window. Alone in its
- * group, it has its own quorum.
+ * Conversation behaviour that needs real layout: scrolling, selection, folding and text direction. The tests share one
+ * window, whose peer is the only voter.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

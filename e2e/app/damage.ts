@@ -1,4 +1,4 @@
-/** What a failing disk does to a file. */
+/** Simulates disk corruption in a database file. */
 import { closeSync, openSync, statSync, writeSync } from 'node:fs';
 
 /** Overwrites everything after the first page of a database. */

@@ -1,4 +1,4 @@
-/** Both ends of a file that is too large to come by itself. */
+/** Delivery status, for sender and receiver, of a file that is too large for automatic download. */
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,7 +1,4 @@
-/**
- * The manners of a desktop program: it goes on in the tray when its window is closed, says who has written, and a
- * click leads there. It starts with the computer, and waits in the tray. The desktop is played by the test.
- */
+/** Desktop integration against a fake desktop: closing to the tray, clickable notifications, and autostart. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';

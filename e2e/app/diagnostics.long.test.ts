@@ -1,4 +1,4 @@
-/** Somebody asks why others are not reached: the window says what stands in the way, and has the button that helps. */
+/** Connection diagnostics in the window: it names why members are unreachable, and offers the fix. */
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import type { App } from './electron-app.ts';

@@ -1,4 +1,4 @@
-/** Unsent work across a restart, and a panorama in the viewer. Each test goes on where the one before it has ended. */
+/** Drafts across a restart, and a panorama in the viewer. Each test continues from the state of the previous one. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';

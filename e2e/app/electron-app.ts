@@ -1,7 +1,6 @@
 /**
- * A person at a window: starts the built app with Electron, finds things by what a screen reader would
- * call them, and leaves nothing running. It takes the page's words from the app's catalogue, and it
- * waits for conditions only, never for a time.
+ * Playwright driver for the built Electron app. It locates elements by accessible name, takes texts from the i18n
+ * catalogue, waits only for conditions, and ends every process that it starts.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';

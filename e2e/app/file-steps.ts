@@ -1,4 +1,4 @@
-/** Steps that the window tests of files share. */
+/** Shared steps for the window tests of file transfer. */
 import { readFileSync } from 'node:fs';
 import { t } from '../../shared/i18n/texts.ts';
 import type { App } from './electron-app.ts';

@@ -1,4 +1,4 @@
-/** Files of every kind in two windows, which all tests have: fetched on demand, in the gallery, forwarded, and refused. */
+/** On-demand download, the gallery, forwarding and refusal of files. The tests share two windows. */
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';

@@ -1,4 +1,4 @@
-/** One app in three groups at the same time, one of which breaks: what happens in each shows, and harms no other. */
+/** One app in three groups at once: each group shows its own state, and a failure in one leaves the others intact. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';

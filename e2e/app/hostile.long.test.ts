@@ -1,6 +1,6 @@
 /**
- * Members who send what no window of ours would: names, times and texts made to break a page, or to speak for
- * somebody else. The window shows the conversation, then and after a restart.
+ * Malicious members send names, timestamps and texts crafted to break the renderer or impersonate a member. The window
+ * must still show the conversation, also after a restart.
  */
 import { expect, test } from 'vitest';
 import { createIdentity } from '../../main/peer/keys/identity.ts';

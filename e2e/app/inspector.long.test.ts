@@ -1,6 +1,4 @@
-/**
- * Real peers at work in front of a person's eyes: the diagram, the story and the verdict tell the same true story.
- */
+/** The lab and the inspector on real peers: diagram, story panel and verdict must agree with what happened. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';

@@ -1,6 +1,6 @@
 /**
- * What people do, from the first card to a conversation that everybody finds again: windows that are each an app of its
- * own with its own data, over real sockets.
+ * User journeys from the start card to a conversation that survives restarts. Each window is a separate app with its
+ * own data, connected over real sockets.
  */
 import { expect, test } from 'vitest';
 import type { Page } from '@playwright/test';

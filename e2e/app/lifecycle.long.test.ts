@@ -1,6 +1,4 @@
-/**
- * How an app comes and goes: by a command line that names everything, by a signal, by a page that dies.
- */
+/** App lifecycle: start from a complete command line, shutdown by signal, and recovery from a renderer crash. */
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';

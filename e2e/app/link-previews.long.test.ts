@@ -1,4 +1,4 @@
-/** Previews of links in real windows. The only server that anything here reaches is the test's own, on this computer. */
+/** Link previews in real windows. All requests go to the test's own server on loopback. */
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Lists and topics in three real windows. Each test goes on where the one before it has ended. */
+/** Lists and topics in three real windows. Each test continues from the state of the previous one. */
 import type { Locator } from '@playwright/test';
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';

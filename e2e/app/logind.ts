@@ -1,4 +1,4 @@
-/** A logind of the test's own, on a bus of its own: sends the apps on it to sleep, and nothing else. */
+/** A fake logind on a private D-Bus. It sends suspend signals to the apps under test only. */
 import { BusProgram } from './bus-program.ts';
 
 /** What can happen to a computer. */

@@ -1,4 +1,4 @@
-/** What people expect of any chat: they see who writes and who has read, may hide it, and pass on what was said. */
+/** Standard chat features: typing indicators, read receipts, their privacy settings, and forwarding. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** People decide who is in their group: they invite, read out a code, compare, and remove somebody. */
+/** Membership through the UI: invites, join codes, key verification and removal. */
 import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';

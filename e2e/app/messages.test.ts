@@ -1,4 +1,4 @@
-/** What people do with messages besides writing them, with a quorum and without one. */
+/** Replies, reactions, edits and mentions, with and without a quorum. */
 import { expect, test } from 'vitest';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';

@@ -1,7 +1,4 @@
-/**
- * Somebody invites friends who are with her: they see the group, ask, and a click lets them in. Then she invites others who are
- * elsewhere.
- */
+/** Inviting on the LAN (nearby apps discover the group and ask to join), then inviting people on other networks. */
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { farThingsOf } from '../processes/far-things.ts';

@@ -1,6 +1,6 @@
 /**
- * Gives each test of the file that imports it a desk of its own, and a cluster for members whose window nobody looks at.
- * Both are closed after the test. If a test fails, its traces are kept.
+ * Per-test fixture: an `AppLauncher` for windows and a `Cluster` for headless members. Both are closed after each test;
+ * a failed test keeps its screenshots and logs.
  */
 import { afterEach, beforeEach } from 'vitest';
 import { Cluster } from '../processes/cluster.ts';

@@ -1,7 +1,6 @@
 /**
- * The packaged program, started by its own file: that what people download opens and shows its first
- * card. It packs the app when that was not done since the last build, and never tests dist/ itself.
- * The package's inspector is off, so the window is watched through the debugging port.
+ * Smoke tests of the packaged executable, never of dist/. Repackages the app if the build is newer. The package has
+ * Node's inspector disabled, so the tests attach through Chromium's debugging port.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,6 @@
 /**
- * The playground in a browser, as a file and from a web server: somebody who learns takes the tour, hands the run on,
- * and nothing is asked of any network. The browser is Debian's Chromium where that is installed, else the one in
- * Electron.
+ * The playground in a browser, from a file and from a web server: the tour, shared runs, and no network requests. Uses
+ * Debian's Chromium if installed, else Electron's.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { type Server, createServer } from 'node:http';

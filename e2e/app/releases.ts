@@ -1,4 +1,4 @@
-/** A place for releases on this computer. It offers a new version of the app, which is a script that leaves a mark. */
+/** A fake update server on loopback. The new version that it offers is a script that writes a marker file. */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Finding things, and saving them: a real window on a conversation of years, in which nobody else is any more. */
+/** Full-text search and export in a real window, on a history of years whose other members are offline. */
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';

@@ -1,7 +1,6 @@
 /**
- * What the page may do, tried from inside the page: the policy, the bridge, navigation. A page that an
- * attacker had taken over would try the same. Chromium notes all that the one window of these tests asks of a network;
- * the last test closes the window and reads the notes.
+ * Renderer sandbox tests, run from inside the renderer as a compromised one would: CSP, preload bridge and navigation.
+ * The tests share one window; the last one closes it and checks Chromium's net log.
  */
 import { readFileSync } from 'node:fs';
 import { createSocket } from 'node:dgram';

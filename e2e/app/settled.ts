@@ -1,4 +1,4 @@
-/** The one wait for a group at rest, as its windows show it. */
+/** Waits until the windows of a group have converged. */
 import { expect, vi } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';

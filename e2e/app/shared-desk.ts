@@ -1,6 +1,6 @@
 /**
- * Gives all tests of the file that imports it one desk, and closes it after the last of them. Each test finds the windows
- * as the one before it has left them. If a test fails, its traces are kept.
+ * Per-file fixture: one `AppLauncher`, closed after the last test. Each test inherits the windows of the previous one;
+ * a failed test keeps its screenshots and logs.
  */
 import { afterAll, afterEach } from 'vitest';
 import { Desk } from './electron-app.ts';

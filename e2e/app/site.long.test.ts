@@ -1,6 +1,6 @@
 /**
- * The site in a browser, as somebody meets it who was invited and has nothing yet: with and without JavaScript, on a small
- * screen, in German. What stands behind `#` stays in the browser, and the site asks nobody else for anything.
+ * The website as an invitee without the app sees it: with and without JavaScript, on a small screen, and in German. The
+ * URL fragment stays in the browser, and the site makes no third-party requests.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';

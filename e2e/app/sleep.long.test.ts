@@ -1,6 +1,6 @@
 /**
- * A real window on a computer that sleeps: the group is left before, and there again after. The test's own
- * logind sends the computer to sleep, and the app stands still for as long as that lasts.
+ * System suspend: the app leaves the group before sleep and rejoins on resume. A fake logind sends the signals, and the
+ * process is stopped in between.
  */
 import type { Page } from '@playwright/test';
 import { afterEach, beforeEach, expect, test } from 'vitest';

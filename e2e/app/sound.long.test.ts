@@ -1,6 +1,6 @@
 /**
- * Sounds, voice messages and videos in two windows, which all tests have. Ada's Chromium has a microphone of its own for
- * tests: it beeps. Ben has none.
+ * Audio, voice messages and video. The tests share two windows: Ada's has Chromium's fake microphone, which beeps;
+ * Ben's has none.
  */
 import type { Locator } from '@playwright/test';
 import { beforeAll, expect, test } from 'vitest';

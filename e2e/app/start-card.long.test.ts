@@ -1,4 +1,4 @@
-/** The first card when an attempt fails: what stands at which field, and a seed that does not answer. */
+/** Failures on the start card: field errors, and an unresponsive seed. */
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** The ways into a group that need no typing: a link from the system or from the clipboard. */
+/** Joining by an invite link from the OS protocol handler or the clipboard. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

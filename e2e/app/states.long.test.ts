@@ -1,7 +1,6 @@
 /**
- * The states that a person rarely sees, on a real window among real headless peers: messages without a
- * final place, catching up, a leader that synchronises first, a history that differs. What the window
- * says must be true, and must pass.
+ * Rare states in a real window among headless peers: provisional messages, catch-up, a leader that is still
+ * synchronising, and a diverged history. The window must report each accurately, and only while it lasts.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

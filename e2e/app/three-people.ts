@@ -1,4 +1,4 @@
-/** A group of three windows, each an app of its own, and what all of them have to show. */
+/** Sets up a group of three apps, and asserts that they show the same conversation. */
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { freePort } from '../free-port.ts';

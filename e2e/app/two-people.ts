@@ -1,4 +1,4 @@
-/** How people at windows come together, each in an app of its own. */
+/** Sets up a group of two apps, and reads an invite link from a window. */
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import type { App } from './electron-app.ts';

@@ -1,6 +1,6 @@
 /**
- * Stands in for Electron and the machine where the main process's side of the contract is fed without them:
- * requests are kept by name, and what would reach the desktop or the network goes nowhere.
+ * Stubs Electron and the port probe for fuzzing the IPC handlers: handlers are recorded by name, and nothing reaches
+ * the desktop or the network.
  */
 
 /** Answers one request. */

@@ -1,4 +1,4 @@
-/** What the runner asks of its worker process, and what the worker leaves behind if it dies. */
+/** The job that the fuzz runner passes to its worker, and the progress record that survives a worker crash. */
 import type { KindName } from './kinds.ts';
 
 /** Exit code of a worker that has found and reported a failure. */

@@ -1,6 +1,6 @@
 /**
- * Inputs that failed once, and their form as one line of text. They lie in `kept/KIND.txt`, each below a
- * comment that says what was wrong, and every run begins with them. None is ever removed.
+ * The regression corpus: inputs that once failed, one per line in `kept/KIND.txt`, each below a comment naming the
+ * failure. Every run replays them first. Never remove one.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

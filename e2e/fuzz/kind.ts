@@ -1,7 +1,6 @@
 /**
- * What the runner knows of a kind of input: how to draw one, and what must hold whatever it says. Every
- * input is a few pieces of bytes (a frame; the chunks of a stream; the words of a command line), so that
- * mutation, shrinking and keeping are written once.
+ * The interface of a fuzz target: an input generator and the invariants to check. Every input is a list of byte arrays
+ * (a frame, stream chunks, command-line arguments), so all targets share mutation, shrinking and the corpus.
  */
 import type { Random } from '../../shared/random.ts';
 

@@ -1,4 +1,4 @@
-/** Every kind of input by its name; a kind is loaded when it is run. */
+/** Registry of fuzz targets, loaded lazily by name. */
 import type { Kind } from './kind.ts';
 
 /** By the name that `--kind` takes, in the order in which they run. */

@@ -1,6 +1,6 @@
 /**
- * Damages valid inputs. The changes are those that find most: flipped bits, numbers at the edge of their
- * range, and parts that are missing, repeated, moved or taken from another input.
+ * Mutates valid inputs: bit flips, boundary values, and ranges that are deleted, duplicated, moved or spliced from
+ * another input.
  */
 import type { Random } from '../../shared/random.ts';
 import type { Input } from './kind.ts';

@@ -1,8 +1,7 @@
 /**
- * `npm run fuzz`: feeds the product what somebody else may have written, damaged. First come the inputs
- * that failed once, then random ones. Prints how many and from which seed; a failure is printed with the
- * smallest input that shows it, and the exit code is 1. The inputs run in a process of their own, because
- * some of them might end it or keep it busy for ever.
+ * `npm run fuzz`: feeds mutated untrusted input to the product, the regression corpus first. Prints the count and the
+ * seed; on failure, prints the shrunk input and exits with 1. Inputs run in a worker process because they may crash or
+ * hang it.
  */
 import { spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';

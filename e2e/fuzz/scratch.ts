@@ -1,4 +1,4 @@
-/** A folder for files that live as long as this process: in memory where the system offers that. */
+/** A temporary folder for the lifetime of this process, in memory where the OS offers that. */
 import { accessSync, constants, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

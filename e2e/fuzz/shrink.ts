@@ -1,6 +1,6 @@
 /**
- * Makes a failing input smaller: leaves out pieces, then parts of them, in halves, quarters and so on, and
- * in the end replaces single bytes by plain ones. The result is another input that fails.
+ * Shrinks a failing input: drops whole parts, then halves, quarters and so on of each, and finally replaces single
+ * bytes with a filler. The result still fails.
  */
 import type { Input } from './kind.ts';
 

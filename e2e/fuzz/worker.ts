@@ -1,6 +1,6 @@
 /**
- * The process that feeds the product. It notes each input before it runs it. So run.ts, which started it, can tell
- * which input ended or stopped the process. If a failure is an exception, the worker shrinks and reports it itself.
+ * The fuzz worker process. It records each input's index before running it, so that run.ts can identify the one that
+ * crashed or hung it. The worker shrinks and reports exceptions itself.
  */
 import { openSync, writeSync } from 'node:fs';
 import { inputAt, keep, keptInputs, print, read } from './kept.ts';

@@ -1,4 +1,4 @@
-/** Peers that reach one of them through the public network only; here that is a small one on loopback. */
+/** A group in which one peer is reachable only through HyperDHT, here a small test network on loopback. */
 import { expect, test } from 'vitest';
 import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 import { plain, trial } from './trial.ts';

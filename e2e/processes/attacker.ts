@@ -1,6 +1,6 @@
 /**
- * Somebody who was given an invite once, and uses it to harm the group: a full link to one of its peers, and
- * any frame the protocol has. Nothing here is polite.
+ * Helpers for a malicious peer that holds an old invite: it opens an authenticated connection and sends arbitrary
+ * protocol frames.
  */
 import { connect, type Socket } from 'node:net';
 import { hexOf } from '../../main/peer/bytes.ts';

@@ -1,6 +1,6 @@
 /**
- * People who want to harm a group of real peers: on the path between them, at the door, and with an invite that
- * they were once given. Afterwards the group must talk as before, and have one history.
+ * Attacks on real peers: on the network path, at admission, and with an old invite. Afterwards the group must still
+ * commit messages and agree on one history.
  */
 import { describe, expect, test } from 'vitest';
 import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';

@@ -1,4 +1,4 @@
-/** `lockstep backup` of a running peer, and what the restored copy does until it meets a voter or goes on. */
+/** `lockstep backup` of a running peer, and how the restored copy behaves until it meets a voter or forks. */
 import { spawnSync } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Seeds that stay silent, taken ids and damaged databases: each ends with its own error code, or not at all. */
+/** Silent seeds, taken ids and corrupt databases: the peer exits with a specific error code, or carries on. */
 import { closeSync, cpSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';

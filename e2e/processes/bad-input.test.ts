@@ -1,6 +1,6 @@
 /**
- * What goes wrong in the world: taken ids, wrong keys, silent seeds, damaged, copied and old
- * data, strangers at the port. Each ends with its own code and words, or not at all.
+ * Operational errors: taken ids, wrong keys, unusable or copied data folders, and garbage on the port. The peer exits
+ * with a specific error code and message, or carries on.
  */
 import {
   cpSync,

@@ -1,4 +1,4 @@
-/** A proxy in the middle of every link of a group: its tests delay, cut and break single links. */
+/** Fault-injecting TCP proxies between all peers, to delay, black-hole or break single connections. */
 import { ChaosProxy, type Treatment } from '../../main/lab/proxy.ts';
 import { type Direction, type FaultyNetwork, loopback } from './wiring.ts';
 

@@ -1,4 +1,4 @@
-/** Somebody whose clock is wrong: it keeps no newcomer out, and they are told. */
+/** Clock skew: a member with a wrong clock is warned, and does not block joining peers. */
 import { expect, test } from 'vitest';
 import { plain, trial } from './trial.ts';
 import { clockAhead } from './wrong-clock.ts';

@@ -1,7 +1,6 @@
 /**
- * A group of headless peers on loopback: a data folder and a port each, one folder for everything, gone
- * with `close`. Peers can be killed and started again with their data. On failure `describe` has the
- * last words of each.
+ * A cluster of headless peers on loopback, each with a port and a data folder under one temporary root that `close`
+ * removes. Peers can be killed and restarted; `describe` returns their latest output for failure messages.
  */
 import { mkdtempSync, mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

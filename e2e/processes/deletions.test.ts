@@ -1,4 +1,4 @@
-/** What somebody deletes is gone: from every screen and every disk, whoever was away, and the history still holds. */
+/** Deleted content is erased on every peer, including those that were offline, and the hash chain still verifies. */
 import { expect, test } from 'vitest';
 import { plain, trial } from './trial.ts';
 import { findOnDisk, deleteMessage } from './fixtures/deletions.ts';

@@ -1,4 +1,4 @@
-/** What people are told who do not reach each other: the test looks in both directions. */
+/** Connection diagnostics between peers that cannot reach each other, probed in both directions. */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { NamespaceNetwork } from './network.ts';

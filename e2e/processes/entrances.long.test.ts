@@ -1,6 +1,6 @@
 /**
- * Everybody who can reach a peer, all at once: strangers, people with an old invite, and a member who writes without end.
- * The peer has little memory, and goes on serving its group.
+ * Simultaneous floods by unauthenticated clients, holders of an old invite, and a member. A peer with little memory
+ * must keep serving its group.
  */
 import { expect, test } from 'vitest';
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';

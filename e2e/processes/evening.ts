@@ -1,7 +1,6 @@
 /**
- * What people do with a group: they chat, quit in the evening, and on other days some of them are back
- * while the computers of the others sleep. `evening` draws such a story from a seed and tells it on real
- * peers. The other functions are its parts, for stories that are written by hand.
+ * Churn scenarios on real peers: members chat, quit in the evening, and on later days only some return.
+ * `runChurnScenario` generates and runs one from a seed; the other exports are steps for scripted scenarios.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { Random } from '../../shared/random.ts';

@@ -1,6 +1,6 @@
 /**
- * A whole group quits within moments. The three voters that remain on its list have to carry it from then
- * on: any two of them are a quorum.
+ * Scenario: a whole group quits almost at once. Three voters must remain in the voter set, any two of which form a
+ * quorum.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { comeBack, quit, talk } from './evening.ts';

@@ -1,4 +1,4 @@
-/** What a process has open for talking with others elsewhere, or nearby. Linux only. */
+/** Inspects a process for UDP sockets and loaded HyperDHT addons. Linux only. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 /** UDP sockets of a process, and the addons of HyperDHT in its memory. */

@@ -1,4 +1,4 @@
-/** Somebody who was given a link once does to files what he can. */
+/** Attacks on file storage by the holder of an invite link. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Files go from peer to peer beside the log, whoever has them. */
+/** Files are transferred outside the log, from any peer that has a copy. */
 import { expect, test } from 'vitest';
 import { makeFile, sendFile, saved, onThree, emptied } from './fixtures/files.ts';
 

@@ -1,4 +1,4 @@
-/** The README's first use, started with nothing but id, host, port and seed; and how a peer ends that is not let in. */
+/** The README's first use, with only id, host, port and seed; and how a peer exits when admission is refused. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Sends real peers more than they can want, until its standard input ends: `flooder.ts KIND INVITE PORT...`. It is a
- * process of its own, so that floods.ts can give it the least of the processors: a real attacker brings his own.
+ * Floods real peers until its stdin closes: `flooder.ts KIND INVITE PORT...`. It is a separate process so that
+ * floods.ts can lower its priority, since a real attacker would not share the peers' CPUs.
  */
 import { connect } from 'node:net';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** A group whose majority never comes back lives on, with its history, and with whoever turns up after all. */
+/** A group that has lost its majority for good forks, keeps its history, and takes in members who return later. */
 import { rmSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { PeerProcess } from './peer-process.ts';

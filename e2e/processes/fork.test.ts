@@ -1,4 +1,4 @@
-/** A member who goes on alone takes nothing from the others. fork.long.test.ts runs with the default wait. */
+/** A member's fork does not affect the other members. fork.long.test.ts runs with the default delay. */
 import { expect } from 'vitest';
 import { branchBytes, encodeRoots, groupOf } from '../../main/peer/keys/group-id.ts';
 import { createIdentity } from '../../main/peer/keys/identity.ts';

@@ -1,7 +1,4 @@
-/**
- * The headless peer as programs and people meet it: every option, command, event and exit code of its
- * contract, on real processes.
- */
+/** Contract tests of the headless peer on real processes: options, commands, events and exit codes. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, openSync, rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The judge of a lab, which may also ask the processes of a test what they have stored. */
+/** Extends the lab's history checker with queries for what the test's processes have persisted. */
 import { Judge } from '../../main/lab/checker.ts';
 import type { FinalEvent, PeerEvent, PeerProcess } from './peer-process.ts';
 

@@ -1,4 +1,4 @@
-/** Shortens one of the product's waits in the peers of a test file. The product has no switch for that. */
+/** Overrides one of the product's timeout constants in a test file's peers, since the product has no option for it. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { vi } from 'vitest';

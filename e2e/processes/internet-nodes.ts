@@ -1,4 +1,4 @@
-/** The nodes of a pretend public network, as a process of their own: `internet-nodes.ts HOST PORT`. */
+/** Runs the DHT nodes of the simulated internet in a separate process: `internet-nodes.ts HOST PORT`. */
 import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 
 const [host = '127.0.0.1', port = '0'] = process.argv.slice(2);

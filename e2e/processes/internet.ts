@@ -1,7 +1,6 @@
 /**
- * A pretend internet for peers at home: each peer in a network namespace of its own, most of them behind a router that
- * translates addresses. All homes use the same private addresses, as homes do. The nodes of the public network
- * live in the middle. Nothing of it is connected to the real one. Needs root, `ip` and `nft`.
+ * A simulated, isolated internet: each peer has a network namespace, most behind a NAT router, and all homes use the
+ * same private addresses. The DHT nodes run in the central namespace. Needs root, `ip` and `nft`.
  */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,8 +1,7 @@
 /**
- * The story that the product exists for, as one function, so that a test runs it once and a soak many
- * times: three peers, 300 messages from all at once, the leader killed in the middle of more, its
- * successor leads, it comes back, catches up and leads again; nothing accepted is lost, doubled or
- * reordered.
+ * The leader failover scenario, shared by a test and the soak run: three peers send 300 messages concurrently, the
+ * leader is killed during further traffic, a successor takes over, and the old leader returns, catches up and leads
+ * again. No accepted message may be lost, duplicated or reordered.
  */
 import { Cluster, historyFaults, orderFaults } from './cluster.ts';
 import type { FinalEvent, PeerProcess } from './peer-process.ts';

@@ -1,4 +1,4 @@
-/** Three real peers on links that are slow, break, or swallow. */
+/** Three real peers on connections that are slow, break, or silently drop data. */
 import { expect, test } from 'vitest';
 import { ProxyNetwork } from './chaos-proxy.ts';
 import { trial } from './trial.ts';

@@ -1,4 +1,4 @@
-/** Who comes into a group of real peers, who is removed from it, and what those can still do who should not be there. */
+/** Admission and removal on real peers, and what refused or removed peers can still do. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { pretendToBeIn } from './attacker.ts';

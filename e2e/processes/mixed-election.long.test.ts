@@ -1,4 +1,7 @@
-/** Peers of 5cbec3fa refuse a higher newcomer for an hour in every group, and today's do not. Together they keep one leader. */
+/**
+ * Peers of 5cbec3fa refuse a new higher-id candidate for an hour in every group; current peers do not. A mixed group
+ * must still keep one leader.
+ */
 import { expect, test } from 'vitest';
 import { group, says } from './fixtures/released.ts';
 import { released } from './releases.ts';

@@ -1,6 +1,6 @@
 /**
- * Members who know nothing of each other's addresses any more, on three computers. One of these is in two networks, and each
- * of the others in one of them. Needs root and `ip`.
+ * mDNS discovery between three hosts whose stored addresses are stale. One host is on two networks, each of the others
+ * on one of them. Needs root and `ip`.
  */
 import { test } from 'vitest';
 import { MIDDLE, canRun, cluster, moveTo, linkedWith } from './fixtures/nearby.ts';

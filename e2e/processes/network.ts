@@ -1,8 +1,7 @@
 /**
- * A network for peers that can really be cut: each peer in a network namespace of its own, all of them
- * joined by a router namespace. A cut is a policy rule of the router that drops packets of one
- * direction without a word, so that the peers see what a pulled cable shows: nothing.
- * Needs root and `ip`; `openNetwork` uses proxies where that is not to be had, and says so.
+ * A partitionable network: one namespace per peer, joined by a router namespace. A cut is a routing policy rule that
+ * silently drops one direction's packets. Needs root and `ip`; otherwise `openNetwork` falls back to proxies and
+ * reports that.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-/** Five real processes, and what comes between them: cut networks, paused processes, power failures. */
+/** Five real processes under a network partition and a simultaneous crash. */
 import { expect, test } from 'vitest';
 import { ids, onFive, converse, split } from './fixtures/partitions.ts';
 

@@ -1,7 +1,6 @@
 /**
- * One headless peer as a real process, driven through its JSON interface. It knows the contract of that
- * interface and nothing else: no import from main/. Every wait has a deadline and names what it waited
- * for; a process is only ever signalled by the id it was started with.
+ * Drives one headless peer process as a black box through its JSON interface, with no import from main/. Every wait has
+ * a deadline and a description, and signals go only to the spawned pid.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';

@@ -1,4 +1,4 @@
-/** A peer that is asked for nothing else talks TCP alone: it opens no UDP socket, and loads no library for one. */
+/** By default a peer uses TCP only: it opens no UDP socket and loads no UDP library. */
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.ts';
 import { farThingsOf } from './far-things.ts';

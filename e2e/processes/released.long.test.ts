@@ -1,4 +1,4 @@
-/** What apps of the first release make of previews, topics, lists and features that they do not know. */
+/** Forward compatibility: how the first release handles previews, topics, lists and unknown features. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

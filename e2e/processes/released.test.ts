@@ -1,4 +1,4 @@
-/** Peers of the released versions, and today's: they talk in one group, and today's opens what the older one has stored. */
+/** Compatibility with released versions: mixed groups, and upgrades of their data folders. */
 import { expect, test } from 'vitest';
 import { historyFaults } from './cluster.ts';
 import { released, RELEASES } from './releases.ts';

@@ -1,4 +1,4 @@
-/** The package for machines that are always on: what is in it runs by itself, and tells how its peer is. */
+/** The server package: it is self-contained, and reports the status of its running peer. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,

@@ -1,6 +1,6 @@
 /**
- * One group for several tests of a file, because it takes seconds to start one. Each test leaves the group as it found it.
- * After one that fails, the next test gets a new group.
+ * Shares one group among a file's tests, because starting one takes seconds. Each test must leave the group as it found
+ * it; after a failure the next test gets a new group.
  */
 import { afterAll, afterEach } from 'vitest';
 import { openTrial, type Trial, type TrialOptions } from './trial.ts';

@@ -1,4 +1,4 @@
-/** Strangers at the addresses where peers look for each other: what they say means nothing. */
+/** Unauthenticated hosts at members' addresses must not influence the peers that dial them. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseInvite } from '../../main/peer/keys/invite.ts';

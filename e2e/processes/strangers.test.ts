@@ -1,6 +1,6 @@
 /**
- * Somebody who has proven nothing: at an address where a newcomer or a member looks for somebody else, or at the door with
- * an invite that does not count. What he says must mean nothing, and he must learn nothing.
+ * Unauthenticated parties, answering at a member's address or connecting with an invalid invite, must neither influence
+ * the group nor learn about it.
  */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

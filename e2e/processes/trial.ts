@@ -1,7 +1,6 @@
 /**
- * A group on trial: peers on a network that can be broken, everything that is sent to them, and the
- * checkers over all that they say. `trial` runs one story, judges it, and cleans up whatever happens;
- * a story that fails shows what every peer said last.
+ * Harness for fault scenarios: a cluster on a faulty network, a record of submitted messages, and history checks on all
+ * output. `withTrial` runs one scenario, checks it and always cleans up; a failure includes each peer's latest output.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

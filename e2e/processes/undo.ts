@@ -1,7 +1,8 @@
 /**
- * Changes to the machine that must not outlive the test: namespaces, mounts. A small shell waits for the end of this
- * process, however it ends (SIGKILL too), or for `now`. Then it undoes the changes, the newest first. Say how to undo
- * a change *before* you make it. Undoing what never happened must do no harm.
+ * Cleans up system changes (namespaces, mounts) even after SIGKILL: a watchdog shell waits for this process to exit, or
+ * for `now`, and runs the cleanup commands in reverse order.
+ *
+ * Register a cleanup *before* making the change, and make it harmless if the change never happened.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

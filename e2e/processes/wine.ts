@@ -1,6 +1,6 @@
 /**
- * Wine, which runs programs for Windows on Linux, and a Node for it. Set-up installs neither: whoever has Wine gets the tests
- * that need it. Node and the folder that Wine takes for a disk are made once, in the cache of this user.
+ * Runs a Windows build of Node under Wine. Set-up does not install Wine; its tests run only where it is present. Node
+ * and the Wine prefix are created once, in the user's cache.
  */
 import { execFileSync } from 'node:child_process';
 import {

@@ -1,6 +1,6 @@
 /**
- * Two people on the path between peers. One hears every byte, and may change, add and repeat bytes. The other ends
- * TLS on both sides.
+ * Two man-in-the-middle proxies: one records, alters, injects and replays raw bytes; the other terminates TLS on both
+ * sides.
  */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';

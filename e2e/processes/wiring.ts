@@ -1,7 +1,6 @@
 /**
- * How the peers of a group under test reach each other: where each listens, what must be put before
- * its command, where others dial it. `loopback` is the plain way; network.ts and chaos-proxy.ts
- * have ways that can be broken on purpose. A wiring starts no peer and knows no protocol.
+ * The network of a test cluster: each peer's listen address, command prefix and dial address. `loopback` is the plain
+ * one; network.ts and chaos-proxy.ts add fault injection. It starts no peer and is protocol-agnostic.
  */
 
 /** Everything a process needs to know to take its place in the network. */

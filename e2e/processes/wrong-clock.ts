@@ -1,4 +1,4 @@
-/** A computer whose clock is wrong. */
+/** Injects clock skew into a headless peer. */
 import { fileURLToPath } from 'node:url';
 
 /** The environment of a headless peer whose wall clock is ahead by so much, milliseconds; behind if that is negative. */

@@ -1,7 +1,6 @@
 /**
- * Seeds whose schedule once failed, whether the core or the simulator was to blame. They cost nothing to
- * run again, and run before anything else. A seed means another schedule after a change of what is
- * drawn; so a failure that must not come back has a script besides.
+ * Regression seeds, run first: their schedules once failed through a bug in the core or the simulator. A change to the
+ * generator changes what a seed produces, so important failures also have a protocol script.
  */
 export const failedOnce: readonly number[] = [
   4, 14, 41, 58, 102, 104, 124, 151, 165, 187, 192, 226, 340, 494, 560, 574, 792, 996, 1131, 1156,

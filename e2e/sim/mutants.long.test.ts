@@ -1,4 +1,4 @@
-/** The scripts of the protocol can fail: on a core that was broken on purpose its script does. */
+/** Mutation tests of the protocol scripts: each mutant must make its script fail. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { mutants } from '../../shared/sim/mutants/index.ts';

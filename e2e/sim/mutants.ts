@@ -1,6 +1,6 @@
 /**
- * Makes a core from the source of shared/protocol with a few edits, and runs schedules on it until one
- * fails, or its protocol script. The edits are made while the core is bundled; nothing on disk is touched.
+ * Builds a mutant of shared/protocol and runs its protocol script, or schedules until one fails. Edits are applied
+ * during bundling; no file on disk changes.
  */
 import { readFileSync } from 'node:fs';
 import { join, normalize } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * The simulator can fail: it catches a core that was broken on purpose within a number of schedules. `npm run sim --
- * --variants` prints how many it took.
+ * Mutation tests of the simulator: it must kill each mutant within a schedule budget. `npm run sim -- --variants`
+ * prints how many schedules each took.
  */
 import { expect, test } from 'vitest';
 import { mutants } from '../../shared/sim/mutants/index.ts';

@@ -1,7 +1,6 @@
 /**
- * `npm run sim`: runs schedules of the simulator and prints what came of them. A failing seed is printed
- * with its options, a minimised list of operations and the command that replays it; then the exit code
- * is 1. Nothing here decides what is right: shared/sim does.
+ * `npm run sim`: runs simulator schedules and prints a summary. On failure it prints the seed, its options, the
+ * minimised operations and the replay command, and exits with 1. The invariants live in shared/sim.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';

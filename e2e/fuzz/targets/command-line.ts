@@ -1,6 +1,6 @@
 /**
- * The words behind the program's name, of the headless peer and of the app. Each line is understood or
- * refused with a reason; then the peer itself looks at what was understood.
+ * Fuzzes the command lines of the headless peer and the app. Each is parsed or rejected with a reason; parsed options
+ * then go through the peer's own validation.
  */
 import { readCommandLine } from '../../../main/app/command-line.ts';
 import { type CommandLine, parseCommandLine } from '../../../main/cli/options.ts';

@@ -1,6 +1,6 @@
 /**
- * Invite links in all the ways in which mails, chats and pages hand them on, several at a time. Whatever was done to a link,
- * the same invite is in it.
+ * Fuzzes invite links with combinations of the mangling that mail clients, chats and web pages apply. The link must
+ * still decode to the same invite.
  */
 import { formatInvite, type Invitation, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';

@@ -1,7 +1,6 @@
 /**
- * Databases of a peer with flipped bits and with parts that are cut off, emptied or in another's place. A
- * damaged one is refused with a code, or the damage was of no consequence: then the peer has exactly what it
- * had before.
+ * Fuzzes a peer's database files with bit flips and truncated, zeroed or misplaced ranges. Opening must either fail
+ * with an error code or yield exactly the original content.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Exported conversations that somebody has changed. The check may miss none of it: a shorter one is the only other that holds. */
+/** Fuzzes export verification with tampered exports. Only a truncated export may still verify. */
 import { encodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { TEXT } from '../../../shared/record/record.ts';
 import { LineCutter } from '../../../main/cli/line-splitter.ts';

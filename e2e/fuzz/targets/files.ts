@@ -1,4 +1,4 @@
-/** Frames about files, as any member may send them. Each has one meaning or none, and asks for no more than a piece has. */
+/** Fuzzes file-transfer frames. Each decodes unambiguously or is rejected, and requests at most one chunk's bytes. */
 import {
   decodeFileFrame,
   encodeFileFrame,

@@ -1,7 +1,4 @@
-/**
- * Invite links and addresses, as people paste them and as members tell them. What is accepted must mean
- * the same when it is written down again.
- */
+/** Fuzzes the parsers of invite links and addresses. Accepted input must round-trip. */
 import {
   formatAddress,
   parseAddress,

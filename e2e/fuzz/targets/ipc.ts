@@ -1,7 +1,6 @@
 /**
- * Requests of the window, whose page is not trusted: a few in a row, each with strange arguments. They pass
- * through the real server and handlers of the main process, with a node that accepts every message. Wrong
- * arguments are refused before a handler sees them, and no handler fails.
+ * Fuzzes IPC from the untrusted renderer: short request sequences with malformed arguments, through the real server and
+ * handlers with a stub node. Invalid arguments must be rejected before a handler runs, and no handler may throw.
  */
 import { register } from 'node:module';
 import type { WebContents } from 'electron';

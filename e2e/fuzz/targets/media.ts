@@ -1,4 +1,4 @@
-/** Pictures and videos, as a user may send them and any member may have. No parser throws, stalls, or makes much more than it got. */
+/** Fuzzes the image and video parsers. None may throw, hang, or produce much more output than input. */
 import { assemble, latin1Bytes, readRange } from '../../../shared/files/bytes.ts';
 import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
 import { kindOf } from '../../../shared/files/sniff.ts';

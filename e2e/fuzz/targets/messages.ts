@@ -1,6 +1,6 @@
 /**
- * Frames of the protocol, as any linked peer may send them, through the decoder. What it accepts must be
- * the one encoding of that message, with every number in its range.
+ * Fuzzes the protocol frame decoder. An accepted frame must be the canonical encoding of its message, with every number
+ * in range.
  */
 import * as fc from 'fast-check';
 import {

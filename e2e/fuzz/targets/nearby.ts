@@ -1,6 +1,6 @@
 /**
- * Datagrams of mDNS, as any device in the same network can send them. They cost no more steps than they are long, make this
- * computer say no more than one thing, and whoever damages the answer of a member makes nobody call another place.
+ * Fuzzes mDNS datagrams. Parsing must take linear time, a datagram may trigger at most one reply, and a tampered answer
+ * must not make a member dial another address.
  */
 import { hmac } from '../../../main/peer/keys/identity.ts';
 import { createLogger } from '../../../main/platform/logger.ts';

@@ -1,4 +1,4 @@
-/** Heads of web pages, as any site may answer them. Whatever a page says, a record can have it, or there is no preview. */
+/** Fuzzes the HTML head parser of link previews. The result must fit a record, or there is no preview. */
 import { readHead } from '../../../main/link-preview/open-graph.ts';
 import { isLinkPreview, previewLine } from '../../../shared/record/link-preview.ts';
 import { demand, type Input, inputOf, type Kind } from '../kind.ts';

@@ -1,6 +1,6 @@
 /**
- * The same session in other reads: in single bytes, with half a frame at the end of each read, with several frames in one,
- * or cut anywhere. A connection must tell its host the same as when all comes at once.
+ * Fuzzes stream segmentation: one session split into single bytes, mid-frame, several frames per read, or at random.
+ * The connection must emit the same events as for a single read.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Random } from '../../../shared/random.ts';

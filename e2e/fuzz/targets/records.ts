@@ -1,6 +1,6 @@
 /**
- * Bodies of messages, as any member may write them. Whatever a body says, every peer must make the same of it: read one
- * meaning or none, give it one id, and find that id and the same place in the hash chain when its content is gone.
+ * Fuzzes record bodies. Each must decode unambiguously or be rejected, have one id, and keep that id and its place in
+ * the hash chain after its content is deleted.
  */
 import {
   encodeEdit,

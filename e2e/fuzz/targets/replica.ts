@@ -1,6 +1,6 @@
 /**
- * A peer among hostile voters: both others of its group of three send it damaged frames, in whatever role it is.
- * Whatever they say, it must not throw. What becomes of the group is for the simulator to tell (`--liars`).
+ * Fuzzes one replica, in any role, with mutated frames from the other two voters. It must never throw. The simulator
+ * (`--liars`) covers the effect on the group.
  */
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * The bytes of one link, from KNOCK on: whole, damaged, repeated or out of order frames, cut into reads at random
- * places, as a connection gets them from whoever has opened a channel to it.
+ * Fuzzes an inbound connection from KNOCK on: valid, mutated, duplicated or reordered frames, split into reads at
+ * random.
  */
 import { Duplex } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';

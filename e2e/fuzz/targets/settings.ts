@@ -1,6 +1,6 @@
 /**
- * The file in which the app remembers its groups, settings and drafts, damaged. The app starts whatever the
- * file says, keeps every part of it that is still whole, and can go on writing it.
+ * Fuzzes the settings file (groups, settings and drafts). The app must start, preserve every intact part, and still be
+ * able to write the file.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,6 @@
 /**
- * Carries faults out on real peers, and mends them. It keeps count of who is down or paused and of which
- * directions are cut by how many faults at once, so that faults may overlap in any way. It judges
- * nothing.
+ * Injects and heals faults on real peers. It tracks stopped and paused peers and reference-counts cut directions, so
+ * faults may overlap freely. It checks no invariants.
  */
 import { ProxyNetwork } from '../chaos-proxy.ts';
 import { type Fault, type FaultKind } from './plan.ts';

@@ -1,7 +1,6 @@
 /**
- * What will go wrong in a run, drawn from a seed before it begins. The same seed and length give the same faults at
- * the same times. The victim of a fault is drawn as a number. Only when the fault strikes, this number chooses one of
- * the peers that are up. A plan starts nothing and looks at no clock.
+ * Generates a fault schedule from a seed, without side effects or a clock: the same seed and length give the same
+ * faults at the same times. A fault's victim is a number, resolved to a running peer at injection time.
  */
 import { Random } from '../../../shared/random.ts';
 

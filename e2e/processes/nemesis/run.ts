@@ -1,8 +1,7 @@
 /**
- * One run of the nemesis: real peers are killed, paused, cut off, slowed down and sent away as a plan
- * says, while all of them send. After each phase everything is mended; the group has to come to rest in
- * a bounded time, and everything that any process ever told has to be sound. The first thing that is
- * wrong ends the run, and the folder with logs, data and plan is kept.
+ * One nemesis run: real peers are killed, paused, partitioned, slowed and made to leave by a plan, while all of them
+ * send. After each phase all faults are healed; the group must converge in bounded time and all reported histories must
+ * be consistent. The first violation ends the run and preserves logs, data and plan.
  */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 /**
- * How a group works whose people sit behind routers, on a pretend internet: `npx node e2e/processes/trials/behind-routers.ts`
- * (after `npm run build`; needs root, `ip` and `nft`). Prints how long it takes to join, to get a message final, and to go
- * on when the leader is killed. `--only random` runs the stories with that word in their names.
+ * Measures join, commit and failover times behind NAT routers on a simulated internet: `npx node
+ * e2e/processes/trials/behind-routers.ts` (after `npm run build`; needs root, `ip` and `nft`). `--only random` selects
+ * the scenarios with that word in their names.
  */
 import { readOptions } from '../../../scripts/lib/options.mjs';
 import { type Home, Internet } from '../internet.ts';

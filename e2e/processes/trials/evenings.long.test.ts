@@ -1,4 +1,4 @@
-/** Large groups that quit or vanish. evenings.ts draws more such stories and measures them. */
+/** Large groups that quit or crash. evenings.ts generates and measures more such scenarios. */
 import { expect, test } from 'vitest';
 import { comeBack, quit, talk } from '../evening.ts';
 import { exodus } from '../exodus.ts';

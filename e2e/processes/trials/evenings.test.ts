@@ -1,6 +1,4 @@
-/**
- * People can talk whenever anybody else is here. evenings.ts tells more such stories, drawn at random.
- */
+/** Any members who are online together can exchange messages. evenings.ts generates more such scenarios. */
 import { expect, test } from 'vitest';
 import { comeBack, quit, talk } from '../evening.ts';
 import { plain, trial } from '../trial.ts';

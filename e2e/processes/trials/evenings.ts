@@ -1,8 +1,7 @@
 /**
- * People can talk whenever anybody else is here: they chat, quit, and come back in any company, again and again.
- * `npx node e2e/processes/trials/evenings.ts --evenings 50 --seed 7` (after `npm run build`). Each evening has a seed of its
- * own, counted on from the first. `--exodus 3` also lets large groups quit within moments, three times. Ends with
- * code 1 when anything was wrong.
+ * Random churn scenarios, in which members chat, quit and return in any combination: `npx node
+ * e2e/processes/trials/evenings.ts --evenings 50 --seed 7` (after `npm run build`). Scenarios use consecutive seeds.
+ * `--exodus 3` adds three rounds in which large groups quit almost at once. Exits with 1 on any violation.
  */
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { evening } from '../evening.ts';

@@ -1,7 +1,7 @@
 /**
- * Whether a group goes on talking while somebody floods it: `npx node e2e/processes/trials/floods.ts --seconds 60` (after
- * `npm run build`). Each flood has a fresh group of three, whose people write all the time, and a newcomer who joins
- * in the middle of it. Prints a table and ends with code 1 when a bound is broken. `--only offers` leaves out the rest.
+ * Measures a group under denial-of-service floods: `npx node e2e/processes/trials/floods.ts --seconds 60` (after `npm
+ * run build`). Each flood hits a fresh group of three that writes continuously while a fourth peer joins. Prints a
+ * table and exits with 1 if a bound is exceeded. `--only offers` selects one flood.
  */
 import { spawn } from 'node:child_process';
 import { setPriority } from 'node:os';

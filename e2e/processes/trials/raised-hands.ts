@@ -1,6 +1,6 @@
 /**
- * `npx node e2e/processes/trials/raised-hands.ts`: a class of real peers raises its hands at the same moment. Exits with 1 unless every
- * peer has the same line with everybody in it. Option: --people N (30).
+ * `npx node e2e/processes/trials/raised-hands.ts`: many real peers join one queue at the same moment. Exits with 1
+ * unless all peers show the same complete queue. Option: --people N (30).
  */
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { Cluster } from '../cluster.ts';

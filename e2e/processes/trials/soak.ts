@@ -1,6 +1,6 @@
 /**
- * Tells the story of the killed leader many times in a row and stops at the first fault:
- * `npx node e2e/processes/trials/soak.ts --times 20` (after `npm run build`).
+ * Repeats the leader failover scenario until the first violation: `npx node e2e/processes/trials/soak.ts --times 20`
+ * (after `npm run build`).
  */
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
 import { leaderKilled } from '../leader-killed.ts';

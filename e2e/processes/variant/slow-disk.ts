@@ -1,7 +1,6 @@
 /**
- * Stands in for main/peer/storage/database.ts in a build for tests: every transaction takes longer, by as
- * many milliseconds as the file named by LOCKSTEP_SLOW_DISK says at that moment, or for ever. Everything
- * else is the real thing. It runs on the storage thread, which is what a slow disk holds up.
+ * Replaces main/peer/storage/database.ts in a test build. Each transaction blocks the storage thread, as a slow disk
+ * would, for the milliseconds currently in the file named by LOCKSTEP_SLOW_DISK, or for ever.
  */
 import { openSync, readFileSync, writeFileSync } from 'node:fs';
 import { LogDatabase } from '../../../main/peer/storage/database.ts';
