@@ -17,12 +17,12 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Imports a file, and returns its digest and manifest. */
 async function taken(
-  shelf: BlobStore,
+  store: BlobStore,
 ): Promise<{ readonly digest: string; readonly list: Uint8Array }> {
-  const intake = await shelf.take();
+  const intake = await store.take();
   await intake.add(bytes);
   const digest = await intake.end();
-  return { digest, list: (await shelf.listOf(digest)) ?? new Uint8Array(0) };
+  return { digest, list: (await store.listOf(digest)) ?? new Uint8Array(0) };
 }
 
 test('a partial download retains its valid chunks across a restart', async () => {
@@ -34,17 +34,17 @@ test('a partial download retains its valid chunks across a restart', async () =>
     await opened.settled();
     return opened;
   };
-  let shelf = await reopen();
-  expect(await shelf.begin(digest, bytes.length, list)).toBe('stored');
+  let store = await reopen();
+  expect(await store.begin(digest, bytes.length, list)).toBe('stored');
   // The last chunk arrives first, so the file has its full length with a hole in it.
-  expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
-  shelf = await reopen();
-  expect([0, 1].map((piece) => shelf.holding(digest)?.hasPiece(piece))).toEqual([false, true]);
-  expect(await shelf.put(digest, 0, bytes.subarray(0, PIECE_BYTES))).toBe('stored');
-  shelf = await reopen();
-  expect(shelf.holding(digest)?.isWhole).toBe(true);
-  expect(Buffer.compare(await shelf.read(digest, 0, bytes.length), bytes)).toBe(0);
-  await shelf.remove(digest);
+  expect(await store.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
+  store = await reopen();
+  expect([0, 1].map((piece) => store.holding(digest)?.hasPiece(piece))).toEqual([false, true]);
+  expect(await store.put(digest, 0, bytes.subarray(0, PIECE_BYTES))).toBe('stored');
+  store = await reopen();
+  expect(store.holding(digest)?.isWhole).toBe(true);
+  expect(Buffer.compare(await store.read(digest, 0, bytes.length), bytes)).toBe(0);
+  await store.remove(digest);
   expect(readdirSync(here)).toEqual([]);
 });
 
@@ -53,31 +53,31 @@ test('startup does not read complete files', async () => {
   const file = await open(join(folder, digest), 'r+');
   await file.write('x', 0);
   await file.close();
-  const shelf = await BlobStore.open(folder, () => [bytes.length + 1, bytes.length]);
-  expect(shelf.holding(digest)?.isWhole).toBe(true);
+  const store = await BlobStore.open(folder, () => [bytes.length + 1, bytes.length]);
+  expect(store.holding(digest)?.isWhole).toBe(true);
 });
 
 test('a file that a virus scanner removes during its download must be downloaded again', async () => {
   const { digest, list } = await taken(await BlobStore.open(join(folder, 'a'), () => []));
-  const shelf = await BlobStore.open(join(folder, 'b'), () => []);
-  await shelf.begin(digest, bytes.length, list);
+  const store = await BlobStore.open(join(folder, 'b'), () => []);
+  await store.begin(digest, bytes.length, list);
   rmSync(join(folder, 'b', digest));
-  expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('refused');
-  expect(shelf.holding(digest)).toBe(null);
-  expect(await shelf.begin(digest, bytes.length, list)).toBe('stored');
-  expect(await shelf.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
+  expect(await store.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('refused');
+  expect(store.holding(digest)).toBe(null);
+  expect(await store.begin(digest, bytes.length, list)).toBe('stored');
+  expect(await store.put(digest, 1, bytes.subarray(PIECE_BYTES))).toBe('stored');
 });
 
 test('nothing remains of a file that is deleted while its last chunk arrives', async () => {
   const { digest, list } = await taken(await BlobStore.open(join(folder, 'a'), () => []));
   const here = join(folder, 'b');
-  const shelf = await BlobStore.open(here, () => []);
+  const store = await BlobStore.open(here, () => []);
   for (let turns = 0; turns < 30; turns++) {
-    await shelf.begin(digest, bytes.length, list);
-    await shelf.put(digest, 0, bytes.subarray(0, PIECE_BYTES));
-    const last = shelf.put(digest, 1, bytes.subarray(PIECE_BYTES));
+    await store.begin(digest, bytes.length, list);
+    await store.put(digest, 0, bytes.subarray(0, PIECE_BYTES));
+    const last = store.put(digest, 1, bytes.subarray(PIECE_BYTES));
     for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
-    await Promise.all([last, shelf.remove(digest)]);
+    await Promise.all([last, store.remove(digest)]);
     expect(readdirSync(here)).toEqual([]);
   }
 });
@@ -85,12 +85,12 @@ test('nothing remains of a file that is deleted while its last chunk arrives', a
 test('a failed removal is retried later', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   try {
-    const shelf = await BlobStore.open(folder, () => []);
-    const { digest } = await taken(shelf);
+    const store = await BlobStore.open(folder, () => []);
+    const { digest } = await taken(store);
     // A folder in the blob's place makes the removal fail on every system.
     rmSync(join(folder, digest));
     mkdirSync(join(folder, digest));
-    await shelf.remove(digest);
+    await store.remove(digest);
     rmdirSync(join(folder, digest));
     writeFileSync(join(folder, digest), bytes);
     vi.advanceTimersByTime(60_000);
@@ -106,8 +106,8 @@ test('unrelated files and folders are left alone', async () => {
   mkdirSync(join(folder, 'ab'.repeat(32)));
   writeFileSync(join(folder, 'Thumbs.db'), '');
   for (const sizes of [[], [bytes.length]]) {
-    const shelf = await BlobStore.open(folder, () => sizes);
-    expect(shelf.holding('ab'.repeat(32))).toBe(null);
+    const store = await BlobStore.open(folder, () => sizes);
+    expect(store.holding('ab'.repeat(32))).toBe(null);
     expect(readdirSync(folder).sort()).toEqual(names);
   }
 });

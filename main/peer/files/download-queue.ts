@@ -20,9 +20,9 @@ const JUST_SENT_MS = 60_000;
 interface DownloadsOptions {
   readonly exchange: Exchange;
   readonly known: ReadonlyMap<string, KnownFile>;
-  readonly room: DiskQuota;
-  readonly shelf: BlobStore;
-  readonly wishes: Wishes;
+  readonly quota: DiskQuota;
+  readonly blobs: BlobStore;
+  readonly preferences: Wishes;
   /** Called when a file's state may have changed. */
   readonly changed: (digest: string) => void;
 }
@@ -48,11 +48,11 @@ export class DownloadQueue {
 
   /** Resumes the previous run's downloads, and starts the automatic ones. */
   resume(): void {
-    const { known, wishes } = this.#options;
+    const { known, preferences } = this.#options;
     for (const digest of known.keys()) this.count(digest);
     const late: (readonly [string, number])[] = [];
     for (const [digest, file] of known) {
-      const wish = wishes.of(digest);
+      const wish = preferences.of(digest);
       if (this.#isHere(digest) || wish === 'refused') continue;
       if (wish === 'asked') file.isAskedFor = true;
       if (wish !== undefined) this.fetch(digest);
@@ -69,8 +69,8 @@ export class DownloadQueue {
 
   /** Updates a file's share of the quota. */
   count(digest: string): void {
-    const { exchange, known, shelf } = this.#options;
-    const holding = shelf.holding(digest);
+    const { exchange, known, blobs } = this.#options;
+    const holding = blobs.holding(digest);
     const size = holding?.size ?? this.#admitted.get(digest);
     if (size === undefined || !known.has(digest)) {
       this.#usage.set(digest, NO_SHARE);
@@ -87,32 +87,32 @@ export class DownloadQueue {
   }
 
   #sizeOf(digest: string): number {
-    const { known, shelf } = this.#options;
+    const { known, blobs } = this.#options;
     const sizes = known.get(digest)?.sizesToFetch ?? [0];
-    return shelf.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
+    return blobs.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
   }
 
   #isHere(digest: string): boolean {
-    return this.#options.shelf.holding(digest)?.isWhole === true;
+    return this.#options.blobs.holding(digest)?.isWhole === true;
   }
 
   /** Starts an automatic download, if the quota has space or can free some. */
   fetchIfAdmitted(digest: string, usedAt: number): void {
-    const { room, wishes } = this.#options;
-    void room.admit({ size: this.costOf(digest), usedAt }, () => {
-      if (wishes.of(digest) === undefined) this.fetch(digest);
+    const { quota, preferences } = this.#options;
+    void quota.admit({ size: this.costOf(digest), usedAt }, () => {
+      if (preferences.of(digest) === undefined) this.fetch(digest);
     });
   }
 
   /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */
   #fetchLate(): void {
-    const { exchange, room, wishes } = this.#options;
+    const { exchange, quota, preferences } = this.#options;
     const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
-    let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), room.rest);
+    let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), quota.rest);
     for (let next = this.#late.at(-1); next !== undefined; next = this.#late.at(-1)) {
       const bytes = this.costOf(next);
       // Skip a file that does not fit: older ones may be smaller.
-      if (bytes <= room.rest && wishes.of(next) === undefined) {
+      if (bytes <= quota.rest && preferences.of(next) === undefined) {
         if (bytes > rest) return;
         rest -= bytes;
         this.fetch(next);
@@ -122,7 +122,7 @@ export class DownloadQueue {
   }
 
   fetch(digest: string): void {
-    const { changed, exchange, known, wishes } = this.#options;
+    const { changed, exchange, known, preferences } = this.#options;
     const file = known.get(digest);
     if (this.#isClosed || file === undefined || this.#isHere(digest)) return;
     const sizes = file.sizesToFetch;
@@ -130,7 +130,7 @@ export class DownloadQueue {
     if (sizes.includes(0))
       void this.begin(digest, 0, new Uint8Array(0)).then(() => changed(digest));
     if (largest(sizes) === 0) return;
-    wishes.note(digest, file.isAskedFor ? 'asked' : 'wanted');
+    preferences.note(digest, file.isAskedFor ? 'asked' : 'wanted');
     if (!exchange.isWanted(digest)) exchange.fetch(digest, file);
     changed(digest);
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
@@ -140,7 +140,7 @@ export class DownloadQueue {
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
   async begin(digest: string, size: number, list: Uint8Array): Promise<Stored> {
-    const { known, room, shelf, wishes } = this.#options;
+    const { known, quota, blobs, preferences } = this.#options;
     const file = known.get(digest);
     if (!isManifestOf(digest, { size, list })) return 'wrong';
     if (file === undefined) return 'refused';
@@ -151,16 +151,17 @@ export class DownloadQueue {
       ({ reserved } = this.#usage.total);
     };
     if (file.isAskedFor || this.#usage.of(digest).bytes > 0) reserve();
-    else await room.admit({ size: footprintOf(size), usedAt: file.usedAt }, reserve);
-    if (!this.#admitted.has(digest) && shelf.holding(digest) === null) {
-      if (wishes.of(digest) === 'wanted') wishes.note(digest, null);
+    else await quota.admit({ size: footprintOf(size), usedAt: file.usedAt }, reserve);
+    if (!this.#admitted.has(digest) && blobs.holding(digest) === null) {
+      if (preferences.of(digest) === 'wanted') preferences.note(digest, null);
       this.stop(digest);
       return 'refused';
     }
     // Check free space against all reservations: concurrent downloads have each checked only their own size.
-    const hasRoom = await shelf.hasRoom(reserved);
-    const isOn = hasRoom && !this.#isClosed && known.has(digest) && wishes.of(digest) !== 'refused';
-    const stored = isOn ? await shelf.begin(digest, size, list) : 'refused';
+    const hasRoom = await blobs.hasRoom(reserved);
+    const isOn =
+      hasRoom && !this.#isClosed && known.has(digest) && preferences.of(digest) !== 'refused';
+    const stored = isOn ? await blobs.begin(digest, size, list) : 'refused';
     this.#admitted.delete(digest);
     if (!hasRoom) this.stop(digest);
     this.count(digest);
@@ -173,16 +174,16 @@ export class DownloadQueue {
 
   /** Called when more of a file may be stored. Finishes the download if the file is complete. */
   progress(digest: string): void {
-    const { changed, exchange, known, shelf, wishes } = this.#options;
+    const { changed, exchange, known, blobs, preferences } = this.#options;
     const file = known.get(digest);
-    const wasAwaited = exchange.isWanted(digest) || wishes.of(digest) !== undefined;
+    const wasAwaited = exchange.isWanted(digest) || preferences.of(digest) !== undefined;
     if (file !== undefined && wasAwaited && this.#isHere(digest)) {
       exchange.stop(digest);
       if (file.isDamaged) file.repairs += 1;
       file.isDamaged = false;
       file.isAskedFor = false;
-      wishes.note(digest, null);
-      void shelf.use(digest, file.usedAt);
+      preferences.note(digest, null);
+      void blobs.use(digest, file.usedAt);
       exchange.announce(digest);
     }
     changed(digest);
@@ -203,9 +204,9 @@ export class DownloadQueue {
 
   /** On a full disk the download stops until the file is requested again. */
   async #findIfRoom(digest: string): Promise<void> {
-    const { exchange, shelf } = this.#options;
-    const missing = this.#sizeOf(digest) - (shelf.holding(digest)?.bytes ?? 0);
-    if (await shelf.hasRoom(missing)) exchange.find(digest);
+    const { exchange, blobs } = this.#options;
+    const missing = this.#sizeOf(digest) - (blobs.holding(digest)?.bytes ?? 0);
+    if (await blobs.hasRoom(missing)) exchange.find(digest);
     else this.stop(digest);
   }
 }

@@ -32,14 +32,14 @@ async function transfer(sizesToFetch: readonly number[]) {
   const intake = await source.take();
   await intake.add(bytes);
   const digest = await intake.end();
-  const shelf = await BlobStore.open(join(folder, 'b'), () => []);
+  const blobs = await BlobStore.open(join(folder, 'b'), () => []);
   const wants: { readonly to: number; readonly want: Want }[] = [];
-  const links = {
+  const connections = {
     send: (to: number, want: FileFrame) => want.kind === 'want' && wants.push({ to, want }),
     room: () => 64 * 1024,
     noteAsked: () => undefined,
   };
-  const fetching = new Download({ sizesToFetch }, { digest, first: 0, links, shelf });
+  const fetching = new Download({ sizesToFetch }, { digest, first: 0, connections, blobs });
   /** Ada answers all of her requests; the other peers answer none. */
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {
@@ -51,7 +51,7 @@ async function transfer(sizesToFetch: readonly number[]) {
       fetching.ask();
     }
   };
-  return { answerByAda, digest, fetching, shelf, wants };
+  return { answerByAda, digest, fetching, blobs, wants };
 }
 
 function take(wants: { readonly to: number; readonly want: Want }[], from: number) {
@@ -60,14 +60,14 @@ function take(wants: { readonly to: number; readonly want: Want }[], from: numbe
 }
 
 test('data that one peer delivers too slowly is requested from another', async () => {
-  const { answerByAda, digest, fetching, shelf } = await transfer([bytes.length]);
-  const isWhole = (): boolean => shelf.holding(digest)?.isWhole === true;
+  const { answerByAda, digest, fetching, blobs } = await transfer([bytes.length]);
+  const isWhole = (): boolean => blobs.holding(digest)?.isWhole === true;
   fetching.hear(mallory, all);
   // Mallory first withholds the manifest, then a chunk.
   for (const hasList of [false, true]) {
     fetching.hear(ada, all);
     await answerByAda();
-    expect([shelf.holding(digest) !== null, isWhole()]).toEqual([hasList, false]);
+    expect([blobs.holding(digest) !== null, isWhole()]).toEqual([hasList, false]);
     now += 6_000;
   }
   fetching.hear(ada, all);
@@ -77,13 +77,13 @@ test('data that one peer delivers too slowly is requested from another', async (
 
 test('records that claim a wrong size do not block the download', async () => {
   const sizes = [1, bytes.length + 1, 5_000 * PIECE_BYTES];
-  const { answerByAda, digest, fetching, shelf } = await transfer(sizes);
+  const { answerByAda, digest, fetching, blobs } = await transfer(sizes);
   fetching.hear(ada, all);
   await answerByAda();
-  expect(shelf.holding(digest)).toBe(null);
+  expect(blobs.holding(digest)).toBe(null);
   // The record with the correct size arrives.
   sizes.push(bytes.length);
   fetching.hear(ada, all);
   await answerByAda();
-  expect(shelf.holding(digest)).toMatchObject({ size: bytes.length, isWhole: true });
+  expect(blobs.holding(digest)).toMatchObject({ size: bytes.length, isWhole: true });
 });

@@ -30,7 +30,7 @@ const UNSTORED_MAX = 8;
 const PART_BYTES_MIN = 2 * 1024;
 
 /** A chunk, or the manifest, being requested from one peer. */
-interface Part {
+interface ChunkRequest {
   readonly piece: number;
   readonly bytes: Uint8Array;
   readonly begunAt: number;
@@ -40,7 +40,7 @@ interface Part {
 
 interface Source {
   pieces: Uint8Array;
-  parts: Part[];
+  parts: ChunkRequest[];
   lastAt: number;
 }
 
@@ -55,44 +55,44 @@ export interface FileLinks {
 
 type FileStore = Pick<BlobStore, 'begin' | 'holding' | 'put'>;
 
-interface FetchingOptions {
+interface DownloadOptions {
   readonly digest: string;
   /** An arbitrary starting chunk, so that concurrent downloaders hold different chunks if the sender leaves. */
   readonly first: number;
-  readonly links: FileLinks;
-  readonly shelf: FileStore;
+  readonly connections: FileLinks;
+  readonly blobs: FileStore;
 }
 
 export class Download {
   readonly digest: string;
   readonly #file: Pick<KnownFile, 'sizesToFetch'>;
   readonly #first: number;
-  readonly #links: FileLinks;
-  readonly #shelf: FileStore;
+  readonly #connections: FileLinks;
+  readonly #blobs: FileStore;
   readonly #sources = new Map<PeerId, Source>();
-  readonly #liars = new Set<PeerId>();
+  readonly #banned = new Set<PeerId>();
   /** Pool of chunk buffers, to avoid allocation and garbage collection. */
   readonly #memory: Uint8Array[] = [];
 
   constructor(
     file: Pick<KnownFile, 'sizesToFetch'>,
-    { digest, first, links, shelf }: FetchingOptions,
+    { digest, first, connections, blobs }: DownloadOptions,
   ) {
     this.digest = digest;
     this.#file = file;
     this.#first = first;
-    this.#links = links;
-    this.#shelf = shelf;
+    this.#connections = connections;
+    this.#blobs = blobs;
   }
 
   /** The file's size; until the manifest arrives, the largest size that a record claims. */
   get size(): number {
-    return this.#shelf.holding(this.digest)?.size ?? largest(this.#file.sizesToFetch);
+    return this.#blobs.holding(this.digest)?.size ?? largest(this.#file.sizesToFetch);
   }
 
   /** How many peers have a chunk that is missing here. */
   get sources(): number {
-    const holding = this.#shelf.holding(this.digest);
+    const holding = this.#blobs.holding(this.digest);
     const isMissing = (piece: number): boolean => holding?.hasPiece(piece) !== true;
     const count = pieceCount(this.size);
     return [...this.#sources.values()].filter(({ pieces }) => hasAny(pieces, count, isMissing))
@@ -101,7 +101,7 @@ export class Download {
 
   /** Handles a peer's chunk bitmap. */
   hear(from: PeerId, pieces: Uint8Array): void {
-    if (this.#liars.has(from)) return;
+    if (this.#banned.has(from)) return;
     const source = this.#sources.get(from);
     if (source === undefined)
       this.#sources.set(from, { pieces, parts: [], lastAt: monotonicNow() });
@@ -118,7 +118,7 @@ export class Download {
   #drop(from: PeerId): void {
     const parts = this.#sources.get(from)?.parts ?? [];
     this.#sources.delete(from);
-    for (const part of parts) this.#links.noteAsked(from, part.arrived - part.asked);
+    for (const part of parts) this.#connections.noteAsked(from, part.arrived - part.asked);
   }
 
   /** Drops all sources. The download continues if a peer sends HAVE again. */
@@ -142,7 +142,7 @@ export class Download {
 
   /** Sends one request. False if there is nothing to request from this peer now. */
   #askOne(from: PeerId, source: Source): boolean {
-    const room = Math.min(PART_BYTES_MAX, this.#links.room(from));
+    const room = Math.min(PART_BYTES_MAX, this.#connections.room(from));
     if (room < PART_BYTES_MIN) return false;
     const part = source.parts.find(hasMoreToAsk) ?? this.#next(source);
     if (part === null) return false;
@@ -151,8 +151,14 @@ export class Download {
     if (source.parts.every(({ arrived, asked }) => arrived === asked))
       source.lastAt = monotonicNow();
     const { digest } = this;
-    this.#links.send(from, { kind: 'want', digest, piece: part.piece, from: part.asked, length });
-    this.#links.noteAsked(from, length);
+    this.#connections.send(from, {
+      kind: 'want',
+      digest,
+      piece: part.piece,
+      from: part.asked,
+      length,
+    });
+    this.#connections.noteAsked(from, length);
     part.asked += length;
     return true;
   }
@@ -160,7 +166,7 @@ export class Download {
   /**
    * Starts the manifest or a chunk with this source: preferably an unrequested one, else one that is slow elsewhere.
    */
-  #next(source: Source): Part | null {
+  #next(source: Source): ChunkRequest | null {
     const parts = [...this.#sources.values()].flatMap((one) => one.parts);
     parts.sort((a, b) => a.begunAt - b.begunAt);
     // When each chunk was last started.
@@ -171,7 +177,7 @@ export class Download {
     };
     const { size } = this;
     const count = pieceCount(size);
-    const holding = this.#shelf.holding(this.digest);
+    const holding = this.#blobs.holding(this.digest);
     if (holding === null) {
       if (begun.has(LIST) && !isLate(LIST)) return null;
       return begin(source, LIST, new Uint8Array(count * DIGEST_BYTES));
@@ -226,15 +232,15 @@ export class Download {
     source.lastAt = monotonicNow();
     part.bytes.set(bytes, at);
     part.arrived += bytes.length;
-    this.#links.noteAsked(from, -bytes.length);
+    this.#connections.noteAsked(from, -bytes.length);
     if (endsList || part.arrived === part.bytes.length) await this.#store(from, part);
   }
 
-  async #store(from: PeerId, part: Part): Promise<void> {
+  async #store(from: PeerId, part: ChunkRequest): Promise<void> {
     const stored =
       part.piece === LIST
         ? await this.#storeList(part.bytes.subarray(0, part.arrived))
-        : await this.#shelf.put(this.digest, part.piece, part.bytes);
+        : await this.#blobs.put(this.digest, part.piece, part.bytes);
     this.#endPart(stored === 'stored' ? null : from, part.piece);
     switch (stored) {
       case 'stored':
@@ -242,7 +248,7 @@ export class Download {
         return;
       case 'wrong':
         // No ban for a manifest: it may be correct, and all sizes claimed so far wrong.
-        if (part.piece !== LIST) this.#liars.add(from);
+        if (part.piece !== LIST) this.#banned.add(from);
         this.lose(from);
         return;
       case 'refused':
@@ -255,7 +261,7 @@ export class Download {
   async #storeList(list: Uint8Array): Promise<Stored> {
     for (const size of this.#file.sizesToFetch) {
       if (pieceCount(size) * DIGEST_BYTES !== list.length) continue;
-      const stored = await this.#shelf.begin(this.digest, size, list);
+      const stored = await this.#blobs.begin(this.digest, size, list);
       if (stored !== 'wrong') return stored;
       // Yield to the event loop, since a member may have claimed thousands of sizes.
       await new Promise<void>((resolve) => runtime.setImmediate(resolve));
@@ -268,7 +274,7 @@ export class Download {
     for (const [from, source] of this.#sources) {
       if (only !== null && only !== from) continue;
       for (const part of source.parts) {
-        if (part.piece === piece) this.#links.noteAsked(from, part.arrived - part.asked);
+        if (part.piece === piece) this.#connections.noteAsked(from, part.arrived - part.asked);
       }
       source.parts = source.parts.filter((part) => part.piece !== piece);
     }
@@ -276,11 +282,11 @@ export class Download {
 }
 
 /** The manifest is requested one range at a time, because it may be shorter than expected. */
-function hasMoreToAsk({ arrived, asked, bytes, piece }: Part): boolean {
+function hasMoreToAsk({ arrived, asked, bytes, piece }: ChunkRequest): boolean {
   return asked < bytes.length && (piece !== LIST || arrived === asked);
 }
 
-function begin(source: Source, piece: number, bytes: Uint8Array): Part {
+function begin(source: Source, piece: number, bytes: Uint8Array): ChunkRequest {
   const part = { piece, bytes, begunAt: monotonicNow(), asked: 0, arrived: 0 };
   source.parts.push(part);
   return part;

@@ -25,10 +25,10 @@ import type { BlobStore } from './blob-store.ts';
 const FINDS_AT_ONCE = 500;
 
 export interface ExchangeOptions {
-  readonly shelf: BlobStore;
+  readonly blobs: BlobStore;
   /** Replaces {@link BlobStore.begin}, so that the quota can refuse a download. */
   readonly begin: BlobStore['begin'];
-  readonly links: () => Pick<Connections, 'handOver' | 'ping' | 'sendFrame'> | null;
+  readonly connections: () => Pick<Connections, 'handOver' | 'ping' | 'sendFrame'> | null;
   /** The starting chunk of each {@link Download}. */
   readonly first: number;
   /** Looks up a file that undeleted records reference. No other file is served. */
@@ -45,147 +45,147 @@ export interface ExchangeOptions {
 
 export class Exchange {
   readonly #options: ExchangeOptions;
-  readonly #giving: Uploader;
+  readonly #uploader: Uploader;
   readonly #offers: Offers;
-  readonly #fetching = new Map<string, Download>();
+  readonly #downloads = new Map<string, Download>();
   /** Downloads that have a source, smallest first, so that a voice message does not queue behind a video. */
-  #answered: Download[] = [];
-  readonly #linked = new Map<PeerId, PeerKey>();
-  readonly #copies = new Copies((digest, to) => this.#send(to, { kind: 'find', digest }));
+  #withSources: Download[] = [];
+  readonly #peers = new Map<PeerId, PeerKey>();
+  readonly #replicas = new Copies((digest, to) => this.#send(to, { kind: 'find', digest }));
   readonly #flows = new Flows({
-    ping: async (peer) => (await this.#options.links()?.ping(peer)) ?? null,
+    ping: async (peer) => (await this.#options.connections()?.ping(peer)) ?? null,
     ask: () => this.#ask(),
   });
 
   constructor(options: ExchangeOptions) {
     this.#options = options;
-    this.#giving = new Uploader(options.shelf, (to, frame) => this.#handOver(to, frame));
-    this.#offers = new Offers(options.shelf, (to, frame) => this.#send(to, frame));
+    this.#uploader = new Uploader(options.blobs, (to, frame) => this.#handOver(to, frame));
+    this.#offers = new Offers(options.blobs, (to, frame) => this.#send(to, frame));
   }
 
   /** The connected peers. */
   get linked(): ReadonlyMap<PeerId, PeerKey> {
-    return this.#linked;
+    return this.#peers;
   }
 
   /** Digests of the active downloads. */
   get wanted(): readonly string[] {
-    return [...this.#fetching.keys()];
+    return [...this.#downloads.keys()];
   }
 
   isWanted(digest: string): boolean {
-    return this.#fetching.has(digest);
+    return this.#downloads.has(digest);
   }
 
   /** How many peers have a chunk of this file that is missing here. */
   sourcesOf(digest: string): number {
-    return this.#fetching.get(digest)?.sources ?? 0;
+    return this.#downloads.get(digest)?.sources ?? 0;
   }
 
   /** Whether at least `enough` of these peers have the complete file. */
   async areWith(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
-    return (await this.#copies.ownersAmong(peers, enough, digest)).size >= enough;
+    return (await this.#replicas.ownersAmong(peers, enough, digest)).size >= enough;
   }
 
   /** Asks all connected peers whether they have a file. No reply counts as no. */
   async survey(digest: string): Promise<void> {
-    const asked = [...this.#linked.keys()];
-    const owners = await this.#copies.ownersAmong(asked, asked.length, digest);
-    for (const [id, key] of this.#linked) {
+    const asked = [...this.#peers.keys()];
+    const owners = await this.#replicas.ownersAmong(asked, asked.length, digest);
+    for (const [id, key] of this.#peers) {
       if (asked.includes(id) && !owners.has(id)) this.#options.heard(digest, key, false);
     }
   }
 
   /** Broadcasts HAVE for a file that has just become complete or incomplete. */
   announce(digest: string): void {
-    this.#offers.tell(this.#linked.keys(), digest);
+    this.#offers.tell(this.#peers.keys(), digest);
   }
 
   /** Starts a download. */
   fetch(digest: string, file: KnownFile): void {
-    const { begin, first, shelf: disk } = this.#options;
-    const shelf = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
-    const links = {
+    const { begin, first, blobs: disk } = this.#options;
+    const blobs = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
+    const connections = {
       send: (to: PeerId, frame: FileFrame) => this.#send(to, frame),
       room: (from: PeerId) => this.#flows.room(from),
       noteAsked: (from: PeerId, bytes: number) => this.#flows.noteAsked(from, bytes),
     };
-    this.#fetching.set(digest, new Download(file, { digest, first, links, shelf }));
+    this.#downloads.set(digest, new Download(file, { digest, first, connections, blobs }));
   }
 
   /** Stops a download. False if there was none. */
   stop(digest: string): boolean {
-    const fetching = this.#fetching.get(digest);
-    if (fetching === undefined) return false;
-    fetching.end();
-    this.#fetching.delete(digest);
-    this.#answered = this.#answered.filter((one) => one !== fetching);
+    const download = this.#downloads.get(digest);
+    if (download === undefined) return false;
+    download.end();
+    this.#downloads.delete(digest);
+    this.#withSources = this.#withSources.filter((one) => one !== download);
     this.#ask();
     return true;
   }
 
   /** Gives the free windows to the downloads, smallest first. */
   #ask(): void {
-    for (const fetching of this.#answered) fetching.ask();
+    for (const download of this.#withSources) download.ask();
   }
 
   /** Broadcasts FIND. */
   find(digest: string): void {
-    for (const to of this.#linked.keys()) this.#send(to, { kind: 'find', digest });
+    for (const to of this.#peers.keys()) this.#send(to, { kind: 'find', digest });
   }
 
   /** True if one round of FINDs covers all downloads. */
   get isShort(): boolean {
-    return this.#fetching.size <= FINDS_AT_ONCE;
+    return this.#downloads.size <= FINDS_AT_ONCE;
   }
 
   /** Drops timed-out sources, and returns the digests for the next round of FINDs, round-robin. */
   takeTurn(): readonly string[] {
-    for (const fetching of this.#fetching.values()) fetching.loseSilent();
+    for (const download of this.#downloads.values()) download.loseSilent();
     this.#ask();
-    const turn = [...this.#fetching].slice(0, FINDS_AT_ONCE);
-    for (const [digest, fetching] of turn) {
-      this.#fetching.delete(digest);
-      this.#fetching.set(digest, fetching);
+    const turn = [...this.#downloads].slice(0, FINDS_AT_ONCE);
+    for (const [digest, download] of turn) {
+      this.#downloads.delete(digest);
+      this.#downloads.set(digest, download);
     }
     return turn.map(([digest]) => digest);
   }
 
   /** Sends a newly connected peer FIND for the active downloads and for `others`, up to the limit for each. */
   linkUp({ id, key }: ConnectedPeer, others: readonly string[]): void {
-    this.#linked.set(id, key);
+    this.#peers.set(id, key);
     for (const digest of [this.wanted, others].flatMap((some) => some.slice(0, FINDS_AT_ONCE))) {
       this.#send(id, { kind: 'find', digest });
     }
   }
 
   linkDown(peer: PeerId): void {
-    this.#linked.delete(peer);
-    this.#giving.lose(peer);
-    for (const fetching of this.#fetching.values()) {
-      fetching.lose(peer);
-      this.#options.changed(fetching.digest);
+    this.#peers.delete(peer);
+    this.#uploader.lose(peer);
+    for (const download of this.#downloads.values()) {
+      download.lose(peer);
+      this.#options.changed(download.digest);
     }
     this.#flows.lose(peer);
   }
 
   /** Ends all downloads and replica checks. */
   close(): void {
-    this.#copies.end();
+    this.#replicas.end();
     this.#offers.close();
-    this.#linked.clear();
-    this.#fetching.clear();
-    this.#answered = [];
+    this.#peers.clear();
+    this.#downloads.clear();
+    this.#withSources = [];
   }
 
   #send(to: PeerId, frame: FileFrame): void {
-    this.#options.links()?.sendFrame(to, FEATURE.files, encodeFileFrame(frame));
+    this.#options.connections()?.sendFrame(to, FEATURE.files, encodeFileFrame(frame));
   }
 
   /** Sends a PART with backpressure. False if the connection is gone. */
   async #handOver(to: PeerId, frame: FileFrame): Promise<boolean> {
-    const links = this.#options.links();
-    return links !== null && links.handOver(to, FEATURE.files, encodeFileFrame(frame));
+    const connections = this.#options.connections();
+    return connections !== null && connections.handOver(to, FEATURE.files, encodeFileFrame(frame));
   }
 
   /** Handles a frame. False if it is malformed, or the peer floods. */
@@ -203,7 +203,7 @@ export class Exchange {
       case 'want':
         if (this.#options.known(frame.digest) === undefined) return true;
         this.#options.served(frame.digest);
-        return this.#giving.take(from, frame);
+        return this.#uploader.take(from, frame);
       case 'part':
         void this.#store(from, frame);
         return true;
@@ -211,31 +211,31 @@ export class Exchange {
   }
 
   #hear(from: PeerId, digest: string, pieces: Uint8Array): void {
-    const { changed, heard, known, shelf } = this.#options;
+    const { changed, heard, known, blobs } = this.#options;
     const file = known(digest);
     if (file === undefined) return;
-    const count = pieceCount(shelf.holding(digest)?.size ?? file.size);
+    const count = pieceCount(blobs.holding(digest)?.size ?? file.size);
     const has = countIn(pieces, count);
-    this.#copies.hear(from, digest, has, has === count);
-    const key = this.#linked.get(from);
+    this.#replicas.hear(from, digest, has, has === count);
+    const key = this.#peers.get(from);
     if (key !== undefined) heard(digest, key, has === count);
-    const fetching = this.#fetching.get(digest);
-    if (fetching === undefined) return;
-    if (!this.#answered.includes(fetching)) {
-      const behind = this.#answered.findLastIndex(({ size }) => size <= fetching.size);
-      this.#answered.splice(behind + 1, 0, fetching);
+    const download = this.#downloads.get(digest);
+    if (download === undefined) return;
+    if (!this.#withSources.includes(download)) {
+      const behind = this.#withSources.findLastIndex(({ size }) => size <= download.size);
+      this.#withSources.splice(behind + 1, 0, download);
     }
-    const before = fetching.sources;
+    const before = download.sources;
     // Retain no more of the bitmap than the file has chunks.
-    fetching.hear(from, pieces.slice(0, Math.ceil(count / 8)));
-    if (fetching.sources !== before) changed(digest);
+    download.hear(from, pieces.slice(0, Math.ceil(count / 8)));
+    if (download.sources !== before) changed(digest);
   }
 
   async #store(from: PeerId, part: Extract<FileFrame, { readonly kind: 'part' }>): Promise<void> {
     const { digest } = part;
-    const fetching = this.#fetching.get(digest);
-    if (fetching === undefined) return;
-    const failure = await fetching.take(from, part).then(() => null, String);
+    const download = this.#downloads.get(digest);
+    if (download === undefined) return;
+    const failure = await download.take(from, part).then(() => null, String);
     this.#options.stored(digest, failure);
     this.#ask();
   }

@@ -21,7 +21,7 @@ interface Check {
 }
 
 export class Offers {
-  readonly #shelf: BlobStore;
+  readonly #blobs: BlobStore;
   readonly #send: (to: PeerId, frame: FileFrame) => void;
   /** Per file, the peers that await its verification. */
   readonly #askers = new Map<string, Set<PeerId>>();
@@ -33,14 +33,14 @@ export class Offers {
   #memory: Uint8Array | null = null;
   #isClosed = false;
 
-  constructor(shelf: BlobStore, send: (to: PeerId, frame: FileFrame) => void) {
-    this.#shelf = shelf;
+  constructor(blobs: BlobStore, send: (to: PeerId, frame: FileFrame) => void) {
+    this.#blobs = blobs;
     this.#send = send;
   }
 
   /** Sends no reply if nothing of the file is stored. */
   answer(to: PeerId, digest: string): void {
-    const holding = this.#shelf.holding(digest);
+    const holding = this.#blobs.holding(digest);
     const askers = this.#askers.get(digest);
     if (holding === null) return;
     if (!holding.isWhole) this.tell([to], digest);
@@ -50,7 +50,7 @@ export class Offers {
 
   /** Sends HAVE for the stored chunks below `end`, without verifying them. */
   tell(peers: Iterable<PeerId>, digest: string, end = Infinity): void {
-    const holding = this.#shelf.holding(digest);
+    const holding = this.#blobs.holding(digest);
     const isHere = (piece: number): boolean => piece < end && holding?.hasPiece(piece) === true;
     const pieces = bitsOf(pieceCount(holding?.size ?? 0), isHere);
     for (const to of peers) this.#send(to, { kind: 'have', digest, pieces });
@@ -62,7 +62,7 @@ export class Offers {
 
   async #answerChecked(askers: Set<PeerId>, digest: string, count: number): Promise<void> {
     this.#askers.set(digest, askers);
-    const version = count < CACHED_PIECES_MIN ? null : await this.#shelf.versionOf(digest);
+    const version = count < CACHED_PIECES_MIN ? null : await this.#blobs.versionOf(digest);
     const last = this.#passed.get(digest);
     let passed = count;
     if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {
@@ -87,7 +87,7 @@ export class Offers {
       }
       const read = this.#turn.then(() => {
         this.#memory ??= new Uint8Array(PIECE_BYTES);
-        return this.#isClosed ? null : this.#shelf.readPiece(digest, piece, this.#memory);
+        return this.#isClosed ? null : this.#blobs.readPiece(digest, piece, this.#memory);
       });
       this.#turn = read;
       if ((await read) === null) return piece;

@@ -27,14 +27,14 @@ interface Queue {
 }
 
 export class Uploader {
-  readonly #shelf: BlobStore;
+  readonly #blobs: BlobStore;
   /** Resolves once the connection has accepted the frame; false if the connection is gone. */
   readonly #send: (to: PeerId, frame: FileFrame) => Promise<boolean>;
   readonly #wanted = new Map<PeerId, Queue>();
   readonly #readers = new Map<PeerId, PieceReader>();
 
-  constructor(shelf: BlobStore, send: (to: PeerId, frame: FileFrame) => Promise<boolean>) {
-    this.#shelf = shelf;
+  constructor(blobs: BlobStore, send: (to: PeerId, frame: FileFrame) => Promise<boolean>) {
+    this.#blobs = blobs;
     this.#send = send;
   }
 
@@ -55,7 +55,7 @@ export class Uploader {
   }
 
   async #give(to: PeerId, queue: Queue): Promise<void> {
-    const reader = this.#readers.get(to) ?? new PieceReader(this.#shelf);
+    const reader = this.#readers.get(to) ?? new PieceReader(this.#blobs);
     this.#readers.set(to, reader);
     reader.work();
     while (this.#wanted.get(to) === queue) {
@@ -78,7 +78,7 @@ export class Uploader {
  * buffer.
  */
 class PieceReader {
-  readonly #shelf: BlobStore;
+  readonly #blobs: BlobStore;
   readonly #memory = new Uint8Array(PIECE_BYTES);
   #last: { readonly digest: string; readonly piece: number; readonly bytes: Uint8Array } = {
     ...{ digest: '', piece: 0, bytes: NOTHING },
@@ -86,8 +86,8 @@ class PieceReader {
 
   #timer: Timer | null = null;
 
-  constructor(shelf: BlobStore) {
-    this.#shelf = shelf;
+  constructor(blobs: BlobStore) {
+    this.#blobs = blobs;
   }
 
   /** Calls `end` after {@link IDLE_MS} without a request. */
@@ -101,12 +101,12 @@ class PieceReader {
 
   /** Empty if the chunk is damaged or gone. The bytes are valid until the next call. */
   async read(digest: string, piece: number): Promise<Uint8Array> {
-    const holding = this.#shelf.holding(digest);
+    const holding = this.#blobs.holding(digest);
     if (holding === null) return NOTHING;
-    if (piece === LIST) return (await this.#shelf.listOf(digest)) ?? NOTHING;
+    if (piece === LIST) return (await this.#blobs.listOf(digest)) ?? NOTHING;
     if (!holding.hasPiece(piece)) return NOTHING;
     if (this.#last.digest !== digest || this.#last.piece !== piece) {
-      const bytes = await this.#shelf.readPiece(digest, piece, this.#memory);
+      const bytes = await this.#blobs.readPiece(digest, piece, this.#memory);
       // A failed read is not cached: the error may be transient.
       this.#last = { digest: bytes === null ? '' : digest, piece, bytes: bytes ?? NOTHING };
     }

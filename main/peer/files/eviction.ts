@@ -1,0 +1,44 @@
+/** Which of a group's files the disk quota may evict, and which peers must confirm a replica first. */
+import { keepersBefore } from '../../../shared/files/replica-placement.ts';
+import type { PeerId, PeerKey } from '../../../shared/model.ts';
+import { wallNow } from '../clock.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { BlobStore } from './blob-store.ts';
+import type { Old } from './disk-quota.ts';
+import type { KnownFile } from './known-file.ts';
+
+/** A file is not evicted for this long after a use. Further uses within that time are not recorded. */
+export const RECENT_USE_MS = 3_600_000;
+
+/** The stored files, except recently used ones and those that this user sent. */
+export async function evictionCandidates(
+  files: ReadonlyMap<string, KnownFile>,
+  blobs: Pick<BlobStore, 'holding' | 'usedAt'>,
+  self: PeerKey,
+): Promise<readonly Old[]> {
+  const before = wallNow() - RECENT_USE_MS;
+  const candidates: Old[] = [];
+  for (const [digest, known] of files) {
+    const holding = blobs.holding(digest);
+    if (holding === null || known.lookedAt >= before || known.authors.has(self)) continue;
+    if (holding.isWhole && !known.hasStoredUse) {
+      known.hasStoredUse = true;
+      const stored = await blobs.usedAt(digest);
+      known.usedAt = Math.max(known.usedAt, stored);
+    }
+    candidates.push({ digest, usedAt: known.usedAt });
+  }
+  return candidates;
+}
+
+/** Those of `peers` that precede this peer in the file's replica order. Only their copies count toward an eviction. */
+export function precedingPeers(
+  digest: string,
+  { authors }: KnownFile,
+  peers: readonly (readonly [PeerId, PeerKey])[],
+  self: PeerKey,
+): readonly PeerId[] {
+  const others = peers.map(([, key]) => key);
+  const before = new Set(keepersBefore(sha256, digest, { authors, others, self }));
+  return peers.filter(([, key]) => before.has(key)).map(([id]) => id);
+}

@@ -1,0 +1,83 @@
+/**
+ * The files that a group's undeleted records reference, by message id and by digest, and which of them download automatically:
+ * recent ones of up to 100 MB, or all of them on a peer that archives the group's files.
+ */
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { FILE } from '../../../shared/record/record.ts';
+import { wallNow } from '../clock.ts';
+import { KnownFile } from './known-file.ts';
+
+const AUTO_DOWNLOAD_BYTES_MAX = 100 * 1024 * 1024;
+/** How long after it was sent a file counts as recent. */
+export const RECENT_FILE_MS = 7 * 86_400_000;
+
+export interface IndexedRecord {
+  readonly message: Message;
+  readonly digest: string;
+  readonly size: number;
+  readonly known: KnownFile;
+}
+
+export class FileIndex {
+  readonly #digests = new Map<MessageId, string>();
+  readonly #files = new Map<string, KnownFile>();
+  readonly #isSigned: (message: Message) => boolean;
+  readonly #keepsAll: boolean;
+
+  constructor(isSigned: (message: Message) => boolean, keepsAll: boolean) {
+    this.#isSigned = isSigned;
+    this.#keepsAll = keepsAll;
+  }
+
+  /** A live view, by digest. */
+  get files(): ReadonlyMap<string, KnownFile> {
+    return this.#files;
+  }
+
+  digestOf(message: MessageId): string | undefined {
+    return this.#digests.get(message);
+  }
+
+  /** Returns null if the message has no file, or is already indexed. Does not check its signature. */
+  add(message: Message): IndexedRecord | null {
+    if (message.body[0] !== FILE || this.#digests.has(message.id)) return null;
+    const payload = payloadOf(message.body);
+    if (payload.kind !== 'text' || payload.file === undefined) return null;
+    const { digest, size } = payload.file;
+    this.#digests.set(message.id, digest);
+    const known = this.#files.get(digest) ?? new KnownFile();
+    this.#files.set(digest, known);
+    known.note(message.id, { author: message.author, size, comesAlone: false });
+    // The author's clock may be ahead.
+    known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));
+    known.usedAt = Math.max(known.usedAt, known.sentAt);
+    return { message, digest, size, known };
+  }
+
+  /** Removes a deleted record, and returns its file. Null if the record is not indexed, or `by` is not its author. */
+  remove(id: MessageId, by: PeerKey): Pick<IndexedRecord, 'digest' | 'known'> | null {
+    const digest = this.#digests.get(id) ?? '';
+    const known = this.#files.get(digest);
+    if (known?.authorOf(id) !== by) return null;
+    this.#digests.delete(id);
+    known.forget(id);
+    if (!known.isNamed) this.#files.delete(digest);
+    return { digest, known };
+  }
+
+  /** The cheap half of the decision: age and size. */
+  qualifiesForAutoDownload({ message, size }: IndexedRecord): boolean {
+    return (
+      this.#keepsAll ||
+      (wallNow() - message.sentAt < RECENT_FILE_MS && size <= AUTO_DOWNLOAD_BYTES_MAX)
+    );
+  }
+
+  /** Has no effect if the record was deleted meanwhile, or its signature is invalid. */
+  enableAutoDownload({ known, message, size }: IndexedRecord): void {
+    if (!this.#digests.has(message.id) || !this.#isSigned(message)) return;
+    known.note(message.id, { author: message.author, size, comesAlone: true });
+  }
+}
