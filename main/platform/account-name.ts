@@ -1,3 +1,4 @@
+/** Reads the operating system's account name. */
 import { userInfo } from 'node:os';
 import { NAME_BYTES_MAX } from '../../shared/model.ts';
 

@@ -1,3 +1,4 @@
+/** Locates the per-user data folder on Linux, macOS and Windows. */
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
