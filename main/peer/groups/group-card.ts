@@ -13,7 +13,7 @@ import { endingOf } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Conversation, Line } from './conversation.ts';
 import { groupOf, titleIn } from './opening.ts';
-import type { GroupRecord } from './settings-store.ts';
+import type { GroupRecord } from './settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */
 const namedMax = 3;

@@ -25,7 +25,7 @@ export class GroupFiles implements FileAnswers {
   async beginFile({ size }: Asked<'beginFile'>): Promise<Result<null, NodeError>> {
     await this.dropFile();
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
-    return taken(async () => {
+    return refusingOnError(async () => {
       const { files } = await this.#node.present();
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
       this.#intake = await files.take();
@@ -34,7 +34,7 @@ export class GroupFiles implements FileAnswers {
   }
 
   addToFile({ bytes }: Asked<'addToFile'>): Promise<Result<null, NodeError>> {
-    return taken(async () => {
+    return refusingOnError(async () => {
       const isTaken = await this.#intake?.add(bytes);
       if (isTaken === true) return ok(null);
       await this.dropFile();
@@ -51,14 +51,14 @@ export class GroupFiles implements FileAnswers {
   }
 
   sendFile({ re, text, topic, ...facts }: Asked<'sendFile'>): Promise<Answer<'sendFile'>> {
-    return taken(async () => {
+    return refusingOnError(async () => {
       const intake = this.#intake;
       this.#intake = null;
       if (intake === null) return notReady(t.files.notTaken);
       const { size } = intake;
       const file = { ...facts, size, digest: await intake.end() };
-      const { messages: speech } = await this.#node.present();
-      return inWords(await speech.sendFile(file, { text, re: re ?? undefined, topic }));
+      const { messages } = await this.#node.present();
+      return localised(await messages.sendFile(file, { text, re: re ?? undefined, topic }));
     });
   }
 
@@ -94,8 +94,8 @@ export class GroupFiles implements FileAnswers {
 
   /** Copies a file from another group into this one, and sends it. */
   forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
-    return taken(async () => {
-      const { files, messages: speech } = await this.#node.present();
+    return refusingOnError(async () => {
+      const { files, messages } = await this.#node.present();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
       const intake = await files.take();
       if (intake === null) return notReady(t.errors.notOpen);
@@ -106,13 +106,13 @@ export class GroupFiles implements FileAnswers {
         throw error;
       }
       const copied = { ...facts, digest: await intake.end() };
-      return inWords(await speech.sendFile(copied, { text, callsNobody: true }));
+      return localised(await messages.sendFile(copied, { text, callsNobody: true }));
     });
   }
 
   /** Creates a temporary copy of a message's file for another program, and returns its path. */
   lend(message: MessageId, name: string): Promise<Result<string, NodeError>> {
-    return taken(async () => {
+    return refusingOnError(async () => {
       const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
@@ -132,7 +132,7 @@ export class GroupFiles implements FileAnswers {
 }
 
 /** Converts a disk error into a refusal. */
-async function taken<Value>(
+async function refusingOnError<Value>(
   take: () => Promise<Result<Value, NodeError>>,
 ): Promise<Result<Value, NodeError>> {
   try {
@@ -142,7 +142,7 @@ async function taken<Value>(
   }
 }
 
-function inWords(sent: SendOutcome): SendOutcome {
+function localised(sent: SendOutcome): SendOutcome {
   return sent.ok ? sent : err({ ...sent.error, message: refusalWords(sent.error) });
 }
 

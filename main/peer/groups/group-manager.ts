@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Leaving } from '../node/peer.ts';
 import { removeFolder, removeSetAside, setAside } from './group-folders.ts';
-import type { GroupRecord } from './settings-store.ts';
+import type { GroupRecord } from './settings-schema.ts';
 import type { OnlyHere } from './window/quit-warning.ts';
 import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
 import { groupOf, type Opening, toJoinOn, toReopen } from './opening.ts';

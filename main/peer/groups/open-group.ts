@@ -50,7 +50,8 @@ import {
 import { titleIn } from './opening.ts';
 import type { Node, OpenNode, RestingNode } from './peer-handle.ts';
 import { ReadState } from './read-state.ts';
-import type { GroupRecord, SettingsStore } from './settings-store.ts';
+import type { GroupRecord } from './settings-schema.ts';
+import type { SettingsStore } from './settings-store.ts';
 import { countOnlyHere, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
 import { Presences } from './presence.ts';

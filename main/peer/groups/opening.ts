@@ -8,7 +8,7 @@ import { isElsewhere } from '../network/addresses.ts';
 import { parseInvite } from '../keys/invite.ts';
 import type { ForkRequest } from '../node/membership/fork.ts';
 import { hexOf } from '../bytes.ts';
-import type { GroupRecord, JoinRecord } from './settings-store.ts';
+import type { GroupRecord, JoinRecord } from './settings-schema.ts';
 import { FOUNDER_ID, newcomerId } from '../node/membership/ids.ts';
 import type { Through } from './through.ts';
 import type { Prefill } from './window/onboarding-defaults.ts';

@@ -6,7 +6,7 @@ import { runtime, type Timer } from '#platform/runtime';
 import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
 import type { PeerKey, PeerView, Seq } from '../../../shared/model.ts';
 import type { Look, Presence as AnyPresence } from '../../../shared/protocol/presence.ts';
-import type { Acquaintance } from './settings-store.ts';
+import type { Acquaintance } from './settings-schema.ts';
 
 /** Interval at which the typing indicator is resent while the user types, milliseconds. */
 const AGAIN_MS = 3_000;

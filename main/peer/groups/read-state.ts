@@ -6,7 +6,8 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Asked, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
 import type { Seq, TopicId } from '../../../shared/model.ts';
 import type { Conversation } from './conversation.ts';
-import type { GroupRecord, SettingsStore } from './settings-store.ts';
+import type { GroupRecord } from './settings-schema.ts';
+import type { SettingsStore } from './settings-store.ts';
 
 export interface ReadStateOptions {
   readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'note'>;

@@ -13,8 +13,6 @@ import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-ke
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
 import type { GroupRecord, JoinRecord, Remembered, WindowPlace } from './settings-schema.ts';
 
-export type { Acquaintance, GroupRecord, JoinRecord } from './settings-schema.ts';
-
 /** Fields that change while a group is open. Their latest values may be lost in a crash. */
 export type GroupNote = Partial<
   Pick<

@@ -2,7 +2,7 @@
 import { belongs, type NodeStatus, type WaitingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { foldWaiting } from '../../../shared/view/changes.ts';
-import type { Acquaintance } from './settings-store.ts';
+import type { Acquaintance } from './settings-schema.ts';
 
 /** The state of an open group. */
 export interface Known {
