@@ -7,10 +7,9 @@ import { createServer } from 'node:net';
 const LOWEST = 20_000;
 const COUNT = 12_000;
 
-/** Test processes run side by side: each begins somewhere else, and offers no port twice. */
+/** Parallel test processes start at different offsets, and none returns a port twice. */
 let next = Math.floor(Math.random() * COUNT);
 
-/** A port on which nobody listens. */
 export async function freePort(): Promise<number> {
   const port = LOWEST + (next % COUNT);
   next += 1;

@@ -41,7 +41,7 @@ function told(finals: readonly FinalEvent[], events: readonly PeerEvent[] = []):
   return { pid: 1, exit: null, garbage: [], events: [ready, ...events], final: [...finals] };
 }
 
-/** Peer 1 sent t1 to t3; the processes of peers 1, 2, … told these. */
+/** Peer 1 sent t1 to t3; the processes of peers 1, 2, … reported these entries. */
 function faults(...processes: readonly Process[]): readonly string[] {
   const histories = new Histories();
   for (const text of ['t1', 't2', 't3']) histories.sent(1, text);
@@ -51,7 +51,7 @@ function faults(...processes: readonly Process[]): readonly string[] {
 
 const accepted = (n: number): PeerEvent => ({ event: 'accepted', ref: `t${n}`, message: `m${n}` });
 
-test('a sound history has no faults, however far each has come', () => {
+test('valid histories of different lengths pass', () => {
   const all = [final(1), final(2), final(3)];
   expect(faults(told(all, [accepted(1), accepted(2)]), told(all.slice(0, 2)), told([]))).toEqual(
     [],
@@ -60,7 +60,7 @@ test('a sound history has no faults, however far each has come', () => {
   expect(faults(told(all), back)).toEqual([]);
 });
 
-test('what peers say by themselves is not taken for a text that nobody has sent', () => {
+test('automatic records are not reported as texts that were never sent', () => {
   const own = { text: null, features: 2 };
   expect(faults(told([final(1), final(2, own), final(3)]))).toEqual([]);
 });
@@ -100,7 +100,7 @@ test.each<[string, readonly Process[], string]>([
   expect(faults(...processes).join('\n')).toContain(expected);
 });
 
-test('what nobody lived to tell may come later', () => {
+test('entries that no surviving process reported may be filled in later', () => {
   const late = told([final(1), final(2), final(3)]);
   const back = { ...told([final(3)]), events: [{ ...ready, commit: 2 }] };
   const histories = new Histories();
@@ -111,7 +111,7 @@ test('what nobody lived to tell may come later', () => {
   expect([histories.check(), histories.gap, histories.end]).toEqual([[], null, 3]);
 });
 
-test('G4: what is accepted and not final is open', () => {
+test('G4: an accepted message that is not final is reported as open', () => {
   const histories = new Histories();
   histories.sent(1, 't1');
   histories.sent(1, 't2');
@@ -121,7 +121,7 @@ test('G4: what is accepted and not final is open', () => {
   expect(histories.counts()).toEqual({ sent: 2, accepted: 2, final: 1, open: 1, doubled: 0 });
 });
 
-test('people may say the same twice, and each of the two is judged', () => {
+test('a text may be sent twice, and each copy is checked', () => {
   const histories = new Histories();
   for (const text of ['hi', 't2', 'hi']) histories.sent(1, text);
   const said = (message: string): PeerEvent => ({ event: 'accepted', ref: 'hi', message });
@@ -131,7 +131,7 @@ test('people may say the same twice, and each of the two is judged', () => {
   expect(histories.counts()).toMatchObject({ accepted: 3, final: 3, open: 0 });
 });
 
-test('G4: a process that comes back without what it had accepted is named', () => {
+test('G4: a process that restarts without its accepted messages is reported', () => {
   const histories = new Histories();
   histories.sent(1, 't1');
   histories.sent(1, 't2');

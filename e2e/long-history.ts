@@ -87,7 +87,7 @@ export async function openHistory(folder: string, messages: number): Promise<Log
   return openHistory(folder, messages);
 }
 
-/** Makes what an app keeps that is in a group with so many messages; the caller closes the log. */
+/** Creates an app's data root with one group of this many messages; the caller closes the log. */
 export async function makeAppData(data: string, messages: number, port: number): Promise<LogStore> {
   const folder = join(data, 'groups', 'long');
   mkdirSync(folder, { recursive: true });
@@ -106,7 +106,7 @@ export async function makeAppData(data: string, messages: number, port: number):
       diverged: false,
     },
   };
-  // What else the app remembers is as it is at first.
+  // All other settings keep their defaults.
   writeFileSync(join(data, 'lockstep.json'), JSON.stringify({ version: 1, groups: [group] }));
   return store;
 }
@@ -127,11 +127,11 @@ async function saveFirst(store: LogStore, first: Entry): Promise<void> {
 /** Number of the last entry of such a history. */
 export function lastOf(messages: number): Seq {
   const batches = Math.ceil(messages / TOGETHER);
-  // Two lists of voters, and an admission for everybody but the founder.
+  // Two voter sets, and an admission for every member but the founder.
   return 1 + PEOPLE.length + messages + Math.floor(batches / EPOCH_BATCHES);
 }
 
-/** Batches of entries. At first the founder lets everybody in. */
+/** Generates batches of entries, starting with the founder's admissions of all members. */
 function* history(messages: number): Generator<Entry[]> {
   const chance = new Random(1);
   const words = Array.from({ length: 20_000 }, () => wordOf(chance));
@@ -191,7 +191,7 @@ function wordOf(chance: Random): string {
   return Array.from({ length }, () => SYLLABLES[chance.below(SYLLABLES.length)]).join('');
 }
 
-/** 3 to 16 words; as in any language a few of them make up most of a text. */
+/** 3 to 16 words, skewed towards a few frequent ones as in natural language. */
 function textOf(chance: Random, words: readonly string[]): string {
   const count = 3 + chance.below(14);
   return Array.from({ length: count }, () => {

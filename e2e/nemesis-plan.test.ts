@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { drawPlan } from './processes/nemesis/plan.ts';
 
-test('a seed and a length draw the same plan again', () => {
+test('the same seed and length generate the same plan', () => {
   const options = { seed: 7, lastsMs: 60_000, peers: 5, kinds: ['kill', 'split'] as const };
   expect(drawPlan(options)).toEqual(drawPlan(options));
   expect(drawPlan({ ...options, seed: 8 })).not.toEqual(drawPlan(options));

@@ -14,7 +14,7 @@ function under(heading: string): string {
   return text.find((part) => part.startsWith(`${heading}\n`)) ?? '';
 }
 
-/** The options that `--help` explains, as they are typed, and its words for each. */
+/** The options in `--help`, with their descriptions. */
 const explained = new Map(
   USAGE.split(/\n(?= {2}--)/)
     .slice(1)

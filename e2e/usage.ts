@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 
 /** Processor time so far, milliseconds. */
 export function processorMsOf(pid: number): number {
-  // The numbers stand behind the name of the program. Time is counted in ticks of 10 ms.
+  // The fields follow the program's name. Time is counted in ticks of 10 ms.
   const fields = read(pid, 'stat').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[11]) + Number(fields[12])) * 10;
 }
@@ -13,7 +13,7 @@ export function residentMbOf(pid: number): number {
   return Number(/^VmRSS:\s+(\d+) kB/m.exec(read(pid, 'status'))?.[1]) / 1024;
 }
 
-/** The most that it ever was, MB. */
+/** Peak resident memory, MB. */
 export function peakMbOf(pid: number): number {
   return Number(/^VmHWM:\s+(\d+) kB/m.exec(read(pid, 'status'))?.[1]) / 1024;
 }

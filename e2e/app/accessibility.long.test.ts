@@ -14,9 +14,9 @@ import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 const LONG_MS = 240_000;
 
 const WIDE = { width: 1280, height: 800 };
-/** The same window with 200 % zoom has half as many pixels. */
+/** The same window at 200 % zoom, which halves its CSS pixels. */
 const LARGE_TEXT = { width: 640, height: 400 };
-/** And one of 700 × 440. */
+/** A window of 700 × 440 at that zoom. */
 const SMALLEST = { width: 350, height: 220 };
 
 let gallery: Gallery;
@@ -57,14 +57,14 @@ test.each([
 });
 
 test(
-  'nor in the dialogs of a group, and all fit a window twice as large as usual',
+  'axe finds nothing in the group dialogs, and all fit at 200 % zoom',
   { timeout: LONG_MS },
   async () => {
     const found: string[] = [];
     const check = async (what: string): Promise<void> => {
       await app.photograph(`scene-narrow-${what}`);
       for (const finding of await findings(app)) found.push(`${what}: ${finding}`);
-      // Nobody should have to scroll in two directions to read (WCAG 1.4.10).
+      // Reading must not need scrolling in two directions (WCAG 1.4.10).
       const isTooWide = await app.page.evaluate(
         () => document.documentElement.scrollWidth > window.innerWidth,
       );
@@ -94,7 +94,7 @@ test(
   },
 );
 
-test('in a narrow window an error is in sight, no hint is cut, and two answers stand together', async () => {
+test('in a narrow window errors are visible, hints are not clipped, and paired buttons stay together', async () => {
   const narrow = { width: 480, height: 600 };
   const { page } = app;
   await show('port-in-use', narrow);
@@ -118,7 +118,7 @@ test('in a narrow window an error is in sight, no hint is cut, and two answers s
 
 let real: App | undefined;
 
-/** The real app with an empty conversation, and nothing open that was open before. */
+/** The real app with an empty conversation and all overlays closed. */
 async function inNewGroup(groupName: string): Promise<App> {
   real ??= await desk.open();
   await real.page.reload();
@@ -147,7 +147,7 @@ test('axe finds nothing in the search, the palette, the list of shortcuts and th
   }
 });
 
-test('axe finds nothing in a message with all that belongs to it', async () => {
+test('axe finds nothing in a message with all its attached elements', async () => {
   const app = await inNewGroup('Replies');
   await app.say('Is this the place, @Ada?');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);

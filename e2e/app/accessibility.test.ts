@@ -17,13 +17,13 @@ beforeAll(async () => {
   await app.page.getByRole('button', { name: t.start.invite.door }).waitFor();
 });
 
-/** An empty conversation, with nothing open that was open before. */
+/** An empty conversation with all overlays closed. */
 async function beginAnew(groupName: string): Promise<void> {
   await app.page.reload();
   await app.enterNewGroup(groupName);
 }
 
-test('axe finds nothing on the first card, behind its doors, with an error', async () => {
+test('axe finds nothing on the start card, in its forms, or with an error', async () => {
   await app.photograph('first-card');
   expect(await findings(app)).toEqual([]);
   await app.page.getByRole('button', { name: t.start.start.door }).click();
@@ -54,7 +54,7 @@ test('a group can be started and written to with the keyboard alone', async () =
   await keyboard.type('typed without a mouse');
   await keyboard.press('Enter');
   await expect.poll(() => app.messages('final')).toEqual(['typed without a mouse']);
-  // From there the keyboard reaches the message, and then what can be done with it.
+  // From there the keyboard reaches the message, and then its actions.
   const message = app.page.getByRole('article');
   const isOnIt = async (): Promise<boolean> => {
     await keyboard.press('Shift+Tab');
@@ -89,7 +89,7 @@ test('axe finds nothing in a conversation, empty and not, with its menu and the 
   expect(await findings(app)).toEqual([]);
 });
 
-test('when a menu or a dialog closes, the keyboard goes on where it was', async () => {
+test('closing a menu or a dialog restores the focus', async () => {
   await beginAnew('Dialogs');
   const { keyboard } = app.page;
   await app.say('with a menu');

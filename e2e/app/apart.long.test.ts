@@ -13,18 +13,18 @@ import { linkFrom } from './two-people.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
-/** The app of somebody at home, whose computer knows nothing of the others'. */
+/** Starts an app that shares no keys with the others. */
 function openAt(home: string, port: number, more: readonly string[] = []): Promise<App> {
   const args = ['--name', home, '--host', '127.0.0.1', '--port', String(port), ...more];
   return desk.open({ args, env: { LOCKSTEP_HOME: join(desk.folder, home) } });
 }
 
-/** Somebody opens his app again. */
+/** Restarts a member's app. */
 function comeBack({ data }: App, home: string): Promise<App> {
   return desk.open({ data, env: { LOCKSTEP_HOME: join(desk.folder, home) } });
 }
 
-test('whoever has strangers at the address of his invitation is told so, and comes in once his friend is there', async () => {
+test('a joining user is warned of another group at the invite address, and joins once the inviter is online', async () => {
   const port = await freePort();
   const at = ['--port', String(port)];
   const ann = await cluster.startPeer(1, ['--name', 'Ann', ...at]);
@@ -49,7 +49,7 @@ test('whoever has strangers at the address of his invitation is told so, and com
   await bill.photograph('apart-in');
 });
 
-test('nobody is asked to give somebody up because he has not come back yet', async () => {
+test('the app offers no fork while a member may still return', async () => {
   const ann = await openAt('Ann', await freePort(), ['--start-group', '--id', '1']);
   await ann.untilOpen();
   await ann.say('Who comes along?');
@@ -93,7 +93,7 @@ const DAY_MS = 24 * HOUR_MS;
 /** As in shared/fork-policy.ts, which must not export it (e2e/processes/injected-wait.ts). */
 const MISSING_MS = 15_000;
 
-test('somebody who comes back after the others went on is asked to come along, and has everything', async () => {
+test('a member who returns after a fork is asked to follow it, and has every message', async () => {
   const ann = await openAt('Ann', await freePort(), ['--id', '1']);
   await ann.moveClock(-11 * DAY_MS);
   await ann.page.getByRole('button', { name: t.start.start.door }).click();
@@ -111,7 +111,7 @@ test('somebody who comes back after the others went on is asked to come along, a
   await expect.poll(() => bill.messages('final')).toEqual(['Who comes along?', ...own]);
   await bill.closeWindow();
 
-  // Nobody has heard of Bill for a week.
+  // Bill has been offline for a week.
   const alone = await comeBack(ann, 'Ann');
   await alone.untilOpen();
   await alone.moveClock(-3 * DAY_MS);
@@ -138,7 +138,7 @@ test('somebody who comes back after the others went on is asked to come along, a
     await expect.poll(() => app.messages('final')).toEqual(all);
     await app.page.getByText(told).waitFor();
   }
-  // What Ann has said meanwhile is new to him, and nothing else.
+  // Only Ann's messages since then are unread for him.
   const shown = await back.conversation.innerText();
   const news = shown.slice(shown.indexOf(`${t.conversation.fresh}\n`));
   expect([news.includes('I go alone.'), news.includes('Who comes along?')]).toEqual([true, false]);
@@ -147,7 +147,7 @@ test('somebody who comes back after the others went on is asked to come along, a
   await expect.poll(() => alone.messages('final')).toContain('Sorry, I was on a train.');
 });
 
-test('what somebody with a slow clock writes stands at the time when it was written', async () => {
+test('a message from a member with a slow clock shows the true time of writing', async () => {
   const ann = await openAt('Ann', await freePort(), ['--start-group']);
   await ann.untilOpen();
   const joinBy = ['--invite', await linkFrom(ann)];

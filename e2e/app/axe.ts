@@ -3,22 +3,22 @@ import { AxeBuilder } from '@axe-core/playwright';
 import type { App } from './electron-app.ts';
 
 const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-/** Those of its rules that look at colours. The others find the same in both themes. */
+/** The axe rules that depend on colours. All others give the same result in both themes. */
 const colourRules = ['color-contrast', 'link-in-text-block'];
 
-/** What axe finds in both themes, each finding as one line. */
+/** Returns axe's violations in both themes, one line each. */
 export async function findings(app: Pick<App, 'page'>): Promise<readonly string[]> {
   const found: string[] = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     await app.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     const isFirst = colorScheme === 'light';
-    // The page still has axe from the first look; an empty script would stand for all of it.
+    // axe is still loaded from the first pass. The source must not be empty, or all of axe is injected again.
     const axe = new AxeBuilder({ page: app.page, ...(isFirst ? {} : { axeSource: ';' }) })
-      // Electron has no second page to run in, which the modern mode needs.
+      // Legacy mode: the default mode needs a second page, which Electron does not offer.
       .setLegacyMode(true)
-      // These elements hand the focus on as soon as they get it, which axe can't see.
+      // These elements forward the focus at once, which axe cannot detect.
       .exclude('[data-base-ui-focus-guard]')
-      // It need not describe what is right.
+      // Skip the details of rules that pass.
       .options({ resultTypes: ['violations'] });
     if (isFirst) axe.withTags(tags);
     else axe.withRules(colourRules);

@@ -10,7 +10,7 @@ import { desk } from './own-desk.ts';
 
 const patient = { timeout: PATIENCE_MS };
 
-test('the backup of a running app opens with its group, and numbers again once its user goes on', async () => {
+test('the backup of a running app opens with its group, and commits again after a fork', async () => {
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
   const app = await desk.open({ args: ['--id', '1', '--name', 'Ada', ...listen, '--start-group'] });
   await app.untilOpen();

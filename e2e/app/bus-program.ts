@@ -8,7 +8,7 @@ import { PATIENCE_MS } from './electron-app.ts';
 
 export class BusProgram {
   readonly #process: ChildProcess;
-  /** What it has said since it was last spoken to, complaints included. */
+  /** Output since the last command, including stderr. */
   #lines: string[] = [];
 
   constructor(file: string) {
@@ -25,18 +25,18 @@ export class BusProgram {
     return (await this.until(/^bus /)).slice('bus '.length);
   }
 
-  /** Forgets what it has said so far. */
+  /** Clears the captured output. */
   forget(): void {
     this.#lines = [];
   }
 
-  /** Says one line to it. */
+  /** Writes one line to the service's stdin. */
   say(line: string): void {
     this.forget();
     this.#process.stdin?.write(`${line}\n`);
   }
 
-  /** Waits for what it says, and answers the line. */
+  /** Waits for matching output and returns that line. */
   async until(line: RegExp): Promise<string> {
     const said = (): string => this.#lines.find((one) => line.test(one)) ?? this.#lines.join('\n');
     await expect.poll(said, { timeout: PATIENCE_MS }).toMatch(line);

@@ -20,7 +20,7 @@ beforeAll(async () => {
   await app.untilOpen();
 });
 
-/** An empty conversation, in a window as large as most are. */
+/** An empty conversation in a window of typical size. */
 async function beginAnew(): Promise<void> {
   groups += 1;
   await app.enterNewGroup(`Group ${groups}`);
@@ -38,7 +38,7 @@ async function resize(width: number, height: number): Promise<void> {
   await expect.poll(() => app.page.evaluate(() => window.innerHeight)).toBe(height);
 }
 
-test('the words of an empty conversation cover nothing in a small window', async () => {
+test('the empty-conversation hint overlaps nothing in a small window', async () => {
   await beginAnew();
   await resize(640, 480);
   const note = app.page.getByRole('note').last();
@@ -47,7 +47,7 @@ test('the words of an empty conversation cover nothing in a small window', async
   expect((above?.y ?? 0) + (above?.height ?? 0)).toBeLessThan(below?.y ?? 0);
 });
 
-test('who writes while reading further up sees what they have written', async () => {
+test('sending while scrolled up reveals the sent message', async () => {
   await beginAnew();
   for (let i = 1; i <= 8; i += 1) await app.say(`${i}\n`.repeat(12));
   await expect.poll(async () => (await app.messages('final')).length).toBe(8);
@@ -65,7 +65,7 @@ test('who writes while reading further up sees what they have written', async ()
   await expect.poll(bottom).toBeLessThan((await composer.boundingBox())?.y ?? 0);
 });
 
-test('larger text leaves the newest message on screen, also where everything had room before', async () => {
+test('larger text keeps the newest message visible, also if the list did not scroll before', async () => {
   await beginAnew();
   await app.say('Shall we meet tomorrow at eight in front of the library?');
   await expect.poll(async () => (await app.messages('final')).length).toBe(1);
@@ -84,7 +84,7 @@ test('larger text leaves the newest message on screen, also where everything had
   await expect.poll(width).toBe(480);
 });
 
-test('undo takes back what was put into the message, and leaves what was typed before it', async () => {
+test('undo reverts an insertion in the composer and preserves the text typed before it', async () => {
   await beginAnew();
   const { keyboard } = app.page;
   const composer = app.composer;
@@ -98,7 +98,7 @@ test('undo takes back what was put into the message, and leaves what was typed b
   await keyboard.press('Enter');
   expect([await composer.inputValue(), await undone()]).toEqual(['at eight 🎉', 'at eight :tada']);
   await app.electron.evaluate(({ clipboard }) => clipboard.writeText('Ada\t12\nBen\t7\n'));
-  // The browser selects what it brings back.
+  // The browser selects the text that it restores.
   await keyboard.press('End');
   await keyboard.press('Control+v');
   expect(await composer.inputValue()).toBe('at eight :tadaAda\t12\nBen\t7');
@@ -113,7 +113,7 @@ test('undo takes back what was put into the message, and leaves what was typed b
   await composer.fill('');
 });
 
-test('several messages are copied with names and times, and of code the code alone', async () => {
+test('copying several messages includes names and times; copying code gives only the code', async () => {
   await beginAnew();
   await app.say('one **two**');
   await app.say('```bash\necho  three\n\necho four\n```');
@@ -133,7 +133,7 @@ function copied(): Promise<string> {
 }
 
 test.runIf(process.platform === 'linux')(
-  'English words have times as the regional settings write them',
+  'the English UI formats times by the regional settings',
   async () => {
     await beginAnew();
     await app.say('Is it late?');
@@ -163,7 +163,7 @@ function fromLeft(text: Locator, parts: readonly string[]): Promise<readonly str
   }, parts);
 }
 
-test('each line runs as it is written, code from left to right, and a name turns no sentence round', async () => {
+test('each line has its own text direction, code is left-to-right, and names are bidi-isolated', async () => {
   await beginAnew();
   const talk = [
     ['See below:\nשלום! מה?', ['?', '!', 'ש']],
@@ -179,7 +179,7 @@ test('each line runs as it is written, code from left to right, and a name turns
     await expect.poll(async () => (await app.messages('final')).length).toBe(at + 1);
     expect(await fromLeft(app.conversation.locator('article .text').last(), parts)).toEqual(parts);
   }
-  // The heading has the name as a part that is isolated.
+  // The heading wraps the name in a bidi isolate.
   await app.enterNewGroup('\u2068חוג!\u2069');
   const named = app.conversation
     .getByRole('note')
@@ -187,13 +187,13 @@ test('each line runs as it is written, code from left to right, and a name turns
   expect(await fromLeft(named, ['Ada', '!', 'ח', '”'])).toEqual(['Ada', '!', 'ח', '”']);
 });
 
-test('a long message is unfolded where it begins, and folded without losing it', async () => {
+test('a long message expands from its start, and stays visible when collapsed', async () => {
   await beginAnew();
   const { page } = app;
   const lines = Array.from({ length: 120 }, (_, i) => `line ${i + 1}`);
   await app.say(lines.join('\n'));
   const showAll = t.message.showAll(lines.join('\n').length);
-  // More than a window is high.
+  // Taller than the window.
   for (const text of [lines.slice(0, 20).join('\n'), 'after that']) await app.say(text);
   await expect.poll(async () => (await app.messages('final')).length).toBe(3);
   const list = app.conversation;
@@ -213,10 +213,10 @@ test('a long message is unfolded where it begins, and folded without losing it',
   expect(button?.y).toBeGreaterThanOrEqual(frame?.y ?? Infinity);
   expect(button?.y).toBeLessThan((frame?.y ?? 0) + (frame?.height ?? 0));
 
-  // It also unfolds there while the list is on its way to the end.
+  // It also expands in place while the list is scrolling to the end.
   await list.press('Home');
   await page.getByRole('button', { name: t.conversation.toLatest }).waitFor();
-  // Both in one frame: no hand is that quick, but a message that arrives starts the same way to the end.
+  // Both in one frame: no user is that quick, but an incoming message starts the same scroll.
   const [landed, later] = await list.evaluate(
     async (element, [jump, unfold]) => {
       const press = async (name: string) => {
@@ -246,7 +246,7 @@ function filesWith(folder: string, text: string): readonly string[] {
     .filter((file) => readFileSync(file).includes(text));
 }
 
-test('who deletes a message is asked once, and its text is gone, also after a reload', async () => {
+test('deleting a message asks once and erases its text, also after a reload', async () => {
   await beginAnew();
   await app.say('a slip of the tongue');
   await app.say('what stays');
@@ -270,7 +270,7 @@ test('who deletes a message is asked once, and its text is gone, also after a re
 /** Rows of a long history with hundreds of elections between any two of them. */
 const QUIET_ROWS = 320;
 
-/** Shows that history, which no node has: it would take years to make. Nobody has read the last rows. */
+/** Shows that history from a stub, since real elections would take years. The last rows are unread. */
 async function showQuiet(unread: number): Promise<void> {
   await app.electron.evaluate(
     async ({ BrowserWindow, ipcMain }, { places, missed }) => {
@@ -314,7 +314,7 @@ async function showQuiet(unread: number): Promise<void> {
   await app.untilOpen();
 }
 
-/** Numbers of the messages that are on screen, and the largest room between two of them, px. */
+/** Numbers of the visible messages, and the largest gap between two of them, px. */
 async function onScreen(list: Locator): Promise<{ seqs: readonly number[]; gap: number }> {
   return list.evaluate((element) => {
     const frame = element.getBoundingClientRect();
@@ -327,7 +327,7 @@ async function onScreen(list: Locator): Promise<{ seqs: readonly number[]; gap: 
   });
 }
 
-test('a long conversation is there wherever one scrolls', async () => {
+test('the virtual list renders a long conversation at every scroll position', async () => {
   await showQuiet(0);
   const list = app.conversation;
   const fills = async () => (await onScreen(list)).seqs.length;
@@ -339,13 +339,13 @@ test('a long conversation is there wherever one scrolls', async () => {
   await list.hover();
   const scrolled = async (): Promise<number> => {
     const { gap, seqs } = await onScreen(list);
-    // A day's heading has room between two messages, and nothing else.
+    // Only a day heading may leave a gap between two messages.
     if (gap < 60) for (const seq of seqs) passed.add(seq);
     if (passed.size < QUIET_ROWS) await app.page.mouse.wheel(0, -300);
     return passed.size;
   };
   await expect.poll(scrolled, { interval: 30 }).toBe(QUIET_ROWS);
-  // A turn of the wheel that is still under way would move the list after the key.
+  // A wheel scroll still in progress would move the list after the key press.
   await expect.poll(() => list.getAttribute('data-still')).toBe('true');
   await list.press('End');
   await expect.poll(async () => (await onScreen(list)).seqs.at(-1)).toBe(last);
@@ -353,7 +353,7 @@ test('a long conversation is there wherever one scrolls', async () => {
   await expect.poll(async () => (await onScreen(list)).seqs[0]).toBe(300);
 });
 
-test('whoever selects a long conversation copies all of it, also what is not drawn', async () => {
+test('copying a long selection includes rows that are not rendered', async () => {
   await showQuiet(0);
   const { keyboard, mouse } = app.page;
   const said = async (): Promise<readonly string[]> =>
@@ -381,7 +381,7 @@ test('whoever selects a long conversation copies all of it, also what is not dra
   );
 });
 
-test('what was missed is counted, and stands below its divider', async () => {
+test('missed messages are counted and appear below the unread divider', async () => {
   await showQuiet(20);
   const list = app.conversation;
   const divider = app.page.getByRole('separator', { name: t.conversation.freshAloud });

@@ -12,10 +12,10 @@ import { Cluster } from '../processes/cluster.ts';
 import { processorMsOf } from '../usage.ts';
 import { type App, Desk } from './electron-app.ts';
 
-/** What a process has used. */
+/** Resource usage of one process. */
 interface Use {
   readonly name: string;
-  /** Memory that is its own, and its share of the rest, MB. */
+  /** Private memory plus a proportional share of shared memory, MB. */
   readonly megabytes: number;
   /** Share of one core, percent. */
   readonly percent: number;
@@ -53,7 +53,7 @@ try {
   for (const cluster of clusters) await cluster.close();
 }
 
-/** By the bridge of the page, as the first card does it. */
+/** Uses the preload bridge, as the start card does. */
 async function enterGroup(app: App): Promise<void> {
   const self = { id: null, name: 'Ada', host: '127.0.0.1', port: 0 };
   const invite = values.alone ? null : await inviteOfAnother();
@@ -77,11 +77,11 @@ async function inviteOfAnother(): Promise<string> {
   return peer.invite();
 }
 
-/** Starts the app without a debugger, and answers the id of its main process a minute later. */
+/** Starts the app without a debugger, and returns the pid of its main process a minute later. */
 async function startAgain(data: string): Promise<number> {
   const settled = wait(SETTLE_MS);
   const app = await desk.openDetached(await freePort(), [], {}, data);
-  // Electron 33 can't let the caret rest (renderer/resting-caret.ts), so the field loses the focus.
+  // Electron 33 cannot stop the caret from blinking (renderer/resting-caret.ts), so blur the field.
   const leaveField = (): Promise<boolean> =>
     app.onPage(false, async (page) => {
       await page.locator('textarea:focus').blur();

@@ -8,7 +8,7 @@ import { meet } from './two-people.ts';
 
 const SIZE = 105_000_000;
 
-test('the sender is told that nobody has her file, and the receiver whose return it waits for', async () => {
+test('the sender sees that no peer has her file, and the receiver sees which member it waits for', async () => {
   const [ada, ben] = await Promise.all([desk.open(), desk.open()]);
   await meet(ada, ben);
   const path = join(desk.folder, 'Backup of the photos.zip');

@@ -41,7 +41,7 @@ function isVisible({ electron }: App): Promise<boolean | undefined> {
 }
 
 test.skipIf(!canPlay)(
-  'an app whose window is closed stays in its groups, says who has written, and starts with the computer',
+  'an app with a closed window stays in its groups, shows notifications, and autostarts',
   async () => {
     const ben = await cluster.startPeer(1, ['--name', 'Ben', '--group-name', 'Lake weekend']);
     const invite = await ben.invite();
@@ -54,7 +54,7 @@ test.skipIf(!canPlay)(
     await app.untilOpen();
     await app.group('Lake weekend').waitFor();
     await desktop.until(/^icon /);
-    // The tool that drives the page makes it believe that somebody looks at it, also while its window is hidden.
+    // Playwright emulates focus and visibility, even while the window is hidden.
     await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
     await closeWindow(app);
     await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.goesOn.title} |`));
@@ -94,7 +94,7 @@ test.skipIf(!canPlay)(
 );
 
 test.skipIf(!canPlay)(
-  'a newcomer who finds nobody closes the window, and is told when a friend has let them in',
+  'a joining user who closes the window while no member is online is notified on admission',
   async () => {
     const ben = await cluster.startPeer(1, ['--name', 'Ben', '--group-name', 'Lake weekend']);
     ben.send({ cmd: 'send', text: 'Who drives?' });

@@ -9,7 +9,7 @@ async function found(app: App): Promise<string> {
   return app.page.getByRole('dialog').getByRole('list').innerText();
 }
 
-test('a window tells why others are not reached, and lets them in', async () => {
+test('the window explains why members are unreachable, and opens the group to them', async () => {
   const ben = await cluster.startPeer(1, ['--name', 'Ben']);
   const invite = await ben.invite();
   const args = ['--id', '2', '--name', 'Ada', '--host', '127.0.0.1', '--port', '0'];

@@ -53,7 +53,7 @@ async function record(): Promise<void> {
     .waitFor();
 }
 
-test('a recording comes back after Escape, and after it is taken off', async () => {
+test('a recording can be restored after Escape, and after its removal from the composer', async () => {
   await record();
   await ada.page.keyboard.press('Escape');
   await button(t.voice.undo).waitFor();
@@ -65,7 +65,7 @@ test('a recording comes back after Escape, and after it is taken off', async () 
   await cards().getByRole('button').last().click();
 });
 
-test('a running recording and a waiting photo survive quitting, and leave the drafts when they are sent', async () => {
+test('a running recording and an attached photo survive quitting, and leave the drafts when sent', async () => {
   const buffer = await panorama();
   await record();
   const hills = { name: 'hills.png', mimeType: 'image/png', buffer };

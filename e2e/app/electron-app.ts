@@ -25,10 +25,10 @@ import { WINDOW_POLL } from '../setup/poll.ts';
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
 const screenshots = process.env['LOCKSTEP_SCREENSHOTS'] ?? null;
-/** Longest wait for anything a window shows, milliseconds. */
+/** Deadline for any wait on a window, milliseconds. */
 export const PATIENCE_MS: number = WINDOW_POLL.timeout;
 
-/** The tests read English, whatever this machine speaks. A later word of the same command line counts. */
+/** Forces English, whatever the machine's locale. A later argument overrides it. */
 const ENGLISH = '--lang=en-US';
 
 /** The name and address that a person types into the form. */
@@ -43,21 +43,21 @@ export interface ShownRow {
   /** Final number; null while it has none. */
   readonly seq: number | null;
   readonly state: string;
-  /** `message`, or what a slim line is about. */
+  /** `message`, or the kind of a system row. */
   readonly kind: string;
   readonly text: string;
 }
 
 /** How one app is started. */
 export interface AppOptions {
-  /** Its data root; a new one under the desk's folder unless given. */
+  /** Data root; defaults to a new folder under the launcher's. */
   readonly data?: string;
-  /** Further words of the command line. */
+  /** Extra command-line arguments. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** A desk with several windows, each an app of its own; one per test. */
+/** Launches and cleans up the apps of one test. */
 export class Desk {
   /** Holds every app's data, and the home folder with this user's keys. */
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-app-'));
@@ -100,7 +100,7 @@ export class Desk {
     return app;
   }
 
-  /** Starts the program once more on the same folder; answers its exit code. */
+  /** Starts a second instance on the same folder and returns its exit code. */
   async startAgain(app: App, args: readonly string[]): Promise<number | null> {
     const second = spawn(
       executable(),
@@ -113,7 +113,7 @@ export class Desk {
     return new Promise((resolve) => second.once('exit', resolve));
   }
 
-  /** Starts an app to which a debugger is attached only while a test asks it something. */
+  /** Starts an app to which a debugger attaches only for the duration of each query. */
   async openDetached(
     debuggingPort: number,
     args: readonly string[],
@@ -133,11 +133,11 @@ export class Desk {
 
   async #environment(): Promise<Record<string, string>> {
     const display = await this.#display;
-    // This user's key store is the desk's own; what the machine's user has stays out of it.
+    // Use the launcher's key store, never the real user's.
     const own = {
       ...display.env,
       LOCKSTEP_HOME: join(this.folder, 'home'),
-      // Nothing leaves this computer.
+      // Keeps all traffic on this machine.
       LOCKSTEP_NEARBY: '127.255.255.255',
     };
     return { ...environment(), ...own };
@@ -151,14 +151,14 @@ export class Desk {
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  /** Keeps a picture of every window of a test that failed, and what every app logged. */
+  /** Saves a screenshot of every window and the log of every app, after a failed test. */
   async keepTraces(name: string): Promise<void> {
     const folder = join(repository, 'test-results');
     mkdirSync(folder, { recursive: true });
     for (const [index, app] of this.#apps.entries()) {
       const path = join(folder, `${name.replaceAll(/[^\w]+/g, '-').slice(0, 80)}-${index + 1}`);
       const log = join(app.data, 'logs', 'lockstep.log');
-      // A bare browser keeps none.
+      // A bare browser has no log.
       if (existsSync(log)) copyFileSync(log, `${path}.log`);
       if (app.isUp()) await app.page.screenshot({ path: `${path}.png` });
     }
@@ -170,7 +170,7 @@ export class App {
   readonly electron: ElectronApplication;
   readonly data: string;
   readonly page: Page;
-  /** What the page said that it should not have: errors, refused requests. */
+  /** Unexpected renderer output: errors and blocked requests. */
   readonly complaints: string[] = [];
   readonly #process: ChildProcess;
 
@@ -186,7 +186,7 @@ export class App {
     });
   }
 
-  /** Of the main process. */
+  /** The pid of the main process. */
   get pid(): number {
     return this.#process.pid ?? 0;
   }
@@ -203,7 +203,7 @@ export class App {
     await this.page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   }
 
-  /** Starts a group by the page's bridge, as the form does, and waits for its empty conversation. */
+  /** Starts a group through the preload bridge, as the form does, and waits for its empty conversation. */
   async enterNewGroup(groupName: string): Promise<void> {
     await this.page.evaluate(async (name) => {
       const { lockstep } = window as unknown as {
@@ -225,18 +225,18 @@ export class App {
     await this.page.getByRole('button', { name: t.start.address.button, exact: true }).click();
   }
 
-  /** Chooses a way into a group, unless the card with this field is there already. */
+  /** Opens a form of the start card, unless the form with this field is already shown. */
   async chooseWay(door: string, field: string): Promise<void> {
     const way = this.page.getByRole('button', { name: door });
     await way.or(this.page.getByLabel(field)).first().waitFor();
     if (await way.isVisible()) await way.click();
   }
 
-  /** Pastes an invitation into the first card and presses the button. */
+  /** Pastes an invitation into the start card and submits it. */
   async joinByLink(invite: string): Promise<void> {
     await this.chooseWay(t.start.invite.door, t.invitation.label);
     await this.page.getByLabel(t.invitation.label).fill(invite);
-    // A group with a name has it on the button.
+    // The button's label includes the group's name, if it has one.
     await this.page.locator('form').getByRole('button', { name: t.start.invite.button }).click();
   }
 
@@ -249,23 +249,23 @@ export class App {
     await this.page.getByLabel(t.start.port).fill(String(port));
   }
 
-  /** The conversation on screen; the list of groups beside it repeats its newest words. */
+  /** The conversation. Scope text queries to it, because the group list repeats the newest message. */
   get conversation(): Locator {
     return this.page.getByRole('log', { name: t.conversation.title });
   }
 
-  /** The field in which messages are typed. */
+  /** The composer's text field. */
   get composer(): Locator {
     return this.page.getByRole('textbox', { name: t.composer.field });
   }
 
-  /** A line of the list of groups, by the beginning of what it says. */
+  /** A row of the group list, by the prefix of its text. */
   group(name: string): Locator {
     const list = this.page.getByRole('navigation', { name: t.groups.title });
     return list.getByRole('button', { name: new RegExp(`^${name}`) });
   }
 
-  /** Waits until the conversation is on screen; if it never is, the failure says what is there instead. */
+  /** Waits until the conversation is visible; on timeout, the error includes the window's content. */
   async untilOpen(): Promise<void> {
     try {
       await this.conversation.waitFor();
@@ -280,7 +280,7 @@ export class App {
     await this.composer.press('Enter');
   }
 
-  /** What stands in the conversation, from top to bottom. */
+  /** The conversation's rows, from top to bottom. */
   async rows(): Promise<readonly ShownRow[]> {
     const rows = this.conversation.locator('[data-message]');
     return rows.evaluateAll((elements) =>
@@ -301,7 +301,7 @@ export class App {
     return rows.filter((row) => row.kind === 'message' && row.state === state).map((r) => r.text);
   }
 
-  /** Id of the peer that has the leader's badge; null while nobody has. */
+  /** Id of the peer with the leader badge; null if there is none. */
   async leader(): Promise<number | null> {
     const people = this.page.getByRole('tabpanel', { name: t.people.title });
     const leading = people
@@ -311,7 +311,7 @@ export class App {
     return Number(await leading.getAttribute('data-peer'));
   }
 
-  /** The line above the people: it says who leads, and whether everything is final. */
+  /** The status line above the member list: the leader, and whether all messages are final. */
   async situation(): Promise<string> {
     const people = this.page.getByRole('tabpanel', { name: t.people.title });
     const words = await people.getByRole('status').first().innerText();
@@ -328,19 +328,19 @@ export class App {
     return this.#underTheHood(t.hood.fingerprint);
   }
 
-  /** A part of that tab, which has its figures whether it is open or not. */
+  /** A section of that tab. Its values are in the DOM even while it is closed. */
   async #underTheHood(name: string): Promise<string> {
     const part = this.page.getByRole('region', { name, includeHidden: true });
     return ((await part.locator('p').first().textContent()) ?? '').trim();
   }
 
-  /** Chooses one of the offers behind a button. */
+  /** Chooses an item from a button's menu. */
   async choose(label: string, offer: string): Promise<void> {
     await this.page.getByRole('combobox', { name: label }).click();
     await this.page.getByRole('option', { name: offer, exact: true }).click();
   }
 
-  /** Chooses how the app looks, in its settings. */
+  /** Chooses the theme in the settings. */
   async chooseTheme(name: 'light' | 'dark' | 'Light' | 'Dark'): Promise<void> {
     const theme = name.toLowerCase() as Lowercase<typeof name>;
     await this.page.getByRole('button', { name: t.settings.title }).click();
@@ -364,17 +364,14 @@ export class App {
     );
   }
 
-  /**
-   * Closes the window as a person does and waits until the process has ended. If the app asks whether it may, the answer is
-   * yes.
-   */
+  /** Closes the window as a user would, confirms any prompt, and waits for the process to exit. */
   async closeWindow(): Promise<void> {
     const ended = this.#ended();
     await this.#close(1);
     await ended;
   }
 
-  /** Closes the window, and thinks better of it when the app asks. Answers what it has asked. */
+  /** Closes the window but cancels at the prompt. Returns the prompt's text. */
   async almostCloseWindow(): Promise<string> {
     await this.#close(0);
     const question = (): Promise<string> =>
@@ -394,7 +391,9 @@ export class App {
     }, answer);
   }
 
-  /** From now on the app's clock is ahead by so much, milliseconds; behind if that is negative. Its page keeps the true time. */
+  /**
+   * Skews the main process's wall clock by this many milliseconds (negative: behind). The renderer keeps the true time.
+   */
   async moveClock(byMs: number): Promise<void> {
     await this.electron.evaluate((_, ahead) => {
       const now = Date.now.bind(Date);
@@ -402,7 +401,7 @@ export class App {
     }, byMs);
   }
 
-  /** Moves the monotonic clock of the main process ahead, so that a wait of so many milliseconds is over. */
+  /** Advances the main process's monotonic clock by this many milliseconds. */
   async skipWait(ms: number): Promise<void> {
     await this.electron.evaluate((_, ahead) => {
       const now = performance.now.bind(performance);
@@ -410,7 +409,7 @@ export class App {
     }, ms);
   }
 
-  /** SIGTERM, as a session that ends sends it; answers the exit code. */
+  /** Sends SIGTERM, as a logout does, and returns the exit code. */
   async terminate(): Promise<number | null> {
     const ended = this.#ended();
     this.#process.kill('SIGTERM');
@@ -418,12 +417,12 @@ export class App {
     return this.#process.exitCode;
   }
 
-  /** SIGKILL: the process ends without a word to anybody. */
+  /** Sends SIGKILL, so the peer cannot leave gracefully. */
   async kill(): Promise<void> {
     await killed(this.#process);
   }
 
-  /** Keeps a picture of this state, light and dark, if LOCKSTEP_SCREENSHOTS names a folder. */
+  /** Saves light and dark screenshots if LOCKSTEP_SCREENSHOTS names a folder. */
   async photograph(name: string): Promise<void> {
     if (screenshots === null) return;
     mkdirSync(screenshots, { recursive: true });
@@ -441,7 +440,7 @@ export class App {
   }
 }
 
-/** An app that is asked through the DevTools protocol, a connection at a time. */
+/** An app driven through the DevTools protocol, with one connection per query. */
 class DetachedApp {
   readonly #address: string;
   readonly #process: ChildProcess;
@@ -455,12 +454,12 @@ class DetachedApp {
     return must(this.#process.pid, 'the app has started');
   }
 
-  /** What the page shows; empty while there is none to ask. */
+  /** The window's text; empty while no renderer is available. */
   async text(): Promise<string> {
     return this.onPage('', (page) => page.innerText('body'));
   }
 
-  /** Does something on the page and answers what comes of it; `nothing` while that can't be done. */
+  /** Runs an action on the page and returns its result, or `nothing` while the page is unavailable. */
   async onPage<T>(nothing: T, work: (page: Page) => Promise<T>): Promise<T> {
     return this.#ask(nothing, async (browser) => {
       const page = browser.contexts().flatMap((context) => context.pages())[0];
@@ -469,7 +468,7 @@ class DetachedApp {
     });
   }
 
-  /** Stops the main process where it stands, as a computer that sleeps does, or lets it go on. */
+  /** Suspends or resumes the main process, to simulate system sleep. */
   freeze(frozen: boolean): void {
     this.#process.kill(frozen ? 'SIGSTOP' : 'SIGCONT');
   }
@@ -478,7 +477,7 @@ class DetachedApp {
     return this.#process.exitCode === null && this.#process.signalCode === null;
   }
 
-  /** Process id of the page's renderer; 0 while there is none. */
+  /** The renderer's pid; 0 while there is none. */
   async rendererPid(): Promise<number> {
     return this.#ask(0, async (browser) => {
       const session = await browser.newBrowserCDPSession();
@@ -492,7 +491,7 @@ class DetachedApp {
     try {
       browser = await chromium.connectOverCDP(this.#address, { timeout: 10_000 });
     } catch {
-      // The page is not up yet, or is changing. The caller will ask again.
+      // The page is still loading or navigating. The caller polls again.
       return nothing;
     }
     try {
@@ -512,10 +511,7 @@ async function killed(child: ChildProcess): Promise<void> {
   await ended;
 }
 
-/**
- * Presses one of the buttons that a message has while somebody points at it. A new message may push it away from the
- * pointer, and then this points at it again.
- */
+/** Clicks one of a message's hover buttons. Hovers again if a new message moves it from under the pointer. */
 export async function pressAt(message: Locator, name: string): Promise<void> {
   const deadline = performance.now() + PATIENCE_MS;
   for (;;) {
@@ -523,7 +519,7 @@ export async function pressAt(message: Locator, name: string): Promise<void> {
     try {
       const button = message.getByRole('button', { name });
       await button.click({ timeout: 1_000, trial: true });
-      // On a busy machine the press takes longer. Given up and repeated, it would find what it has opened in the way.
+      // On a busy machine the click takes longer. A repeated click would be blocked by what the first one opened.
       await button.click();
       return;
     } catch (error) {
@@ -538,10 +534,7 @@ function executable(): string {
   return runtime.executable;
 }
 
-/**
- * These would make Electron something else, or show icons and notifications on the desktop of the person who runs the
- * tests.
- */
+/** These variables would change Electron's mode, or put icons and notifications on the developer's desktop. */
 const notInherited = /^(?:ELECTRON_RUN_AS_NODE|DBUS_SESSION_BUS_ADDRESS|VITEST.*)$/;
 
 function environment(): Record<string, string> {

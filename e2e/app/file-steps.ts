@@ -7,15 +7,15 @@ import { ANY, like } from './text-patterns.ts';
 /** The accessible name of a pasted picture. */
 export const PASTED = like(t.files.named(t.files.media.picture, t.files.pasted(ANY)));
 
-/** A picture that the page draws, 1200 pixels wide and 800 high; `told` is what a camera puts behind its first bytes. */
+/** A 1200 × 800 picture drawn in the renderer; `told` is camera metadata inserted after its first bytes. */
 interface Drawn {
   readonly type: 'image/jpeg' | 'image/png';
   readonly told?: readonly number[];
-  /** Text on the clipboard beside it. */
+  /** Text that accompanies the picture on the clipboard. */
   readonly words?: string;
 }
 
-/** Pastes it; answers its bytes. */
+/** Pastes the picture and returns its bytes. */
 export async function pastePicture(
   { composer }: App,
   { told = [], type, words = '' }: Drawn,
@@ -45,7 +45,7 @@ export async function pastePicture(
   return Uint8Array.from(bytes);
 }
 
-/** The pictures in a conversation, from top to bottom, by their sides in pixels. */
+/** Pixel dimensions of the conversation's pictures, from top to bottom. */
 export function pictures({ conversation }: App): Promise<readonly string[]> {
   const shown = conversation.getByRole('img', { name: PASTED });
   return shown.evaluateAll((images) =>

@@ -22,7 +22,7 @@ function fileNamed(name: string): string {
   return t.files.named(t.files.media.file, name);
 }
 
-test('other files have a line with their name, and are fetched when somebody who has them is here', async () => {
+test('other files appear as a named row, and download once a peer with a copy is online', async () => {
   const files = [
     { name: 'Packing list.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7 tent') },
     {
@@ -53,11 +53,11 @@ test('other files have a line with their name, and are fetched when somebody who
   expect(ben.complaints).toEqual([]);
 });
 
-/** One pixel, now red and now blue. */
+/** A one-pixel animation that alternates red and blue. */
 const BLINKING =
   'R0lGODlhAQABAIAAAP8AAAAA/yH/C05FVFNDQVBFMi4wAwEAAAAh+QQACgAAACwAAAAAAQABAAACAkQBACH5BAAKAAAALAAAAAABAAEAAAICTAEAOw==';
 
-test('everything that was sent stands in the gallery, and is found by its kind', async () => {
+test('the gallery lists every sent file and filters by kind', async () => {
   await ada.enterNewGroup('Gallery');
   const { page } = ada;
   const { keyboard } = page;
@@ -114,7 +114,7 @@ test('everything that was sent stands in the gallery, and is found by its kind',
   expect(ada.complaints).toEqual([]);
 });
 
-test('what was sent is copied, opened and forwarded, and its copies go with it', async () => {
+test('a sent file can be copied, opened and forwarded, and its copies are deleted with it', async () => {
   const { page } = ada;
   await ada.enterNewGroup('Family');
   await ada.enterNewGroup('Friends');
@@ -171,14 +171,14 @@ function copied({ electron }: App): Promise<unknown> {
   });
 }
 
-test('what can’t be sent as it is, is told before it is sent', async () => {
+test('the composer warns of a file that cannot be sent unchanged', async () => {
   const { page } = ada;
   await ada.enterNewGroup('Odd files');
   const cards = page.getByRole('list', { name: t.files.toSend });
   const choose = (files: Parameters<Locator['setInputFiles']>[0]): Promise<void> =>
     page.locator('input[type=file]').setInputFiles(files);
 
-  // Cells of a table come with a picture of them.
+  // Copied spreadsheet cells also put a picture on the clipboard.
   await pastePicture(ada, { type: 'image/png', words: 'tent\t1' });
   const huge = Buffer.from('GIF89a\x30\x75\x30\x75\0\0\0,\0\0\0\0\x30\x75\x30\x75\0\x02', 'latin1');
   await choose([

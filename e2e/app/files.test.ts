@@ -15,7 +15,7 @@ beforeAll(async () => {
   await meet(ada, ben);
 });
 
-/** Where a phone writes how it was held (upside is on the right), and where it was. */
+/** Camera metadata with an orientation (top is on the right) and a location. */
 const PLACE = 'GPS 46.5 N';
 const TOLD = [
   ...[0xff, 0xe1, 0, 46, ...Buffer.from('Exif\0\0MM\0*\0\0\0\x08', 'latin1')],
@@ -23,7 +23,7 @@ const TOLD = [
   ...[0, 0],
 ];
 
-test('Ada pastes a picture; Ben sees it, takes it off his computer, gets it again and saves it', async () => {
+test('Ada pastes a picture; Ben sees it, removes his copy, downloads it again and saves it', async () => {
   const sent = await pastePicture(ada, { type: 'image/png' });
   await ada.page.getByRole('list', { name: t.files.toSend }).getByRole('img').waitFor();
   await ada.photograph('file-card');
@@ -57,7 +57,7 @@ test('Ada pastes a picture; Ben sees it, takes it off his computer, gets it agai
   await fetching.click();
   await expect.poll(() => pictures(ben)).toEqual(['1200 × 800']);
 
-  // The phone was held upright. Both stand beside each other, as the second has no words.
+  // The photo is in portrait orientation. Both pictures form an album, as the second has no caption.
   await pastePicture(ada, { type: 'image/jpeg', told: TOLD });
   await ada.composer.press('Enter');
   await expect.poll(() => pictures(ben)).toEqual(['1200 × 800', '800 × 1200']);

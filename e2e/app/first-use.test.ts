@@ -35,7 +35,7 @@ test('every window shows that 3 leads, then 2 when 3 is killed, and 3 again when
   const back = await desk.open({ data: three.data, args: joining(3) });
   await settled([one, two, back], { leader: 3 });
 
-  // Both elections have taken a number, and the next message says so.
+  // Both elections used a sequence number, as the next message's number shows.
   await one.say('Who leads?');
   const message = one.conversation.getByRole('article').filter({ hasText: 'Who leads?' });
   await expect.poll(() => one.messages('final')).toEqual(['Who leads?']);

@@ -6,7 +6,7 @@ import { build, preview } from 'vite';
 import { buildConfigs } from '../../vite.config.ts';
 
 export interface Gallery {
-  /** Of the list of scenes. With `?scene=NAME` it shows one of them. */
+  /** URL of the scene list; `?scene=NAME` shows one scene. */
   readonly address: string;
   readonly close: () => Promise<void>;
 }

@@ -20,7 +20,7 @@ beforeEach(() => {
 
 afterEach(() => others.close());
 
-/** Somebody who has started a group, and the way in. */
+/** Starts a founder, and returns it with the means to join its group. */
 async function startGroup(
   where: Cluster,
   name: string,
@@ -30,7 +30,7 @@ async function startGroup(
   return { peer, invite: await peer.invite() };
 }
 
-/** The list of groups as it is read out, one line each. */
+/** The group list as a screen reader reads it, one line per group. */
 async function listed(app: App): Promise<readonly string[]> {
   const list = app.page.getByRole('navigation', { name: t.groups.title }).getByRole('listitem');
   return (await list.allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' '));
@@ -40,7 +40,7 @@ function says(...parts: readonly string[]): unknown {
   return expect.stringMatching(like(parts.join(ANY)));
 }
 
-/** The data folder of a group, found by what the app remembers of it. */
+/** Looks up a group's data folder in the app's settings. */
 function folderOf(app: App, title: string): string {
   const { groups } = JSON.parse(readFileSync(join(app.data, 'lockstep.json'), 'utf8')) as {
     readonly groups: readonly { readonly ref: string; readonly title: string }[];
@@ -113,7 +113,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
     await expect.poll(async () => (await peer.status()).voters).toEqual([1]);
   }
 
-  // Another process has the diary open. It is left to it.
+  // Another process has the “diary” group open, and the app must not take it over.
   const diary = folderOf(app, 'Diary');
   expect(readdirSync(diary)).toContain('lockstep.db');
   const holder = await cluster.startPeer(5, ['--data', diary], { joinBy: [] });

@@ -11,7 +11,7 @@ import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
 import { settled } from './settled.ts';
 
-/** A program's clock, set as late as dates go. */
+/** Sets a peer's clock to the latest representable date. */
 const lastDays = {
   NODE_OPTIONS: `--import=data:text/javascript,Date.now=${encodeURIComponent('()=>8.6e15')}`,
 };
@@ -30,7 +30,7 @@ const texts = [
   'W'.repeat(300),
 ];
 
-/** Everybody's messages are there, none of them did anything, and nothing reaches beyond the window. */
+/** Asserts that all messages are shown, none had side effects, and nothing overflows the window. */
 async function expectUnhurt(app: App): Promise<void> {
   const shown = async () => (await app.messages('final')).toSorted();
   await expect.poll(shown).toEqual([...texts, 'I am still here'].toSorted());
@@ -51,7 +51,7 @@ async function expectUnhurt(app: App): Promise<void> {
   expect(app.complaints).toEqual([]);
 }
 
-test('hostile names, times and texts leave the window whole', async () => {
+test('hostile names, timestamps and texts do not break the window', async () => {
   for (const [index, { env, name }] of members.entries()) {
     await cluster.startPeer(index + 1, ['--name', name], { env });
   }
@@ -76,7 +76,7 @@ test('hostile names, times and texts leave the window whole', async () => {
   await expectUnhurt(again);
 });
 
-test('words that somebody else has put into a mouth are marked, and what only a newer version can show is said to be that', async () => {
+test('forged messages are marked, and records of a newer version show a placeholder', async () => {
   const forger = await cluster.startPeer(1, ['--name', 'Ada']);
   const { group, key } = await forger.event('ready');
   await forger.quit();

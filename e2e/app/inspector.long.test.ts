@@ -13,7 +13,7 @@ import { cluster, desk } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { becameFinal, began, crashed, MAY_I_LEAD, numbered, wrote } from './story-texts.ts';
 
-/** A window in the group of Cleo, who has none; she leads. */
+/** Opens a window in the group led by Cleo, a headless peer. */
 async function follow(cleo: PeerProcess, id: number, name: string): Promise<App> {
   const listen = ['--host', '127.0.0.1', '--port', '0'];
   const app = await desk.open({
@@ -32,20 +32,20 @@ async function opened(app: Pick<App, 'electron' | 'page'>, button: string): Prom
   return page;
 }
 
-/** The head of somebody's lane, by name; others may say whom they follow. */
+/** A peer's lane header. Matches by name, since other headers may mention the peer as their leader. */
 function headIn(page: Page) {
   return (name: string) =>
     page.locator('.lane-head').filter({ has: page.locator('strong', { hasText: name }) });
 }
 
-/** For those who want to see it. */
+/** Saves a screenshot for manual review. */
 async function photograph(page: Page, name: string): Promise<void> {
   const folder = process.env['LOCKSTEP_SCREENSHOTS'];
   if (folder !== undefined) await page.screenshot({ path: `${folder}/${name}.png` });
 }
 
 test(
-  'a lab: the leader is killed, another leads, and nothing is lost, nor in any story',
+  'lab: no message is lost in a leader failover or in any built-in scenario',
   { timeout: 300_000 },
   async () => {
     const app = await desk.open();
@@ -55,7 +55,7 @@ test(
     const head = headIn(page);
     await head('Cleo').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
 
-    // It opens with a message, so there is something to follow.
+    // The lab starts with a message, so there is one to trace.
     await story.getByText(wrote('Ada', t.sight.said.lunch)).waitFor();
     await page.getByRole('button', { name: protocol.say('Ada') }).click();
     await page.keyboard.type('before the crash');
@@ -81,7 +81,7 @@ test(
     expect(places).not.toContain(-1);
     await photograph(page, 'lab');
 
-    // The election, the way of a message and the arrows tell the same.
+    // The election view, the message trace and the arrows agree.
     await page.getByRole('tab', { name: protocol.tabs.elections }).click();
     const election = page
       .getByRole('listitem')
@@ -107,7 +107,7 @@ test(
     await page.getByRole('checkbox', { name: protocol.asText }).uncheck();
     await page.getByRole('tab', { name: protocol.tabs.story }).click();
 
-    // What was seen opens in another window, and tells the same there.
+    // The recording opens in another window and shows the same events.
     const file = join(desk.folder, 'recording.jsonl');
     await app.electron.evaluate(({ dialog }, filePath) => {
       dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath });
@@ -125,12 +125,12 @@ test(
     await replayed.waitFor();
     await replay.keyboard.press('End');
     await replayed.getByText(wrote('Ben', 'after')).waitFor();
-    // The lab goes on meanwhile.
+    // The lab keeps running meanwhile.
     expect((await story.innerText()).startsWith(await replayed.innerText())).toBe(true);
     expect(await replay.locator('.verdict').innerText()).toContain(protocol.verdict.counts(3, 0));
     await replay.close();
 
-    // The network splits, and both sides talk. Then they meet again.
+    // Partition the network, send on both sides, then heal it.
     await page.getByRole('button', { name: protocol.start('Cleo') }).click();
     await head('Cleo').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
     await page.getByRole('button', { name: protocol.lab.scenarios.reunion }).click();
@@ -139,7 +139,7 @@ test(
     await photograph(page, 'reunion');
     expect(await findings({ page })).toEqual([]);
 
-    // Its stories end well, each after the other.
+    // The built-in scenarios pass, one after the other.
     const stories = [
       [protocol.lab.scenarios['all-write'], 8],
       [protocol.lab.scenarios['late-joiner'], 11],
@@ -159,7 +159,7 @@ test(
     for (const times of [1, 2, 3]) await comebacks.nth(before + times - 1).waitFor();
     await head('Dina').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
 
-    // Dina does not hear Ada any more, but Ada hears Dina: nobody may fall out over that.
+    // One-way cut: Dina no longer hears Ada, but Ada hears Dina. The group must stay together.
     await page.getByRole('tab', { name: protocol.tabs.links }).click();
     await page
       .getByRole('combobox', { name: protocol.links.treat(protocol.arrow('Ada', 'Dina')) })
@@ -184,7 +184,7 @@ test(
   },
 );
 
-test('an inspector: one peer of a group shows what it sends, gets and decides', async () => {
+test('inspector: a peer shows what it sends, receives and decides', async () => {
   const cleo = await cluster.startPeer(3, ['--name', 'Cleo']);
   const [ada, ben] = [await follow(cleo, 1, 'Ada'), await follow(cleo, 2, 'Ben')];
   await settled([ada, ben], { leader: 3, connected: 3 });
@@ -200,14 +200,14 @@ test('an inspector: one peer of a group shows what it sends, gets and decides', 
   await page.getByRole('checkbox', { name: protocol.asText }).check();
   await page.getByRole('cell', { name: '“who brings cake?”' }).first().waitFor();
   await photograph(page, 'inspector');
-  // A message in the conversation leads to its way.
+  // A message in the conversation links to its trace.
   await pressAt(ada.page.getByRole('article').last(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.words.details }).click();
   await ada.page.getByRole('button', { name: t.about.watch }).click();
   await page.getByText(protocol.ways.steps.numbered('Cleo')).waitFor();
   expect(await findings({ page })).toEqual([]);
 
-  // Ben lets members see what his computer does, and sees that Ada looks.
+  // Ben shares his trace with members, and sees that Ada is watching.
   await ben.page.getByRole('button', { name: t.settings.title }).click();
   await ben.page.getByRole('checkbox', { name: t.settings.shareProtocol }).check();
   await ben.page.keyboard.press('Escape');

@@ -13,7 +13,7 @@ import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 test(
-  'three people read the same list with the same numbers, quit one after the other, and meet again',
+  'three members see the same numbered messages, quit one after the other, and reconnect',
   { timeout: 300_000 },
   async () => {
     const [ada, ben, cleo] = await openThree(desk);
@@ -54,7 +54,7 @@ test(
     await ada.say('And the tent.');
     await ada.closeWindow();
 
-    // In the morning the last one to leave is not the first one to come.
+    // In the morning, the last member to quit is not the first to return.
     const [benAgain, cleoAgain] = await Promise.all([
       desk.open({ data: ben.data }),
       desk.open({ data: cleo.data }),
@@ -74,7 +74,7 @@ test(
     said.push('I will bring the tickets.', 'And the tent.');
     await expectSameConversation([adaAgain, benAgain, cleoAgain], said);
     await benAgain.photograph('reunion');
-    // Six comings and goings, and as many leaders, are no part of the conversation.
+    // Six joins and leaves, and as many leader changes, add no rows to the conversation.
     const notes = (await benAgain.rows()).filter(({ kind }) => kind !== 'message');
     expect(notes.map(({ text }) => text)).toEqual([
       t.rows.founded('Ada'),
@@ -88,7 +88,7 @@ function firstMenu(app: App): Promise<string | undefined> {
   return app.electron.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items[0]?.label);
 }
 
-test('one person chooses another language, and finds the group, the settings and the unsent words again', async () => {
+test('the language, the group, the settings and the draft survive a restart', async () => {
   const app = await desk.open({ args: ['--lang=de'] });
   await app.page.getByRole('button', { name: german.start.start.door }).waitFor();
   expect(await firstMenu(app)).toBe(german.menu.file);
@@ -115,7 +115,7 @@ test('one person chooses another language, and finds the group, the settings and
   await app.say('see https://a.example/x');
   await expect.poll(() => app.messages('final')).toEqual(['see https://a.example/x']);
 
-  // A native menu takes every key and click until it is closed: what it would show is enough.
+  // A native menu grabs all input until it closes, so check only its items.
   await app.electron.evaluate(({ Menu }, copyLink) => {
     Menu.prototype.popup = function popup(this: Electron.Menu): void {
       const labels = this.items.filter(({ type }) => type !== 'separator').map((i) => i.label);

@@ -6,14 +6,14 @@ import { desk } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { ANY, like } from './text-patterns.ts';
 
-/** The words that start this peer, through a seed or as the first of its group. */
+/** Command-line arguments that start this peer, through a seed or as a founder. */
 function words(id: number, port: number, seed: number | null): readonly string[] {
   const through = seed === null ? ['--start-group'] : ['--seed', `1:127.0.0.1:${seed}`];
   const listen = ['--host', '127.0.0.1', '--port', String(port)];
   return ['--id', String(id), '--name', `Peer ${id}`, ...listen, ...through];
 }
 
-test('a command line joins without the form, SIGTERM leaves the group, and the same words resume', async () => {
+test('a command line joins without the form, SIGTERM leaves the group, and the same command line resumes', async () => {
   const [port, other] = [await freePort(), await freePort()];
   const first = await desk.open({ args: words(1, port, null) });
   await first.untilOpen();
@@ -24,7 +24,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await second.say('joined by words');
   await expect.poll(() => first.messages('final')).toEqual(['joined by words']);
 
-  // New Group shows the first card and leaves nobody, and the list leads back.
+  // New Group shows the start card without leaving a group, and the list leads back.
   await second.composer.fill('half a thought');
   await second.chooseInMenu(t.menu.file, t.commands['new-group']);
   await second.page.getByRole('heading', { name: t.start.start.title }).waitFor();
@@ -60,13 +60,13 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await first.page.getByRole('banner').getByText(t.situation.nobodyElse).waitFor();
   await first.say('Gone again?');
   await first.conversation.getByText(t.states.unsent.place).waitFor();
-  // Whoever shuts down the computer is asked nothing.
+  // A system shutdown shows no prompt.
   expect(await first.terminate()).toBe(0);
 });
 
-test('a page that dies is drawn again, and the peer has never been away', async () => {
+test('a crashed renderer is reloaded, and the peer stays connected', async () => {
   const [port, debugging] = [await freePort(), await freePort()];
-  // A debugger that is attached when the page dies would keep it from coming back.
+  // A debugger attached during the crash would prevent the reload.
   const app = await desk.openDetached(debugging, words(1, port, null));
   await expect.poll(() => app.text()).toContain(t.situation.established.first);
   const renderer = await app.rendererPid();

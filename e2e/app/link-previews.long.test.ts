@@ -19,7 +19,7 @@ const LONG = `The longest title that anybody has ever given to a page about cabi
 let server: Server;
 let port = 0;
 let picture: Buffer = Buffer.alloc(0);
-/** The requests that came to the server, and from whom. */
+/** The requests that the server received, and their senders. */
 const asked: string[] = [];
 
 beforeEach(async () => {
@@ -38,7 +38,7 @@ beforeEach(async () => {
 
 afterEach(() => void server.close());
 
-/** From now on every name, and port 443 of every address, lead this app to the test's server. */
+/** Redirects this app's DNS lookups, and its connections to port 443, to the test's server. */
 async function leadToServer({ electron }: App): Promise<void> {
   await electron.evaluate((_, port) => {
     const tls = process.getBuiltinModule('node:tls');
@@ -51,7 +51,7 @@ async function leadToServer({ electron }: App): Promise<void> {
     Object.assign(process.getBuiltinModule('node:dns/promises'), {
       lookup: async () => [{ address: '93.184.215.14', family: 4 }],
     });
-    // The app has imported the old ones.
+    // The app has already imported the original functions.
     process.getBuiltinModule('node:module').syncBuiltinESMExports();
   }, port);
 }
@@ -81,14 +81,14 @@ async function drawPicture({ page }: App): Promise<Buffer> {
   return Buffer.from(bytes);
 }
 
-test('Ada adds a preview to a link, and Ben sees it without asking the site', async () => {
+test('Ada adds a link preview, and Ben sees it without contacting the site', async () => {
   const [ada, ben] = await openTwo();
   picture = await drawPicture(ada);
   const field = ada.composer;
   const add = ada.page.getByRole('button', { name: t.links.add });
   const text = 'How about https://cabins.example/lake?beds=5';
 
-  // Nobody is offered what they have not asked for.
+  // No preview is offered unless the user has opted in.
   await field.fill(text);
   expect(await add.count()).toBe(0);
   await ada.page.getByRole('button', { name: t.settings.title }).click();
@@ -116,7 +116,7 @@ test('Ada adds a preview to a link, and Ben sees it without asking the site', as
   expect(await findings(ben)).toEqual([]);
   expect(asked).toHaveLength(2);
 
-  // The preview goes as soon as its address leaves the text. The next page has neither a picture nor a short name.
+  // The preview disappears when its URL is removed from the text. The next page has neither a picture nor a short name.
   await field.press('ArrowUp');
   await ada.say('Nothing there.');
   await ben.conversation.getByText('Nothing there.').waitFor();

@@ -19,7 +19,7 @@ function seat(app: App): Locator {
   return app.conversation.getByRole('button', { name: new RegExp(`^${t.lists.take.task}`) });
 }
 
-/** The people on the task, the one who has it first. */
+/** The task's claimants, the assignee first. */
 async function peopleOn(app: App): Promise<readonly string[]> {
   return (await seat(app).locator('.seat-person bdi').allInnerTexts()).map((name) => name.trim());
 }
@@ -30,14 +30,14 @@ function topic(app: App, name: string): Locator {
     .getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
-test('three people click one seat while the leader is killed: one has it, on every screen', async () => {
+test('three members claim one seat while the leader is killed: all windows show the same winner', async () => {
   [ada, ben, cleo] = await openThree(desk);
   await ada.composer.pressSequentially('/task');
   await ada.page.keyboard.press('Enter');
   await ada.page.getByLabel(t.lists.form.question).fill(QUESTION);
   await ada.page.keyboard.press('Enter');
   for (const app of [ada, ben, cleo]) await seat(app).waitFor();
-  // Cleo leads. Her app dies as soon as it shows that its disk has her click.
+  // Cleo leads. Her app is killed as soon as it shows her claim as persisted.
   const dies = async (): Promise<void> => {
     await seat(cleo).click();
     await seat(cleo).and(cleo.page.locator('[aria-pressed=true]')).waitFor();
@@ -77,7 +77,7 @@ test('three people click one seat while the leader is killed: one has it, on eve
   await expect.poll(() => seat(ben).isDisabled()).toBe(true);
 });
 
-test('a topic shows its own messages, counts what is new in it, and takes a moved one in its order', async () => {
+test('a topic shows its own messages, counts unread ones, and inserts a moved one in order', async () => {
   await ada.say('Who has a tent?');
   await expect.poll(() => ben.messages('final')).toContain('Who has a tent?');
   await ada.page.getByRole('button', { name: t.lists.add }).click();
@@ -107,7 +107,7 @@ test('a topic shows its own messages, counts what is new in it, and takes a move
   await ben.photograph('topics');
   expect(await findings(ben)).toEqual([]);
 
-  // A hit in another topic leads out of this one.
+  // A search result in another topic navigates out of this one.
   await ben.page.keyboard.press('ControlOrMeta+f');
   await ben.page.getByRole('combobox', { name: t.words.search }).fill(t.topics.search('food'));
   await ben.page.getByRole('option', { name: /I bring bread/ }).click();

@@ -1,7 +1,7 @@
 /** A fake logind on a private D-Bus. It sends suspend signals to the apps under test only. */
 import { BusProgram } from './bus-program.ts';
 
-/** What can happen to a computer. */
+/** Power events. */
 type PowerEvent = 'sleep' | 'wake' | 'shut down';
 
 export class Logind {
@@ -14,17 +14,17 @@ export class Logind {
     return logind;
   }
 
-  /** Makes an app take this logind for the computer's. */
+  /** The environment that makes an app use this logind. */
   get env(): Readonly<Record<string, string>> {
     return { DBUS_SYSTEM_BUS_ADDRESS: this.#bus };
   }
 
-  /** Tells the apps. */
+  /** Signals a power event to the apps. */
   announce(event: PowerEvent): void {
     this.#program.say(event);
   }
 
-  /** Waits for what the locks do. */
+  /** Waits for a change of the inhibitor locks. */
   async until(line: RegExp): Promise<void> {
     await this.#program.until(line);
   }

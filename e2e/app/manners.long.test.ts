@@ -9,13 +9,13 @@ import { type App, pressAt } from './electron-app.ts';
 import { desk } from './own-desk.ts';
 import { settled } from './settled.ts';
 
-/** What the panel says of a person. */
+/** A member's entry in the member panel. */
 function person(app: App, name: string): Promise<string> {
   const people = app.page.getByRole('tabpanel', { name: t.people.title });
   return people.getByRole('listitem').filter({ hasText: name }).innerText();
 }
 
-test('people see who writes and has read, forward messages, name their group, save it, and leave it', async () => {
+test('members see typing indicators and read receipts, forward messages, and rename, export and leave the group', async () => {
   const [ada, ben] = [await desk.open(), await desk.open()];
   const port = await freePort();
   await ada.startGroup({ id: 7, name: 'Ada', port: await freePort() }, 'Family');
@@ -53,7 +53,7 @@ test('people see who writes and has read, forward messages, name their group, sa
   await expect.poll(() => person(ada, 'Ben')).not.toMatch(receipt);
   await expect.poll(() => person(ben, 'Ada')).not.toMatch(receipt);
 
-  // The names in it call nobody in the other group.
+  // Mentions in a forwarded message notify no member of the other group.
   await pressAt(ada.page.getByRole('article').first(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.message.forward }).click();
   await ada.page.getByRole('option', { name: 'Family' }).waitFor();
@@ -65,11 +65,11 @@ test('people see who writes and has read, forward messages, name their group, sa
   await expect.poll(() => ada.messages('final')).toEqual(['Who drives, @all?']);
   expect(await ada.conversation.locator('.mention').count()).toBe(0);
 
-  // Several messages go at once, in their order, and one question deletes all of them.
+  // Several messages are forwarded at once and in order, and one confirmation deletes them all.
   const { keyboard: keys } = ada.page;
   const select = async (first: string, messages: number): Promise<void> => {
     await keys.press('Control+Shift+A');
-    // The newest has the keyboard.
+    // The newest message has the focus.
     await keys.press('Space');
     await ada.conversation
       .getByText(first)
@@ -101,7 +101,7 @@ test('people see who writes and has read, forward messages, name their group, sa
   await ada.page.getByRole('button', { name: t.deletion.delete }).click();
   await expect.poll(() => ada.conversation.getByText(t.rows.erased).count()).toBe(3);
 
-  // They name their group, find their way in it, save it, and leave it.
+  // Rename, navigate, export and leave the group.
   await ada.group('Lake weekend').click();
   const asked = (await ben.rows()).find(({ text }) => text === question);
   const { keyboard } = ben.page;

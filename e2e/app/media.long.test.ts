@@ -37,7 +37,7 @@ async function send(name: string, buffer = sample(name)): Promise<void> {
 
 type Colour = readonly [red: number, green: number, blue: number];
 
-/** The colours on the screen at these points of an element, given as shares of its sides. */
+/** Screen colours at these points of an element, given as fractions of its width and height. */
 async function coloursOf(shown: Locator, ...points: [number, number][]): Promise<Colour[]> {
   const shot = (await shown.screenshot()).toString('base64');
   return ada.electron.evaluate(
@@ -53,7 +53,7 @@ async function coloursOf(shown: Locator, ...points: [number, number][]): Promise
   );
 }
 
-/** Its sides, and which of its four corners are red, row by row. */
+/** The picture's dimensions, and which of its four corners are red, row by row. */
 async function lookOf(shown: Locator): Promise<string> {
   const sides = await shown.evaluate(async (image: HTMLImageElement) => {
     await image.decode();
@@ -63,7 +63,7 @@ async function lookOf(shown: Locator): Promise<string> {
   return `${sides} ${corners.map(([red, , blue]) => (red > blue + 100 ? 'R' : '.')).join('')}`;
 }
 
-/** Presses Save in `within`, and answers the bytes. */
+/** Clicks Save in `within`, and returns the saved bytes. */
 async function saved(within: Locator, name: string): Promise<Buffer> {
   const filePath = join(desk.folder, name);
   await ada.electron.evaluate(({ dialog }, path) => {
@@ -76,7 +76,7 @@ async function saved(within: Locator, name: string): Promise<Buffer> {
   return readFileSync(filePath);
 }
 
-test('a HEIC photo goes as a JPEG without its metadata, whatever it is called', async () => {
+test('a HEIC photo is sent as a JPEG without metadata, whatever its file name', async () => {
   const heic = sample('corner.heic');
   expect([heic.includes('SERIAL7'), ada.page.workers()]).toEqual([true, []]);
   for (const [name, sentAs] of [
@@ -115,14 +115,14 @@ test.each([
   expect(await lookOf(photo(name))).toBe(look);
 });
 
-test('a JPEG with a large colour profile and without its end is shown', async () => {
+test('a truncated JPEG with a large colour profile is shown', async () => {
   const jpeg = readFileSync(join(desk.folder, 'converted'));
   const profile = latin1Bytes(segment(0xe2, 'ICC_PROFILE\0'.padEnd(65_000, '\0')).repeat(9));
   await send('flyer.jpg', Buffer.concat([jpeg.subarray(0, 2), profile, jpeg.subarray(2, -2)]));
   expect(await lookOf(photo('flyer.jpg'))).toBe('96 × 64 R...');
 });
 
-test('an animated PNG moves under any name', async () => {
+test('an animated PNG animates under any file name', async () => {
   await send('sticker.jpg', sample('moving.png'));
   await photo('sticker.jpg').click();
   const large = photo('sticker.jpg', ada.page.getByRole('dialog'));
@@ -134,7 +134,7 @@ test('an animated PNG moves under any name', async () => {
   await ada.page.keyboard.press('Escape');
 });
 
-test('black ink on a transparent ground stands out in the dark theme and in the viewer', async () => {
+test('black on a transparent background is visible in the dark theme and in the viewer', async () => {
   await ada.page.emulateMedia({ colorScheme: 'dark' });
   await send('ink.png');
   const contrastOf = async (shown: Locator): Promise<number> => {
@@ -159,7 +159,7 @@ test.each([
   await expect.poll(() => shown.innerText(), patient).toMatch(/0:03$/);
 });
 
-test('the sender is told of a file that keeps its location', async () => {
+test('the sender is warned when the location cannot be stripped from a file', async () => {
   await attach('scan.jpg', Buffer.from(tiff(50706), 'latin1'));
   await ada.page.getByText(t.files.keepsPlace('scan.jpg', 0)).waitFor();
   await ada.photograph('keeps-place');
@@ -169,7 +169,7 @@ test('the sender is told of a file that keeps its location', async () => {
   expect(ada.complaints).toEqual([]);
 });
 
-test('the page itself may neither compile WebAssembly nor start another worker', async () => {
+test('the renderer may neither compile WebAssembly nor start another worker', async () => {
   const refusals = await ada.page.evaluate(() => {
     const types = Reflect.get(window, 'trustedTypes');
     const policy = types.createPolicy('test', { createScriptURL: String });
@@ -177,7 +177,7 @@ test('the page itself may neither compile WebAssembly nor start another worker',
       async () => WebAssembly.compile(Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0)),
       async () => {
         const worker = new Worker(policy.createScriptURL(document.scripts[0]?.src));
-        // Newer versions of Chromium refuse by an event.
+        // Newer versions of Chromium report the refusal as an event.
         await new Promise((_, reject) => worker.addEventListener('error', reject));
       },
     ];

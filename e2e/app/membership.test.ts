@@ -6,7 +6,7 @@ import type { App } from './electron-app.ts';
 import { cluster, desk } from './own-desk.ts';
 import { settled } from './settled.ts';
 
-/** An app whose first card has this name, and a port that is free. */
+/** Starts an app with this name and a free port in its start card. */
 async function openAs(name: string): Promise<App> {
   const port = String(await freePort());
   return desk.open({ args: ['--name', name, '--host', '127.0.0.1', '--port', port] });
@@ -20,14 +20,14 @@ function linkIn(app: App): Promise<string> {
   return app.page.getByLabel(t.invite.link, { exact: true }).inputValue();
 }
 
-/** The digits that people compare. */
+/** The digits that members compare to verify their keys. */
 async function codeIn(app: App): Promise<string> {
   await app.page.getByRole('button', { name: t.people.compare }).click();
   return app.page.getByRole('list', { name: t.comparing.digits }).innerText();
 }
 
 test(
-  'people invite, read out a code, compare, remove somebody, and hide what was said',
+  'members invite, use a join code, verify keys, remove a member, and hide messages',
   { timeout: 240_000 },
   async () => {
     const ada = await desk.open();
@@ -35,7 +35,7 @@ test(
     await ada.untilOpen();
     await ada.say('Who comes along?');
 
-    // An invite for one person lets in one.
+    // A single-use invite admits one peer.
     await openInvites(ada);
     await ada.page.getByText(t.invite.more).click();
     await ada.choose(t.invite.people, t.invite.uses(1));
@@ -48,7 +48,7 @@ test(
     await eve.page.getByText(t.form.inviteUsed).waitFor();
     await eve.photograph('invite-used');
 
-    // One that is taken back lets in nobody.
+    // A revoked invite admits no peer.
     await ada.page.getByRole('button', { name: t.invite.renew }).click();
     const another = await linkIn(ada);
     await ada.page.getByText(t.invite.all(1)).click();

@@ -16,12 +16,12 @@ function message(app: App, text: string): Locator {
     .first();
 }
 
-/** Presses one of the buttons that this message has while somebody points at it. */
+/** Clicks one of this message's hover buttons. */
 async function act(app: App, text: string, name: string): Promise<void> {
   await pressAt(message(app, text), name);
 }
 
-/** What the message shows: its text, and the emoji below it with their numbers. */
+/** A message's text and its reactions with their counts. */
 async function shown(app: App, text: string): Promise<string> {
   const line = message(app, text);
   const parts = await line.locator('.quote, .text, .row-edited, .reaction').allInnerTexts();
@@ -40,7 +40,7 @@ async function expectShown(apps: readonly App[], text: string, words: string): P
   for (const app of apps) await expect.poll(() => shown(app, text)).toBe(words);
 }
 
-test('people answer, react, edit and mention, also while the other one is gone', async () => {
+test('members reply, react, edit and mention, also while the other member is offline', async () => {
   const [ada, ben] = await Promise.all([desk.open(), desk.open()]);
   await meet(ada, ben);
   await ada.say('Who drives?');
@@ -72,7 +72,7 @@ test('people answer, react, edit and mention, also while the other one is gone',
   const said = ['Who drives? On Friday, I mean.', 'I do, @Ada and you?'];
   await settled([ada, ben], { leader: 2 });
 
-  // Alone there is no quorum, and all of it can still be done.
+  // All of it still works without a quorum.
   await ben.kill();
   await expect.poll(() => ada.situation()).toContain(t.situation.alone.headline);
   await ada.say('Anybody?');

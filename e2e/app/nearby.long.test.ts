@@ -6,7 +6,7 @@ import { openPublicNetwork } from '../../main/platform/network/testing/local-dht
 import { desk } from './own-desk.ts';
 import { expectSameConversation } from './three-people.ts';
 
-test('friends come in from here and from elsewhere, and nobody is sent an invitation that does not work there', async () => {
+test('friends join from the LAN and from other networks, each with an invitation that works there', async () => {
   const network = await openPublicNetwork();
   onTestFinished(() => network.close());
   const bootstrap = network.bootstrap.flatMap((node) => ['--bootstrap', node]);
@@ -67,10 +67,10 @@ test('friends come in from here and from elsewhere, and nobody is sent an invita
   await ada.page.keyboard.press('Escape');
 
   if (process.platform !== 'linux') return;
-  // Nobody nearby hears of an app that is told to be quiet.
+  // An app in quiet mode is not discoverable.
   const { sockets } = farThingsOf(cleo.pid);
   await cleo.chooseInMenu(t.menu.file, t.commands.settings);
   await cleo.page.getByRole('checkbox', { name: t.settings.nearby }).uncheck();
-  // Chromium has some of its own.
+  // Chromium has some UDP sockets of its own.
   await expect.poll(() => farThingsOf(cleo.pid)).toEqual({ sockets: sockets - 1, addons: 0 });
 });

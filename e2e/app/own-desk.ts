@@ -6,9 +6,9 @@ import { afterEach, beforeEach } from 'vitest';
 import { Cluster } from '../processes/cluster.ts';
 import { Desk } from './electron-app.ts';
 
-/** The desk of the test that runs now. */
+/** The launcher of the current test. */
 export let desk: Desk;
-/** Its headless peers: one costs a fifth of a window. */
+/** The current test's headless peers; each costs a fifth of a window. */
 export let cluster: Cluster;
 
 beforeEach(() => {

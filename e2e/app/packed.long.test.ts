@@ -73,14 +73,14 @@ test('the packaged program opens and offers to join a group', async () => {
   await page.getByLabel(t.start.name).fill('Ada');
   await page.getByRole('button', { name: t.start.start.button, exact: true }).click();
   await page.getByRole('textbox', { name: t.composer.field }).waitFor();
-  // So do those of the public network, here a small one: it hears of this peer.
+  // So do HyperDHT's addons: the peer announces itself on a small test DHT.
   await page.getByRole('button', { name: t.invite.title }).click();
   await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   const link = page.getByLabel(t.invite.link, { exact: true });
   await expect.poll(() => link.inputValue()).toMatch(/\.dht\.alt:1/);
 });
 
-test('everything by others in it is named beside it', () => {
+test('the package lists all its third-party components', () => {
   const licences = readFileSync(join(resources(), 'licences.txt'), 'utf8');
   const named = [
     ...['main', 'preload', 'renderer'].flatMap(packagesIn),
@@ -106,7 +106,7 @@ test('its lab starts three peers, though the package runs no plain Node', async 
   await expect.poll(() => heads?.count()).toBe(3);
 });
 
-// Elsewhere a new version is an installer.
+// On other systems an update is an installer.
 test.runIf(process.platform === 'linux')('a new version starts with a click', async () => {
   const page = browser?.contexts()[0]?.pages()[0];
   const ended = new Promise((resolve) => {
@@ -149,7 +149,7 @@ function resources(): string {
   return join(dirname(executable()), ...names);
 }
 
-/** A build that names a place for releases has this file. */
+/** Only a build with an update URL has this file. */
 function releaseSettings(): string {
   return join(resources(), 'app-update.yml');
 }
@@ -182,7 +182,7 @@ async function openPacked(): Promise<Page> {
   return context.pages()[0] ?? (await context.waitForEvent('page'));
 }
 
-/** Chromium says on stderr where it can be watched. */
+/** Chromium prints its debugging address on stderr. */
 function debuggingAddress(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(

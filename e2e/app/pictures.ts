@@ -12,7 +12,7 @@ import { english as protocol } from '../../teaching/i18n/en.ts';
 import { type App, Desk } from './electron-app.ts';
 import { supported } from './story-texts.ts';
 
-/** Stands for the photo that Noah sends; it is drawn, so that it belongs to nobody. */
+/** Noah's photo. It is drawn, so that it needs no licence. */
 const PHOTO = 'lake.svg';
 
 const talk = [
@@ -26,7 +26,7 @@ const talk = [
   ['Mia', 'See you at the station, half past two.'],
 ] as const;
 
-/** What the pictures show, in pixels of the page; they have twice as many. */
+/** The captured area in CSS pixels; the images have twice the resolution. */
 const view = { width: 1280, height: 800, deviceScaleFactor: 2, mobile: false } as const;
 
 const desk = new Desk();
@@ -40,7 +40,7 @@ try {
   await desk.close();
 }
 
-/** Mia's window in the end: she is in three groups, and Dina is away. */
+/** Builds Mia's final window: she is in three groups, and Dina is offline. */
 async function planTheWeekend(): Promise<App> {
   const [mia, noah, sara, dina] = [
     await desk.open(),
@@ -90,7 +90,7 @@ async function sendPhoto({ page }: App, text: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** Starts a group and answers its invitation. */
+/** Starts a group and returns its invitation. */
 async function start(app: App, name: string, groupName: string): Promise<string> {
   const { page } = app;
   await showCard(app, name, t.start.start.door);
@@ -110,7 +110,7 @@ async function follow(app: App, name: string, invitation: string): Promise<void>
   await app.untilOpen();
 }
 
-/** The card for this way into a group, filled in as far as it is the same for all; nobody outside this machine is let in. */
+/** Opens this form of the start card and fills in the common fields, accepting only peers on this machine. */
 async function showCard(app: App, name: string, way: string): Promise<void> {
   const { page } = app;
   const more = page.getByRole('button', { name: t.words.newGroup });
@@ -148,14 +148,14 @@ async function photograph({ page }: App, name: string): Promise<void> {
   await page.mouse.move(0, 0);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    // Playwright's own way knows nothing of the larger scale.
+    // Playwright's screenshot ignores the larger scale factor.
     const { data } = await session.send('Page.captureScreenshot', { format: 'png' });
     writeFileSync(join(root, 'docs', `${name}-${colorScheme}.png`), data, 'base64');
     if (name === 'screenshot') await photographForSite(session, colorScheme);
   }
 }
 
-/** The site has the same picture with fewer pixels, so that it is there at once. */
+/** The site uses a lower resolution, so that the picture loads quickly. */
 async function photographForSite(session: CDPSession, colorScheme: string): Promise<void> {
   const { width, height } = view;
   const clip = { x: 0, y: 0, width, height, scale: 1440 / width / view.deviceScaleFactor };

@@ -23,7 +23,7 @@ const file = join(root, 'dist', 'playground', 'index.html');
 let server: Server | null = null;
 let browser: Browser | null = null;
 let page: Page;
-/** What the page has said since it was opened that it should not have. */
+/** Unexpected output of the page since it was opened. */
 const complaints: string[] = [];
 
 beforeAll(async () => {
@@ -84,7 +84,7 @@ test('from a file: the first step of the tour by keyboard, message by message', 
   const caption = page.getByText(protocol.arrow('Ben', 'Ada'));
   while (!(await caption.isVisible())) await page.keyboard.press('ArrowRight');
   expect(await page.getByText(MAY_I_LEAD, { exact: true }).count()).toBeGreaterThan(0);
-  // Without this message Ada never hears that Ben stands.
+  // Without this message Ada never learns that Ben is a candidate.
   await page.keyboard.press('Delete');
   await story.getByText(lostElection('Ben', 'Ada')).waitFor();
   expect(await findings({ page })).toEqual([]);
@@ -92,13 +92,13 @@ test('from a file: the first step of the tour by keyboard, message by message', 
   expect(complaints).toEqual([]);
 });
 
-test('on a projector, with everything made larger, each button can be pressed', async () => {
+test('in projector mode every button can be clicked', async () => {
   await open(pathToFileURL(file).href);
   await page.setViewportSize({ width: 853, height: 533 });
   await page.getByRole('button', { name: protocol.free.title }).click();
   const ofPeers = page.locator('.lane-act');
   await expect.poll(() => ofPeers.count()).toBe(20);
-  // A trial finds out whether something else lies over the button.
+  // A trial click detects whether another element covers the button.
   for (const button of await ofPeers.all()) await button.click({ trial: true });
   await page.getByRole('checkbox', { name: protocol.asText }).click({ trial: true });
 });
@@ -150,7 +150,7 @@ test('each step of the tour does what its buttons say, in German, too', async ()
   expect(complaints).toEqual([]);
 });
 
-test('on a phone: one thing at a time, and a thumb reaches everything', async () => {
+test('on a phone: one panel at a time, with every control reachable by touch', async () => {
   await open(pathToFileURL(file).href);
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByRole('button', { name: protocol.more }).click();
@@ -183,7 +183,7 @@ test('on a phone: one thing at a time, and a thumb reaches everything', async ()
   expect(complaints).toEqual([]);
 });
 
-/** Names the parts that are too small to touch or to read, or that reach beyond the screen. Runs in the page. */
+/** Lists elements that are too small to touch or read, or that overflow the screen. Runs in the browser. */
 function troubleOnPhone(): readonly string[] {
   const shown = [...document.body.querySelectorAll('*')].filter((element) => {
     const { height, width } = element.getBoundingClientRect();

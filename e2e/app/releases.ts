@@ -13,7 +13,7 @@ export interface Releases {
   readonly version: string;
   /** The contents of `app-update.yml`, where the app reads its address. */
   readonly settings: string;
-  /** The program that a new version takes the place of. */
+  /** The executable that an update replaces. */
   readonly program: string;
   readonly hasStarted: () => boolean;
   readonly close: () => void;

@@ -31,7 +31,7 @@ function looksIn(language: string) {
     .filter(({ theme, width }) => wantedLooks.test(`${language}-${theme}-${width}`));
 }
 
-/** Beginnings of the texts that stick out sideways. */
+/** Text prefixes of the elements that overflow horizontally. */
 function stickingOut(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const frame = document.querySelector('dialog[open]') ?? document.body;
@@ -40,7 +40,7 @@ function stickingOut(page: Page): Promise<readonly string[]> {
     return [...parts]
       .filter((part) => {
         const box = part.getBoundingClientRect();
-        // Somebody who asks to join is shown above the dialog, as wide as the window.
+        // A join request is shown above the dialog, as wide as the window.
         const isInside = box.width > 1 && part.closest('.asker') === null;
         return isInside && (box.left < left - 1 || box.right > right + 1);
       })
@@ -48,7 +48,7 @@ function stickingOut(page: Page): Promise<readonly string[]> {
   });
 }
 
-/** Opens what only clicks open. The scene says which. */
+/** Clicks the elements that the scene names, to open its menus and dialogs. */
 async function click(page: Page): Promise<void> {
   type Clicks = { readonly menuOf?: string; readonly names?: readonly string[] };
   const { menuOf, names = [] } = await page.evaluate(
@@ -76,7 +76,7 @@ async function photograph(page: Page, scene: string, language: string): Promise<
   }
 }
 
-/** Puts the pictures of one language and look together. */
+/** Builds the contact sheet for one language and theme. */
 async function makeSheets(
   page: Page,
   scenes: readonly string[],

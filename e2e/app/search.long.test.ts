@@ -11,14 +11,14 @@ import type { App } from './electron-app.ts';
 import { desk } from './shared-desk.ts';
 import { ANY, like } from './text-patterns.ts';
 
-/** So many that the window first shows the newest alone, as it does with any long history. */
+/** Enough messages that the window first loads only the newest, as for any long history. */
 const MESSAGES = 5_500;
 /** Number of a message that is far from the end. */
 const OLD = 2_000;
 
 /** A window on that history. */
 let app: App;
-/** What the old message says. */
+/** The old message's text. */
 let text: string;
 
 beforeAll(async () => {
@@ -45,7 +45,7 @@ async function onScreen(): Promise<readonly number[]> {
   });
 }
 
-/** Waits until the whole history has its rows, and goes back to its end. */
+/** Waits until the whole history is loaded, and scrolls back to the end. */
 async function untilRead(): Promise<void> {
   const atStart = async (): Promise<readonly number[]> => {
     await app.conversation.press('Home');
@@ -56,7 +56,7 @@ async function untilRead(): Promise<void> {
   await expect.poll(onScreen).toContain(lastOf(MESSAGES) - 1);
 }
 
-/** What is on screen once nothing moves any more. */
+/** The visible rows once scrolling has stopped. */
 async function untilStill(): Promise<readonly number[]> {
   let [before, now]: (readonly number[])[] = [[], []];
   const isStill = async (): Promise<boolean> => {
@@ -67,7 +67,7 @@ async function untilStill(): Promise<readonly number[]> {
   return now ?? [];
 }
 
-test('an old message is found, shown, and left again for where one was', async () => {
+test('search jumps to an old message, and back to the previous position', async () => {
   const { keyboard } = app.page;
   await untilRead();
   await app.conversation.evaluate((list) => list.scrollBy(0, -900));
@@ -95,10 +95,10 @@ test('an old message is found, shown, and left again for where one was', async (
   expect(app.complaints).toEqual([]);
 });
 
-test('all of it is saved in a file that can be checked', async () => {
+test('the whole history is exported to a verifiable file', async () => {
   await untilRead();
   const path = join(desk.folder, 'years.json');
-  // The system's own dialog is nobody's to press.
+  // A test cannot operate the native save dialog.
   await app.electron.evaluate(({ dialog }, filePath) => {
     dialog.showSaveDialog = async () => ({ canceled: false, filePath });
   }, path);

@@ -17,7 +17,7 @@ const networkNotes = join(desk.folder, 'network.json');
 
 let app: App;
 
-/** What the page is made to call: servers of the test's own, so that a broken guard sends nothing off this machine. */
+/** The renderer's requests target the test's own servers, so that a broken guard sends nothing off this machine. */
 const calls: string[] = [];
 const tcp = createServer((socket) => {
   calls.push('tcp');
@@ -47,14 +47,14 @@ beforeAll(async () => {
   await app.untilOpen();
 });
 
-/** Until the page loads anew, Playwright waits for a navigation that the app has refused. */
+/** Until the page reloads, Playwright keeps waiting for a navigation that the app has blocked. */
 async function forgetRefusedNavigation(): Promise<void> {
   await app.page.reload();
   await app.untilOpen();
 }
 
-// This test comes first: nobody has clicked in the window yet.
-test('the page gets the microphone for a click or an answer, and never the camera', async () => {
+// This test must run first, before any click in the window.
+test('the renderer gets the microphone only after a click or a confirmation, and never the camera', async () => {
   await app.electron.evaluate(({ dialog }) => {
     dialog.showMessageBox = async () => ({ response: 0, checkboxChecked: false });
   });
@@ -117,7 +117,7 @@ test('text never becomes markup or a script', async () => {
   expect(outcomes).toEqual(['markup: TypeError', 'script: TypeError']);
 });
 
-test('the page has the bridge and nothing else of Node or Electron', async () => {
+test('the renderer has the preload bridge and no other Node or Electron API', async () => {
   const seen = await app.page.evaluate(() => ({
     bridge: Object.keys((window as unknown as { lockstep: object }).lockstep),
     globals: ['require', 'process', 'module', 'Buffer', 'electron', 'ipcRenderer'].filter(
@@ -128,7 +128,7 @@ test('the page has the bridge and nothing else of Node or Electron', async () =>
   expect(seen.globals).toEqual([]);
 });
 
-test('the page stays where it is and opens no other', async () => {
+test('the renderer can neither navigate nor open windows', async () => {
   const before = app.page.url();
   const opened = await app.page.evaluate(() => {
     const other = window.open('lockstep-app://app/index.html');
@@ -136,7 +136,7 @@ test('the page stays where it is and opens no other', async () => {
     return other === null;
   });
   expect(opened).toBe(true);
-  // A request that is answered after the navigation would have happened.
+  // A round trip that completes after any navigation would have happened.
   await app.page.evaluate(() => new Promise((resolve) => requestAnimationFrame(resolve)));
   expect(app.page.url()).toBe(before);
   expect(app.electron.windows()).toHaveLength(1);
@@ -144,13 +144,13 @@ test('the page stays where it is and opens no other', async () => {
   await forgetRefusedNavigation();
 });
 
-test('links leave the app only by a click of somebody, one for each, and files never', async () => {
+test('each external link needs its own user click, and file URLs never open', async () => {
   const { electron, page } = app;
   await electron.evaluate(({ dialog, session, shell }) => {
     const seen = { opened: [] as string[], saved: [] as string[] };
     Object.assign(globalThis, { seen });
     shell.openExternal = async (url) => void seen.opened.push(url);
-    // Who is asked about an address says no.
+    // The stubbed confirmation dialog declines.
     dialog.showMessageBox = async () => ({ response: 0, checkboxChecked: false });
     session.defaultSession.on('will-download', (event, item) => {
       seen.saved.push(`${item.getURL()} ${event.defaultPrevented ? 'refused' : 'saved'}`);
@@ -171,7 +171,7 @@ test('links leave the app only by a click of somebody, one for each, and files n
   await page.getByRole('link', { name: 'One' }).click();
   await expect.poll(seen).toMatchObject({ opened: [first] });
   await page.getByRole('link', { name: 'One' }).focus();
-  // As the system tells it of a real keyboard; Playwright tells it in another way.
+  // Sent as the OS reports real key input; Playwright uses another path.
   await electron.evaluate(({ BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
     window?.webContents.sendInputEvent({ type: 'keyDown', keyCode: 'Enter' });
@@ -179,7 +179,7 @@ test('links leave the app only by a click of somebody, one for each, and files n
   await expect.poll(seen).toMatchObject({ opened: [first, first] });
 });
 
-test('a request with arguments that the contract does not know is refused without a reason', async () => {
+test('an IPC request with arguments outside the contract is rejected without details', async () => {
   const refusal = await app.page.evaluate(async () => {
     const bridge = (
       window as unknown as { lockstep: { loadRows: (args: unknown) => Promise<unknown> } }
@@ -190,7 +190,7 @@ test('a request with arguments that the contract does not know is refused withou
   expect(refusal).not.toContain('from');
 });
 
-test('the process that draws is sandboxed from the rest', async () => {
+test('the renderer process is sandboxed', async () => {
   const preferences = await app.electron.evaluate(({ BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
     if (window === undefined) throw new Error('There is no window.');
@@ -209,7 +209,7 @@ test('the process that draws is sandboxed from the rest', async () => {
   });
 });
 
-test('files of others are shown as pictures, and never as a page or a drawing', async () => {
+test('received files render as images, never as HTML or SVG', async () => {
   const { page } = app;
   const files = [
     ['page.png', '<!doctype html><script>document.title = "taken"</script>'],
@@ -254,7 +254,7 @@ test('files of others are shown as pictures, and never as a page or a drawing', 
     return found;
   });
   expect(outcomes).toEqual(['not shown, not read', 'not shown, not read', 'shown, not read']);
-  // A request that is answered after the navigation would have happened.
+  // A round trip that completes after any navigation would have happened.
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(resolve)));
   expect(page.url()).toBe('lockstep-app://app/index.html');
   expect(page.frames().filter((frame) => frame.url().startsWith('lockstep-app://files'))).toEqual(
@@ -263,7 +263,7 @@ test('files of others are shown as pictures, and never as a page or a drawing', 
   await forgetRefusedNavigation();
 });
 
-/** What Chromium noted of its network: an event's number and what it says; the numbers have names. */
+/** Chromium's net log: events with a numeric type and parameters, and the names of the types. */
 interface NetLog {
   readonly constants: { readonly logEventTypes: Readonly<Record<string, number>> };
   readonly events: readonly {
@@ -272,15 +272,15 @@ interface NetLog {
   }[];
 }
 
-/** Types a word and clicks on it with the right button; what the dictionaries have in its place. */
+/** Types a word, right-clicks it, and returns the spelling suggestions. */
 async function misspelled(word: string): Promise<readonly string[]> {
   const field = app.composer;
   await field.fill('');
   await field.pressSequentially(`${word} `);
-  // The app has to listen before the click, or nobody hears of it.
+  // Register the listener before the click, or the event is missed.
   await app.electron.evaluate(({ BrowserWindow }) => {
     const page = BrowserWindow.getAllWindows()[0]?.webContents;
-    // A real menu would take the keyboard.
+    // A real menu would grab the keyboard.
     page?.removeAllListeners('context-menu');
     const suggested = new Promise((resolve) => {
       page?.once('context-menu', (_event, click) => resolve(click.dictionarySuggestions));
@@ -293,7 +293,7 @@ async function misspelled(word: string): Promise<readonly string[]> {
   );
 }
 
-test('the app asks for nothing outside, not even for a page that was taken over', async () => {
+test('the app makes no external request, even with a compromised renderer', async () => {
   await app.say(`A mispelled wrod, and https://localhost:${tcpPort}/`);
   await app.conversation.getByRole('link').hover();
   const udpPort = udp.address().port;
@@ -315,7 +315,7 @@ test('the app asks for nothing outside, not even for a page that was taken over'
     await call.setLocalDescription();
     await tried;
   }, targets);
-  // Its own dictionaries find what is misspelled.
+  // Spell checking uses the bundled dictionaries.
   await expect.poll(() => misspelled('wrod')).toContain('word');
   await app.closeWindow();
   const { constants, events } = JSON.parse(readFileSync(networkNotes, 'utf8')) as NetLog;

@@ -19,7 +19,7 @@ import { findings } from './axe.ts';
 import { desk } from './shared-desk.ts';
 
 const BYTES_MAX = 300_000;
-/** What the browser of a small laptop leaves for the page, pixels. */
+/** The viewport of a small laptop, pixels. */
 const LAPTOP_HEIGHT = 650;
 const folder = join(desk.folder, 'site');
 const link = formatInvite({
@@ -32,7 +32,7 @@ let site: string;
 let page: Page;
 let browser: CDPSession;
 const complaints: string[] = [];
-/** Paths that the pages asked this server for, and addresses that they asked others for. */
+/** Paths requested from this server, and URLs requested from other origins. */
 const asked: string[] = [];
 
 beforeAll(async () => {
@@ -64,7 +64,7 @@ afterAll(() => server.close());
 
 interface Visitor {
   readonly languages?: string;
-  /** Of the window, in pixels. */
+  /** Viewport size, pixels. */
   readonly width?: number;
   readonly hasScripts?: boolean;
   readonly system?: string;
@@ -98,12 +98,12 @@ function lastStep({ steps }: typeof english.downloads.asks.mac): string {
   return words.replace('{press}', press);
 }
 
-/** How far parts of the page reach beyond the window, in pixels. */
+/** How far the page's elements overflow the viewport, pixels. */
 function beyond(): Promise<number> {
   return page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - innerWidth));
 }
 
-test('an invitation says who invites to what, and is copied whole', async () => {
+test('the invitation page names the inviter and the group, and copies the whole link', async () => {
   await visit(onSite(site, link));
   await page.getByRole('heading', { name: filled(english.invitation.byNameNamed) }).waitFor();
   const download = page.getByRole('link', { name: english.downloads.files.windows.long });
@@ -117,7 +117,7 @@ test('an invitation says who invites to what, and is copied whole', async () => 
   expect(await findings({ page })).toEqual([]);
 });
 
-test('after the download it says what the system will ask, and what to press', async () => {
+test("after the download the site explains the system's warning and what to click", async () => {
   await visit(onSite(site, link), { width: 360 });
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
   await page.getByRole('link', { name: english.downloads.files.windows.long }).click();
@@ -126,7 +126,7 @@ test('after the download it says what the system will ask, and what to press', a
   expect([await beyond(), await findings({ page })]).toEqual([0, []]);
 });
 
-test('on a Mac it says before the download which Macs it is for, and then every step', async () => {
+test('on a Mac the site names the supported Macs before the download, and then every step', async () => {
   await visit(onSite(site, link), { system: 'Macintosh; Intel Mac OS X 10_15_7' });
   await page.getByText(english.downloads.whichMacs).waitFor();
   await page.evaluate(() => addEventListener('click', (event) => event.preventDefault()));
@@ -134,7 +134,7 @@ test('on a Mac it says before the download which Macs it is for, and then every 
   await page.getByText(lastStep(english.downloads.asks.mac)).waitFor();
 });
 
-test('on a phone it offers to send the link on, and says if that works in one network only', async () => {
+test('on a phone the site offers to share the link, and notes if it works on one network only', async () => {
   await visit(onSite(site, link), { system: 'Linux; Android 14; Mobile', width: 360 });
   await page.getByRole('button', { name: english.invitation.sendButton }).waitFor();
   await page.getByText(english.invitation.onlyNear).waitFor();
@@ -147,7 +147,7 @@ test('a laptop shows both steps at once', async () => {
   expect((open?.y ?? Infinity) + (open?.height ?? 0)).toBeLessThan(LAPTOP_HEIGHT);
 });
 
-test('somebody who reads German gets there on a small screen, also without JavaScript', async () => {
+test('the German site works on a small screen, also without JavaScript', async () => {
   await visit(onSite(site, link), { languages: 'de-AT,en', width: 360 });
   const title = filled(german.invitation.byNameNamed);
   await page.getByRole('heading', { name: title }).waitFor();
@@ -160,13 +160,13 @@ test('somebody who reads German gets there on a small screen, also without JavaS
   expect(await beyond()).toBe(0);
 });
 
-test('of an invitation that was cut it says so, and whom to ask', async () => {
+test('the site reports a truncated invitation, and whom to ask', async () => {
   await visit(onSite(site, link.slice(0, -5)));
   await page.getByRole('alert').getByText(english.invitation.damagedWords).waitFor();
   expect(await page.getByText(english.invitation.openButton).isVisible()).toBe(false);
 });
 
-test('the front page has a picture and the download, and all of the site is small', async () => {
+test('the front page has a picture and the download, and the whole site is small', async () => {
   await visit(`${site}/`, { width: 360 });
   await page.getByRole('link', { name: english.downloads.files.windows.long }).waitFor();
   const sources = page.getByRole('link', { name: english.source });
@@ -182,7 +182,7 @@ test('the front page has a picture and the download, and all of the site is smal
   expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(BYTES_MAX);
 });
 
-test('nothing is asked of anybody else, and no secret of the server', () => {
+test('the site makes no third-party requests and sends no secret to the server', () => {
   expect(
     asked.filter((url) => !/^\/(?:de\/)?(?:join\/)?(?:pictures\/\w+\.webp|icon\.png)?$/.test(url)),
   ).toEqual([]);

@@ -35,13 +35,13 @@ afterEach(async ({ task }) => {
 });
 
 test.skipIf(!canSleep)(
-  'a computer that sleeps leaves the group first, and is back with the same window',
+  'the app leaves the group before suspend, and resumes with the same window',
   async () => {
     const one = cluster.peer(1);
     const invite = await one.invite();
     const [port, debugging] = [await freePort(), await freePort()];
     const who = ['--id', '4', '--name', 'Ada', '--host', '127.0.0.1', '--port', String(port)];
-    // Chromium hangs up on every debugger before a sleep: none may be attached for good.
+    // Chromium disconnects every debugger before suspend, so none may stay attached.
     const app = await desk.openDetached(debugging, [...who, '--invite', invite], logind.env);
     const listed = async () => (await one.status()).voters;
     await expect.poll(listed).toEqual([1, 4]);
@@ -56,7 +56,7 @@ test.skipIf(!canSleep)(
     logind.announce('sleep');
     await logind.until(/^released sleep Lockstep$/);
     app.freeze(true);
-    // One of two can take nobody off the list for silence: the other one has heard a goodbye.
+    // One of two voters cannot remove the other on a timeout, so this change proves a graceful leave.
     await expect.poll(listed).toEqual([1]);
     one.send({ cmd: 'send', text: 'Sleep well' });
     await one.until('the message is final', () => one.texts().length === 1);

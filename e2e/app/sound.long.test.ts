@@ -34,14 +34,14 @@ function startRecording({ page }: App): Promise<void> {
   return page.getByRole('button', { name: t.voice.record }).click();
 }
 
-/** Waits until the recording has at least so many seconds. A busy machine may skip any one reading of its timer. */
+/** Waits until the recording is at least this many seconds long. A busy machine may skip any one timer reading. */
 async function untilRecorded({ page }: App, seconds: number): Promise<void> {
   const timer = page.getByRole('group', { name: t.voice.recording }).getByText(/^\d+:\d\d$/);
   const shown = async (): Promise<number> => Number((await timer.innerText()).replace(':', ''));
   await expect.poll(shown).toBeGreaterThanOrEqual(seconds);
 }
 
-/** While this is on, sounds and videos start over at their end, so that no test races a short one. */
+/** Toggles looping of audio and video, so that no test races the end of a short clip. */
 async function loopPlayback({ page }: App, isOn: boolean): Promise<void> {
   await page.evaluate((loop) => {
     const state = window as { looped?: Set<HTMLMediaElement>; loop?: boolean };
@@ -64,7 +64,7 @@ async function loopPlayback({ page }: App, isOn: boolean): Promise<void> {
   }, isOn);
 }
 
-test('Ada records voice messages and hears them first, and Ben plays them one after the other', async () => {
+test('Ada records and previews voice messages, and Ben plays them in sequence', async () => {
   await startRecording(ada);
   const recording = ada.page.getByRole('group', { name: t.voice.recording });
   await untilRecorded(ada, 2);
@@ -79,7 +79,7 @@ test('Ada records voice messages and hears them first, and Ben plays them one af
   await loopPlayback(ada, false);
   await ada.photograph('recorded');
   await ada.page.getByRole('button', { name: t.composer.send, exact: true }).click();
-  // The second one goes as soon as she lets go.
+  // The second is sent as soon as she releases the button.
   await ada.page.getByRole('button', { name: t.voice.record }).hover();
   await ada.page.mouse.down();
   // The timer may be ahead of the sound that is recorded.
@@ -106,13 +106,13 @@ test('Ada records voice messages and hears them first, and Ben plays them one af
   await place.press('ArrowLeft');
   await place.press('ArrowRight');
   await loopPlayback(ben, false);
-  // Nobody has pressed anything on the second one.
+  // The second one started without a click.
   await expect.poll(() => news.count()).toBe(0);
   await first.getByRole('button', { name: t.sound.play }).waitFor();
   expect([...ada.complaints, ...ben.complaints]).toEqual([]);
 });
 
-test('a voice message answers another message, and one that nobody sent is kept in its group', async () => {
+test("a voice message can be a reply, and an unsent one stays in its group's draft", async () => {
   const recording = ada.page.getByRole('group', { name: t.voice.recording });
   const files = ada.page.getByRole('list', { name: t.files.toSend });
   await startRecording(ada);
@@ -139,7 +139,7 @@ test('a voice message answers another message, and one that nobody sent is kept 
   await ada.photograph('voice-answer');
 });
 
-test('a song plays from wherever somebody wants, and on while its row is out of sight', async () => {
+test('a song is seekable, and keeps playing while its row is off screen', async () => {
   const { conversation, page } = ada;
   const files = [
     {
@@ -185,7 +185,7 @@ function silence(seconds: number): Buffer {
   head.writeUInt32LE(36 + samples.length, 4);
   head.write('WAVEfmt ', 8);
   head.writeUInt32LE(16, 16);
-  // Plain samples, one channel, one byte for each.
+  // PCM, mono, one byte per sample.
   for (const at of [20, 22, 32]) head.writeUInt16LE(1, at);
   for (const at of [24, 28]) head.writeUInt32LE(8_000, at);
   head.writeUInt16LE(8, 34);
@@ -194,14 +194,14 @@ function silence(seconds: number): Buffer {
   return Buffer.concat([head, samples]);
 }
 
-test('without a microphone somebody is told so', async () => {
+test('recording without a microphone shows an error', async () => {
   await startRecording(ben);
   await ben.page.getByText(t.voice.missing).waitFor();
   await ben.photograph('no-microphone');
   await ben.composer.waitFor();
 });
 
-/** Makes a video of a counter and chooses it. It has room for so many bytes between its parts, of which there are two a second. */
+/** Records a video of a counter and attaches it, with this many padding bytes between its segments (two a second). */
 interface Filmed {
   readonly name: string;
   readonly seconds: number;
@@ -253,7 +253,7 @@ async function attachVideo({ page }: App, filmed: Filmed): Promise<void> {
   }, filmed);
 }
 
-/** Where a video is, in whole seconds, and whether it plays. */
+/** A video's position in whole seconds, and whether it is playing. */
 function stateOf(video: Locator): Promise<string> {
   return video.locator('video').evaluate((element) => {
     const { currentTime, paused, readyState, seeking } = element as HTMLVideoElement;
@@ -262,7 +262,7 @@ function stateOf(video: Locator): Promise<string> {
   });
 }
 
-test('two videos play in one conversation, one at a time, and from wherever somebody wants', async () => {
+test('two videos in one conversation play one at a time, and are seekable', async () => {
   await attachVideo(ada, { name: 'Waves.mp4', seconds: 3, between: 3 * 2 ** 20 });
   await attachVideo(ada, { name: 'Wind.mp4', seconds: 2, between: 0 });
   const cards = ada.page.getByRole('list', { name: t.files.toSend }).getByRole('img');
@@ -277,7 +277,7 @@ test('two videos play in one conversation, one at a time, and from wherever some
   await ben.photograph('videos');
 
   await loopPlayback(ben, true);
-  // One that is not here plays as soon as it has come.
+  // A video that is not yet downloaded plays as soon as it arrives.
   const row = ben.conversation.getByRole('article').filter({ hasText: 'At the lake' });
   await pressAt(row, t.message.moreActions);
   await ben.page.getByRole('menuitem', { name: t.files.free }).click();

@@ -18,7 +18,7 @@ afterEach(async () => {
   }
 });
 
-/** Somebody else starts a group on this computer, whose user has its key. Answers the address. */
+/** Starts another group on this computer, so the user's key store has its key. Returns its address. */
 async function startGroupAt(port: number, id: number): Promise<string> {
   const env = { LOCKSTEP_HOME: join(desk.folder, 'home') };
   await cluster.startPeer(id, ['--name', 'Ada', '--port', String(port)], { env, joinBy: [] });
@@ -42,12 +42,12 @@ async function errorAt(field: Locator): Promise<string> {
   return field.page().locator(`[id="${id}"]`).innerText();
 }
 
-/** The first card, from within a group. */
+/** Opens the start card from within a group. */
 async function startAnother(app: App): Promise<void> {
   await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
 }
 
-test('an error stands at its field, where it can be mended', async () => {
+test('an error appears at the field that causes it', async () => {
   const seed = await startGroupAt(await freePort(), 5);
   const app = await desk.open();
   const [address, code, id] = [t.start.memberAddress, t.start.code, t.start.id].map((name) =>
@@ -86,7 +86,7 @@ test('an error stands at its field, where it can be mended', async () => {
   await app.untilOpen();
 });
 
-test('a seed that does not answer is named, and joined without another click once it is up', async () => {
+test('an unresponsive seed is named, and joined automatically once it is up', async () => {
   const port = await freePort();
   const nobody = `127.0.0.1:${port}`;
   const app = await desk.open();
@@ -97,7 +97,7 @@ test('a seed that does not answer is named, and joined without another click onc
   // No tray would bring a closed window back here.
   expect(await app.almostCloseWindow()).toBe(t.joining.closing.message);
 
-  // The way back keeps what was typed.
+  // Going back preserves the form's input.
   await app.page.getByRole('button', { name: t.words.cancel }).click();
   await app.page.getByRole('heading', { name: t.start.address.title }).waitFor();
   expect(await app.page.getByLabel(t.start.memberAddress, { exact: true }).inputValue()).toBe(

@@ -21,7 +21,7 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
   const first = await link.inputValue();
   await ada.photograph('invite');
 
-  // The system hands it over, and no list of processes has it.
+  // The OS passes the link, and it does not appear in the process list.
   const who = ['--id', '2', '--name', 'Ben', '--host', '127.0.0.1'];
   const ben = await desk.open({ args: [first, ...who, '--port', String(await freePort())] });
   const invitation = ben.page.getByLabel(t.invitation.label);
@@ -33,7 +33,7 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
     expect(stdout.toString()).not.toContain(first.slice(-40));
   }
 
-  // A second start of the same folder hands over its link and leaves.
+  // A second instance on the same folder forwards its link and exits.
   await dialog.getByText(t.invite.more).click();
   await ada.choose(t.invite.people, t.invite.uses(1));
   await expect.poll(() => link.inputValue()).not.toBe(first);
@@ -42,7 +42,7 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
   await ben.page.getByRole('button', { name: t.invitation.another }).click();
   expect(await invitation.inputValue()).toBe(second);
 
-  // The whole message is on the clipboard when somebody opens Lockstep for the first time.
+  // The whole invitation text is on the clipboard at the first start.
   await dialog.getByRole('button', { name: t.invite.copy }).click();
   await dialog.getByText(t.invite.copied).waitFor();
   const cleo = await desk.open({ args: [...who, '--port', String(await freePort())] });
@@ -52,7 +52,7 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
   await cleo.untilOpen();
   await settled([ada, cleo], { leader: 2 });
 
-  // Only this computer reaches the group, until somebody lets others in.
+  // The group is reachable only from this computer until the user opens it.
   await dialog.getByRole('button', { name: t.invite.renew }).click();
   await ada.photograph('invite-local');
   await dialog.getByRole('button', { name: t.invite.places.here.name }).click();

@@ -19,7 +19,7 @@ import { cluster, desk } from './own-desk.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
-/** For what takes a long history its time, milliseconds. */
+/** Deadline for operations on a long history, milliseconds. */
 const LONG_MS = 60_000;
 
 let proxy: ChaosProxy | null = null;
@@ -49,14 +49,14 @@ async function joinAs(id: number, invite: string, port?: number): Promise<App> {
   return app;
 }
 
-/** Peers 1 to 3 are connected, and Ada is a member for good. So a peer that dies now plays no part in her joining. */
+/** Peers 1 to 3 are connected and Ada's admission is final, so killing a peer now cannot affect her join. */
 async function untilJoined(app: App): Promise<void> {
   const notes = async () => (await app.rows()).map(({ text }) => text);
   await expect.poll(notes).toContainEqual(expect.stringContaining(t.rows.joined(['Ada'])));
   await settled([app], { leader: 3, connected: 3 });
 }
 
-/** Text and number of every final message that a headless peer was told. */
+/** Text and number of every final message that a headless peer has reported. */
 function numbered(peer: PeerProcess): readonly (readonly [text: string | null, seq: number])[] {
   // Invites and admissions are messages without a text.
   const said = peer.final.filter(({ kind, text }) => kind === 'message' && text !== null);
@@ -70,10 +70,10 @@ async function shownNumbered(app: App): Promise<readonly unknown[]> {
     .map(({ seq, text }) => [text, seq]);
 }
 
-test('alone one writes all the same, and it goes out when somebody comes', async () => {
+test('a member can write while alone, and the messages are sent when a peer connects', async () => {
   const ben = await cluster.startPeer(1, ['--name', 'Ben']);
   const app = await joinAs(3, await ben.invite());
-  // The invite names everybody, also whom this window comes to know later.
+  // The invite lists all members, including those that this window meets later.
   await app.page.getByRole('button', { name: t.header.invite, exact: true }).click();
   const link = app.page.getByRole('dialog').getByLabel(t.invite.link, { exact: true });
   const invited = async (): Promise<readonly string[]> => {
@@ -107,7 +107,7 @@ test('alone one writes all the same, and it goes out when somebody comes', async
     expect(numbered(peer)).toEqual(await shownNumbered(app));
   }
 
-  // The next day she is the first one back: she sees who is away, and may write.
+  // The next day she is the first one online: she sees who is offline, and can write.
   await app.closeWindow();
   await Promise.all(back.map((peer) => peer.quit()));
   const again = await desk.open({ data: app.data });
@@ -121,14 +121,14 @@ test('alone one writes all the same, and it goes out when somebody comes', async
   await expect.poll(() => again.messages('final')).toEqual(['Is anybody there?', 'Is anybody up?']);
 });
 
-/** What the window says of the group at one moment. */
+/** A snapshot of the group status that the window shows. */
 interface ShownState {
   readonly words: string;
   /** The progress of a catch-up. */
   readonly bar: { readonly value: number; readonly max: number } | null;
 }
 
-/** Has the page note every state that it shows from now on. A test that polls would miss a short one. */
+/** Records every status that the renderer shows from now on; polling would miss short ones. */
 async function recordStates({ page }: App): Promise<() => Promise<readonly ShownState[]>> {
   const states = await page.evaluateHandle((label) => {
     const noted: ShownState[] = [];
@@ -142,7 +142,7 @@ async function recordStates({ page }: App): Promise<() => Promise<readonly Shown
   return () => states.jsonValue();
 }
 
-/** Messages of the long history; with 1,500 signs each they come in thirty batches. */
+/** Length of the long history; at 1,500 characters each, the messages arrive in thirty batches. */
 const MANY = 3_000;
 
 /** This many messages that begin with their numbers. */
@@ -153,14 +153,14 @@ function numberedMessages(count: number, signs: number): readonly object[] {
   });
 }
 
-test('a long history arrives with its progress in sight', async () => {
+test('catching up on a long history shows its progress', async () => {
   const [peer] = await startPeers(7);
   if (peer === undefined) throw new Error('a peer was started');
   peer.send(...numberedMessages(MANY, 1_500));
   await peer.until('all are final', () => numbered(peer).length === MANY, LONG_MS);
   const opened = await ChaosProxy.open(() => ({ host: '127.0.0.1', port: cluster.portOf(7) }));
   proxy = opened;
-  // Every batch has to be asked for, so a slow link shows what a fast one would rush past.
+  // Each batch takes a round trip, so a slow connection makes the progress observable.
   opened.treat('back', { delayMs: 400 });
   const seed = encodeURIComponent(`7:127.0.0.1:${opened.port}`);
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
@@ -195,10 +195,10 @@ test('a long history arrives with its progress in sight', async () => {
   expect(numbered(peer).slice(-rows.length)).toEqual(rows);
 });
 
-/** Fewer than what makes a peer too far behind to lead at once, and long enough for many batches. */
+/** Below the lag at which a peer is too far behind to lead at once, yet enough for many batches. */
 const MISSED = 900;
 
-test('somebody new talks at once, and is told why others have to wait', async () => {
+test('a joining member can write at once, and the window explains why others have to wait', async () => {
   const [two, three] = await startPeers(2, 3);
   if (two === undefined || three === undefined) throw new Error('two peers were started');
   const invite = await two.invite();
@@ -217,7 +217,7 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   const back = await cluster.startPeer(3);
   await expect.poll(() => app.messages('final')).toEqual(both);
 
-  // Somebody who is about to lead has to fetch first what he missed.
+  // A new leader must first fetch the entries that it missed.
   await untilJoined(app);
   await back.kill();
   two.send(...numberedMessages(MISSED, 4_096));
@@ -226,7 +226,7 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await two.kill();
   await expect.poll(() => app.situation()).toContain(alone.headline);
 
-  // Only this window has what peer 3 missed, and peer 3 reaches it by a slow link; it has patience.
+  // Only this window has the entries that peer 3 missed. Peer 3 reaches it over a slow connection, with a long timeout.
   const opened = await ChaosProxy.open(() => ({ host: '127.0.0.1', port }));
   proxy = opened;
   for (const way of ['out', 'back'] as const) opened.treat(way, { delayMs: 150 });
@@ -246,7 +246,7 @@ test('somebody new talks at once, and is told why others have to wait', async ()
   await expect.poll(() => app.leader()).toBe(3);
 });
 
-test('what was missed stands below a divider, however it comes', async () => {
+test('missed messages appear below the unread divider, however they arrive', async () => {
   const [two, three] = await startPeers(2, 3);
   if (two === undefined || three === undefined) throw new Error('two peers were started');
   const app = await joinAs(1, await two.invite());
@@ -257,7 +257,7 @@ test('what was missed stands below a divider, however it comes', async () => {
   two.send(...missed);
   await three.until('all are final', () => three.texts().includes('missed 300'));
 
-  // More than a window is given at once.
+  // More rows than the renderer receives in one batch.
   const again = await desk.open({ data: app.data });
   await again.untilOpen();
   const jump = again.page.getByRole('button', { name: t.conversation.toLatest });
@@ -271,7 +271,7 @@ test('what was missed stands below a divider, however it comes', async () => {
   const below = divider.locator('xpath=following::article[1]');
   expect((await below.locator('.text').innerText()).trim()).toBe('missed 1');
   await again.photograph('missed');
-  // Whoever writes sees what they have written, and finds the place again.
+  // Sending scrolls to the sent message, and the user can return to the divider.
   await again.say('Good morning.');
   const newest = async (): Promise<string | undefined> => (await again.messages('final')).at(-1);
   await expect.poll(newest).toBe('Good morning.');
@@ -280,7 +280,7 @@ test('what was missed stands below a divider, however it comes', async () => {
   await expect.poll(() => below.locator('.text').innerText()).toMatch(/^missed 1\s*$/);
 });
 
-test('a history that differs stops the window loudly, and nobody else', async () => {
+test('a diverged history stops only that app, with a visible error', async () => {
   const [two, three] = await startPeers(2, 3);
   if (two === undefined || three === undefined) throw new Error('two peers were started');
   const app = await joinAs(1, await two.invite());
@@ -339,7 +339,7 @@ interface StoredEntry {
   readonly hash: Buffer;
 }
 
-/** Gives the last message another text, and every entry from there the hash that it then has. */
+/** Changes the last message's text and recomputes the hash chain from there. */
 function falsify(data: string, text: string): void {
   const groups = join(data, 'groups');
   const db = openStoredRows(join(groups, readdirSync(groups)[0] ?? ''));

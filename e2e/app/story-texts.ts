@@ -43,7 +43,7 @@ export function numbered(leader: string, text: string): RegExp {
   return like(told({ kind: 'numbered', peer: idOf(leader), messages: withAnySeq(text) }));
 }
 
-/** As a follower tells it, which does not know who has stored the message. */
+/** The sentence from a follower's view, which does not know which peers have stored the message. */
 export function becameFinal(text: string): RegExp {
   return like(told({ kind: 'final', peer: 0, holders: [], voters: 0, messages: withAnySeq(text) }));
 }

@@ -29,7 +29,7 @@ export async function expectSameConversation(
     const final = async () => (await app.messages('final')).toSorted();
     await expect.poll(final).toEqual(texts.toSorted());
   }
-  // The rows behind the last message may be on one screen a moment before they are on the other.
+  // Rows after the last message may appear in one window slightly before another.
   const differing = async () => {
     const [first = [], ...others] = await Promise.all(apps.map((app) => app.rows()));
     return others

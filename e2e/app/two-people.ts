@@ -14,7 +14,7 @@ export async function meet(ada: App, ben: App): Promise<void> {
   await settled([ada, ben], { leader: 2 });
 }
 
-/** The link that this person's window gives to those who are to come. */
+/** Reads an invite link from this app's window. */
 export async function linkFrom({ page }: App): Promise<string> {
   await page.getByRole('button', { name: t.header.invite, exact: true }).click();
   const link = await page.getByLabel(t.invite.link, { exact: true }).inputValue();

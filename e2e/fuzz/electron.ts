@@ -6,10 +6,10 @@
 /** Answers one request. */
 export type Listener = (event: unknown, args: unknown) => Promise<unknown>;
 
-/** What the main process serves, by name. */
+/** The registered IPC handlers, by name. */
 export const served = new Map<string, Listener>();
 
-/** Links that were handed to the system. */
+/** URLs that were passed to the OS to open. */
 export const opened: string[] = [];
 
 export const ipcMain = {
@@ -18,7 +18,7 @@ export const ipcMain = {
 export const shell = { openExternal: async (url: string): Promise<void> => void opened.push(url) };
 export const clipboard = { writeText: async (): Promise<void> => undefined };
 export const app = {};
-/** Somebody who says yes to everything. */
+/** A dialog stub that confirms everything. */
 export const dialog = { showMessageBox: async () => ({ response: 1 }) };
 export const protocol = {};
 export const session = {};

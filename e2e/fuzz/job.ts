@@ -4,21 +4,21 @@ import type { KindName } from './kinds.ts';
 /** Exit code of a worker that has found and reported a failure. */
 export const FOUND = 3;
 
-/** The place of the kind, the number of the input, and how often the product was fed, one double each. */
+/** Three doubles: the target's index, the input's index, and the number of executions. */
 export const NOTE_BYTES = 24;
 
-/** Travels as JSON. */
+/** Passed to the worker as JSON. */
 export interface Job {
   readonly kinds: readonly KindName[];
-  /** Random inputs of each kind, with seeds from `seed` on; null: as many as the short run has. */
+  /** Random inputs per target, with seeds from `seed` on; null uses the short run's count. */
   readonly runs: number | null;
   readonly seed: number;
   /** The fraction of the short run's inputs that is run if `runs` is null. */
   readonly share: number;
-  /** Failing inputs are added to the kept ones. */
+  /** Whether failing inputs are added to the corpus. */
   readonly keep: boolean;
-  /** File in which the worker notes what it is about to run. */
+  /** File in which the worker records the input that it is about to run. */
   readonly note: string;
-  /** Runs this one input, as kept.ts prints it, and nothing else. */
+  /** Runs only this input, given in the corpus's line format. */
   readonly only: string | null;
 }

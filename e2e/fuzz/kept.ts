@@ -8,26 +8,26 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { Random } from '../../shared/random.ts';
 import type { Input, Kind } from './kind.ts';
 
-/** Longer pieces are kept packed, bytes. */
+/** Parts longer than this are stored compressed, bytes. */
 const PLAIN_BYTES_MAX = 1_000;
 
 type Piece = string | { readonly packed: string };
 
-/** A JSON list with a text for each piece, one character for each byte. */
+/** Serialises an input as a JSON array with one string per part and one character per byte. */
 export function print(input: Input): string {
   const pieces = input.map((piece): Piece => {
     const bytes = Buffer.from(piece);
     if (bytes.length <= PLAIN_BYTES_MAX) return bytes.toString('latin1');
     return { packed: deflateRawSync(bytes, { level: 9 }).toString('base64') };
   });
-  // What no terminal shows, and what an editor might change, is written as an escape.
+  // Escapes unprintable characters and those that an editor might alter.
   return JSON.stringify(pieces).replaceAll(
     /[^ -~]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }
 
-/** What {@link print} wrote. */
+/** The inverse of {@link serialiseInput}. */
 export function read(line: string): Input {
   const pieces = JSON.parse(line) as readonly Piece[];
   return pieces.map((piece) =>
@@ -37,7 +37,7 @@ export function read(line: string): Input {
   );
 }
 
-/** The kept inputs of a kind, the oldest first. */
+/** A target's corpus, oldest first. */
 export function keptInputs(kind: string): readonly Input[] {
   const file = fileOf(kind);
   if (!existsSync(file)) return [];
@@ -45,12 +45,12 @@ export function keptInputs(kind: string): readonly Input[] {
   return lines.filter((line) => line.startsWith('[')).map(read);
 }
 
-/** Input `at` of a run: the kept ones come first, then random ones with seeds from `seed` on. */
+/** Input `at` of a run: the corpus first, then random inputs with seeds from `seed` on. */
 export function inputAt(kind: Kind, kept: readonly Input[], seed: number, at: number): Input {
   return kept[at] ?? kind.draw(new Random(seed + at - kept.length));
 }
 
-/** Adds a failing input to the kept ones, with what was wrong. */
+/** Appends a failing input and its failure message to the corpus. */
 export function keep(kind: string, input: Input, why: string): void {
   const [reason = ''] = why.split('\n');
   appendFileSync(fileOf(kind), `# ${reason.replace(/^Error: /, '')}\n${print(input)}\n`);

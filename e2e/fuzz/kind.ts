@@ -4,27 +4,26 @@
  */
 import type { Random } from '../../shared/random.ts';
 
-/** One input. A kind with a single piece reads only the first. */
+/** One input. A single-part target reads only the first element. */
 export type Input = readonly Uint8Array[];
 
-/** One kind of input, ready to run. */
 export interface Kind {
-  /** The same input for the same stream of chance. */
+  /** Generates an input; deterministic for a given random source. */
   readonly draw: (random: Random) => Input;
-  /** Feeds the input to the product; throws if the product does something that it must not. */
+  /** Feeds the input to the product; throws if an invariant is violated. */
   readonly check: (input: Input) => void | Promise<void>;
-  /** Random inputs of the short run, which takes a second or so for each kind; 0 leaves the kind out of it. */
+  /** Number of random inputs in the short run, about a second per target; 0 skips the target. */
   readonly shortRuns: number;
-  /** What one input may take, milliseconds of processor time. */
+  /** CPU time limit for one input, milliseconds. */
   readonly limitMs: number;
 }
 
-/** Throws with this message unless `condition` holds: the product has failed. */
+/** Throws with this message unless the invariant `condition` holds. */
 export function demand(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(message);
 }
 
-/** The piece at `at` as text; empty if there is none. Bytes that are not UTF-8 become U+FFFD. */
+/** Decodes part `at` as UTF-8, with U+FFFD for invalid bytes; empty if the part is missing. */
 export function textOf(input: Input, at = 0): string {
   return Buffer.from(input[at] ?? []).toString();
 }

@@ -1,7 +1,7 @@
 /** Registry of fuzz targets, loaded lazily by name. */
 import type { Kind } from './kind.ts';
 
-/** By the name that `--kind` takes, in the order in which they run. */
+/** Keyed by the name that `--kind` takes, in run order. */
 export const kinds = {
   messages: async () => (await import('./targets/messages.ts')).messages(),
   files: async () => (await import('./targets/files.ts')).files(),
@@ -22,8 +22,6 @@ export const kinds = {
   replica: async () => (await import('./targets/replica.ts')).replica(),
 } as const satisfies Readonly<Record<string, () => Promise<Kind>>>;
 
-/** One of {@link kinds}. */
 export type KindName = keyof typeof kinds;
 
-/** All names. */
 export const kindNames = Object.keys(kinds) as KindName[];

@@ -5,10 +5,10 @@
 import type { Random } from '../../shared/random.ts';
 import type { Input } from './kind.ts';
 
-/** Most changes to one input. */
+/** Maximum number of mutations per input. */
 const CHANGES_MAX = 4;
 
-/** Half of all changes hit the first bytes: headers and counts are there. */
+/** Half of all mutations hit the first bytes, where headers and counts are. */
 const FRONT_BYTES = 64;
 
 /** Longest part that one change repeats, removes or inserts, bytes. */
@@ -16,20 +16,20 @@ const PART_BYTES_MAX = 64;
 
 const EDGE_BYTES = [0, 1, 2, 0x1f, 0x20, 0x7f, 0x80, 0xc0, 0xf0, 0xff];
 
-/** Numbers at which a range ends, or a cast changes its value. */
+/** Boundary values, at which a range ends or a cast overflows. */
 export const EDGES = [0, 1, 2 ** 16, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1, 2 ** 32, 2 ** 48, 2 ** 52]
   .flatMap((edge) => [edge, edge + 1])
   .concat(2 ** 53 - 1, 2 ** 53);
 
-/** What damaged inputs are made of. */
+/** Seed material for mutation. */
 export interface Material {
   /** Valid inputs. */
   readonly valid: readonly Input[];
-  /** Parts that mean something to the reader: names of fields and options, odd numbers. */
+  /** Dictionary of tokens that the parser knows: field and option names, unusual numbers. */
   readonly words?: readonly string[];
 }
 
-/** Draws damaged inputs: most are valid ones with a few changes, one in sixteen is noise. */
+/** Generates mutated inputs: mostly valid ones with a few mutations, and one in sixteen pure noise. */
 export function damaged({ valid, words = [] }: Material): (random: Random) => Input {
   const parts = words.map((word) => Buffer.from(word));
   return (random) => {
@@ -45,14 +45,13 @@ export function damaged({ valid, words = [] }: Material): (random: Random) => In
   };
 }
 
-/** Random bytes. */
 export function noise(random: Random, length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   for (let at = 0; at < length; at++) bytes[at] = random.below(256);
   return bytes;
 }
 
-/** A piece is left out, said twice, or changes places with another one. */
+/** Drops, duplicates or swaps a part. */
 function changeOrder(random: Random, pieces: Uint8Array[], at: number): void {
   const piece = pieces[at] as Uint8Array;
   const to = random.below(pieces.length);
@@ -76,7 +75,7 @@ function other(random: Random, valid: readonly Input[], words: readonly Uint8Arr
   return piece.subarray(from, from + random.below(PART_BYTES_MAX));
 }
 
-/** One change; `part` gives bytes that are valid somewhere else. */
+/** Applies one mutation; `part` supplies bytes from another valid input. */
 function changed(random: Random, bytes: Uint8Array, part: () => Uint8Array): Uint8Array {
   const reach = random.below(2) === 0 ? Math.min(FRONT_BYTES, bytes.length) : bytes.length;
   const at = random.below(reach + 1);
@@ -106,7 +105,7 @@ function withByte(bytes: Uint8Array, at: number, value: number): Uint8Array {
   return copy;
 }
 
-/** An edge of some range in place of the number that may stand here, with 2, 4 or 8 bytes. */
+/** Overwrites 2, 4 or 8 bytes with a boundary value. */
 function withNumber(bytes: Uint8Array, at: number, random: Random): Uint8Array {
   const copy = new Uint8Array(bytes);
   let rest = random.pick(EDGES);

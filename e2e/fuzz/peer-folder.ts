@@ -31,7 +31,7 @@ const facts = {
   createdAt: 1_700_000_000_000,
 };
 
-/** A short conversation with two lists of voters. */
+/** A short history with two voter sets. */
 export const log = makeLog();
 
 function makeLog(): readonly Entry[] {
@@ -55,13 +55,13 @@ function makeLog(): readonly Entry[] {
   return entries;
 }
 
-/** The files of a peer that was closed, and of one that was killed, with what it may then come back with. */
+/** The files of a cleanly closed peer and of a killed one, with the states that recovery may yield. */
 interface Folders {
   readonly closed: Input;
   readonly killed: Input;
 }
 
-/** Makes both in an empty folder. */
+/** Creates both sets of files in an empty folder. */
 export function makeFolders(folder: string): Folders {
   const opened = LogDatabase.open(folder);
   if (!opened.ok) throw new Error(opened.error.message);

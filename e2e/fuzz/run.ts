@@ -24,18 +24,15 @@ const USAGE = `npm run fuzz -- [options]
   --keep        adds a failing input to e2e/fuzz/kept, with which every run begins
 `;
 
-/**
- * A worker hangs if it has used so much processor time for one step, milliseconds. On a busy machine more time passes
- * than that. The first step includes its start.
- */
+/** CPU time for one step after which a worker counts as hung, milliseconds. The first step includes its start-up. */
 const HANGS_MS = 20_000;
-/** The same while an input that ended or stopped a worker is made smaller. */
+/** The same limit while shrinking an input that crashed or hung a worker. */
 const HANGS_AGAIN_MS = 3_000;
-/** A worker that waits uses no processor time. It hangs too if so many times as much time has passed. */
+/** A blocked worker uses no CPU, so it also counts as hung after this multiple of the limit in wall time. */
 const WAITS = 30;
 const SHRINKING = { tries: 300, limitMs: 60_000 };
 
-/** Memory for JavaScript objects, MiB: no input needs more. */
+/** Heap limit, MiB: no input needs more. */
 const HEAP_MIB = 1_024;
 
 const { values: flags } = readOptions({
@@ -74,7 +71,7 @@ function randomSeed(): number {
   return Math.floor(Math.random() * 2 ** 31);
 }
 
-/** Runs a worker to its end, or until it hangs; says `passed`, `reported`, or how it died. */
+/** Runs a worker until it exits or hangs; returns `passed`, `reported`, or how it died. */
 async function runWorker(work: Job, hangsMs: number): Promise<string> {
   const worker = spawn(
     process.execPath,
@@ -103,7 +100,7 @@ async function runWorker(work: Job, hangsMs: number): Promise<string> {
   return code === FOUND ? 'reported' : `the process died with ${signal ?? `code ${code}`}`;
 }
 
-/** Processor time of a process so far, milliseconds. Only Linux tells; elsewhere it is the time that passes. */
+/** CPU time of a process, milliseconds. Falls back to wall time outside Linux. */
 function usedMs(pid: number | undefined): number {
   const used = processorMsOf(pid ?? 0);
   return Number.isNaN(used) ? performance.now() : used;
@@ -113,7 +110,7 @@ function workerFile(): string {
   return fileURLToPath(new URL('worker.ts', import.meta.url));
 }
 
-/** What the worker ran last: the place of the kind, and the number of the input. */
+/** The target index and input index that the worker ran last. */
 function noted(file: string): Float64Array {
   const note = new Float64Array(NOTE_BYTES / Float64Array.BYTES_PER_ELEMENT);
   try {
@@ -121,12 +118,12 @@ function noted(file: string): Float64Array {
     readSync(fd, note, 0, NOTE_BYTES, 0);
     closeSync(fd);
   } catch {
-    // It has not begun.
+    // The worker has not started an input yet.
   }
   return note;
 }
 
-/** Finds the input that ended the worker, and a smaller one that does. */
+/** Finds the input that crashed the worker, and shrinks it. */
 async function reportEnd(why: string): Promise<void> {
   const [index = 0, at = 0] = noted(job.note);
   const name = job.kinds[index] ?? 'messages';

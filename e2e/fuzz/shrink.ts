@@ -4,13 +4,13 @@
  */
 import type { Input } from './kind.ts';
 
-/** A long piece loses no part that is smaller than one in so many: it would take too long. */
+/** Limits the granularity of cuts in a long part to this fraction, to bound the time. */
 const PARTS_MAX = 1_000;
 
-/** Stands in for bytes that do not matter. */
+/** Filler for irrelevant bytes. */
 const PLAIN = [0x00, 0x30];
 
-/** Bytes of a piece that are still replaced one by one. */
+/** Longest part whose bytes are replaced one by one. */
 const SMALL_BYTES = 200;
 
 /** The smallest input found before `tries` attempts or `limitMs` milliseconds are over. */

@@ -9,14 +9,14 @@ import { type KindName, kinds } from './kinds.ts';
 import { FOUND, type Job, NOTE_BYTES } from './job.ts';
 import { shrink } from './shrink.ts';
 
-/** A failing input is made smaller for so long: a person waits. */
+/** Time limit for shrinking, since a developer is waiting. */
 const SHRINKING = { tries: 20_000, limitMs: 20_000 };
 
-/** Resident memory that no input justifies, bytes, and how often it is looked at, inputs. */
+/** Resident memory limit in bytes, and the number of inputs between checks. */
 const MEMORY_BYTES_MAX = 2 ** 30;
 const MEMORY_EVERY = 4_096;
 
-/** What the slowest input of this kind has taken, milliseconds of processor time. */
+/** CPU time of this target's slowest input, milliseconds. */
 let slowestMs = 0;
 
 const job = JSON.parse(process.argv[2] ?? '') as Job;
@@ -51,7 +51,7 @@ interface Failure {
   readonly why: string;
 }
 
-/** Runs the kept inputs and `runs` random ones, up to the first that fails. */
+/** Runs the corpus and `runs` random inputs, up to the first failure. */
 async function runKind(name: KindName, kind: Kind, runs: number): Promise<Failure | null> {
   const kept = keptInputs(name);
   const begin = performance.now();
@@ -71,17 +71,17 @@ async function runKind(name: KindName, kind: Kind, runs: number): Promise<Failur
 }
 
 function growth(): string | null {
-  // Thousands of closed databases that nobody has collected also keep the process from ending.
+  // Thousands of closed databases that await garbage collection also delay the exit.
   globalThis.gc?.();
   const bytes = process.memoryUsage.rss();
   return bytes > MEMORY_BYTES_MAX ? `the process has grown to ${bytes} bytes` : null;
 }
 
-/** What is wrong with how the product takes this input; null if nothing is. */
+/** Runs one input and returns the failure, or null. */
 async function failureOf(kind: Kind, input: Input): Promise<string | null> {
   noted[2] = (noted[2] ?? 0) + 1;
   writeSync(note, noted, 0, NOTE_BYTES, 0);
-  // Others use this machine, too: processor time counts, and only what is slow each time is slow.
+  // The machine is shared, so measure CPU time, and report only inputs that are slow on every run.
   let ms = 0;
   for (let look = 0; look < 4; look++) {
     const begin = process.cpuUsage();

@@ -13,7 +13,7 @@ function runAt(network: NamespaceNetwork, id: number, ...words: readonly string[
 }
 
 test.runIf(canRun)(
-  'a service waits for its address, says so, and is reached there as soon as it comes',
+  'a service waits for its listen address, reports that, and is reachable once the address exists',
   async () => {
     const wiring = (ids: readonly number[]) => NamespaceNetwork.open(ids);
     await trial({ ids: [1, 2], wiring }, async (group) => {
@@ -37,7 +37,7 @@ test.runIf(canRun)(
 );
 
 test.runIf(canRun)(
-  'somebody who has the address of the inviting computer at home is told so, and joins in its network',
+  "a joining peer that has the inviter's private address itself reports that, and joins on the inviter's network",
   async () => {
     const wiring = () => NamespaceNetwork.open([1, 2]);
     await trial({ ids: [1], wiring }, async ({ cluster, network }) => {

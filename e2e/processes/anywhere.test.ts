@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 import { plain, trial } from './trial.ts';
 
-test('a leader that is reached through the public network only orders messages, and is followed by the next one', async () => {
+test('a leader reachable only through the DHT orders messages, and fails over to the next peer', async () => {
   const network = await openPublicNetwork();
   const bootstrap = network.bootstrap.flatMap((node) => ['--bootstrap', node]);
-  // It can't call the others at their ports, and they don't call it at its own.
+  // The leader cannot dial the others' TCP ports, and they do not dial its port.
   const alone = ['--anywhere', '--dial', '1=127.0.0.1:1', '--dial', '2=127.0.0.1:1'];
   const start = () => ({ joinBy: [...bootstrap, ...alone] });
   try {

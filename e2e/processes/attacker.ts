@@ -47,18 +47,18 @@ import {
 } from '../../shared/record/record.ts';
 import type { PeerProcess } from './peer-process.ts';
 
-/** The first bytes of a TLS handshake that never goes on. */
+/** The first bytes of a TLS handshake that never completes. */
 const HALF_A_HELLO = Buffer.from('16030100c8010000c40303', 'hex');
 
 /** The identity that the attacker claims. */
 export interface Disguise {
   readonly id: number;
-  /** One that nobody knows unless given. */
+  /** Defaults to a fresh identity. */
   readonly identity?: Identity;
   readonly hello?: Partial<Hello>;
 }
 
-/** A connection to the peer, before any word. */
+/** Connects to the victim without starting the handshake. */
 export async function approach(victim: PeerProcess, { hello, ...who }: Disguise): Promise<RawPeer> {
   const { port } = await victim.event('ready');
   const parsed = parseInvite(await victim.invite());
@@ -70,10 +70,7 @@ export async function approach(victim: PeerProcess, { hello, ...who }: Disguise)
   return RawPeer.dial({ ...who, port, group, credentials, ...(hello && { hello }) });
 }
 
-/**
- * Somebody with this link says that a member has let it in already, and shows how. The outcome is `up`, or the code of the
- * refusal.
- */
+/** Uses this invite link and claims, with evidence, to be admitted already. Returns `up`, or the refusal code. */
 export async function pretendToBeIn(
   victim: PeerProcess,
   link: string,
@@ -91,7 +88,7 @@ export async function pretendToBeIn(
   return { outcome: await peer.join(), peer };
 }
 
-/** What the group is made of: a member shows it to everybody whose invite counts. */
+/** The group's roots, which a member sends to every peer with a valid invite. */
 export async function rootsShownTo(peer: RawPeer): Promise<Roots> {
   await peer.introduce();
   for (let frame = await peer.next(); frame !== null; frame = await peer.next()) {
@@ -103,7 +100,7 @@ export async function rootsShownTo(peer: RawPeer): Promise<Roots> {
   throw new Error('nothing was shown');
 }
 
-/** A link that is up; it throws with the code if the peer refuses. */
+/** Opens an authenticated connection; throws with the code if the victim refuses. */
 export async function intrude(victim: PeerProcess, disguise: Disguise): Promise<RawPeer> {
   const peer = await approach(victim, disguise);
   const outcome = await peer.join();
@@ -112,15 +109,15 @@ export async function intrude(victim: PeerProcess, disguise: Disguise): Promise<
 }
 
 /**
- * Sends half of the longest frame there is on each link, and goes on byte by byte, each in a piece of its own, until it is
- * stopped. The frames never end. Returns what stops it.
+ * Slowloris attack: sends half of a maximum-size frame on each connection, then one byte per write, never completing
+ * it. Returns a stop function.
  */
 export function crumble(links: readonly RawPeer[]): () => void {
   const frame = sealFrame(new Uint8Array(HEADER_BYTES + FRAME_BYTES_MAX));
   for (const link of links) link.write(frame.subarray(0, frame.length / 2));
   let next: NodeJS.Immediate;
   const turn = (): void => {
-    // What waits here would leave in one piece.
+    // Buffered bytes would be coalesced into one write.
     for (const link of links) if (link.waitingBytes === 0) link.write(Uint8Array.of(0));
     next = setImmediate(turn);
   };
@@ -129,8 +126,8 @@ export function crumble(links: readonly RawPeer[]): () => void {
 }
 
 /**
- * Strangers who call again and again from a hundred addresses of this computer. They say nothing, half a word or nonsense,
- * and stay until they are sent away. Returns what stops them.
+ * Connection flood from a hundred loopback addresses. Each client sends nothing, a partial handshake or garbage, and
+ * stays until it is disconnected. Returns a stop function.
  */
 export function crowd(port: number, callsASecond: number): () => void {
   const callers = new Set<Socket>();
@@ -152,7 +149,7 @@ export function crowd(port: number, callsASecond: number): () => void {
   };
 }
 
-/** What this peer holds under an id and is not final: it tells everybody who asks. */
+/** Fetches the pending message with this id, which the victim serves to any connected peer. */
 export async function takeWaiting(link: RawPeer, id: string): Promise<Message> {
   link.send({ kind: 'want', ids: [id] });
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
@@ -166,7 +163,7 @@ export async function takeWaiting(link: RawPeer, id: string): Promise<Message> {
   throw new Error(`the link ended before ${id} came`);
 }
 
-/** Waits until the peer has read everything that was sent on this link, or has ended it. */
+/** Waits until the victim has read everything sent on this connection, or has closed it. */
 export async function hasRead(link: RawPeer): Promise<void> {
   link.write(PING_FRAME);
   for (let frame = await link.next(); frame !== null; frame = await link.next()) {
@@ -174,7 +171,7 @@ export async function hasRead(link: RawPeer): Promise<void> {
   }
 }
 
-/** A sign of life of the peer at the other end, once all that it has is final. */
+/** Waits for a heartbeat in which all of the victim's entries are final. */
 export async function restingHeartbeat(link: RawPeer): Promise<Heartbeat> {
   for (;;) {
     const beat = await nextOf(link, 'heartbeat');
@@ -182,7 +179,7 @@ export async function restingHeartbeat(link: RawPeer): Promise<Heartbeat> {
   }
 }
 
-/** Waits until the peer at the other end has stored what it was sent. */
+/** Waits until the victim has persisted the entries that it was sent. */
 export async function acknowledged(link: RawPeer): Promise<void> {
   await nextOf(link, 'ack');
 }
@@ -200,7 +197,7 @@ async function nextOf<Kind extends ProtocolMessage['kind']>(
   throw new Error(`the link ended before ${kind} came`);
 }
 
-/** A sign of life as an honest peer without a leader gives it, and whatever is changed. */
+/** The heartbeat of an honest peer without a leader, with overrides. */
 export function heartbeat(change: Partial<Heartbeat> = {}): ProtocolMessage {
   return {
     kind: 'heartbeat',
@@ -222,12 +219,12 @@ export function heartbeat(change: Partial<Heartbeat> = {}): ProtocolMessage {
   };
 }
 
-/** A text in somebody else's name: with the right id, and the attacker's signature. */
+/** A text under another member's name, with a valid id and the attacker's signature. */
 export function forgedText(group: string, author: string, text: string): Message {
   return signed(createIdentity(), { group, author, type: TEXT, text });
 }
 
-/** That an admin removes somebody, with the attacker's signature. */
+/** A removal under an admin's name, with the attacker's signature. */
 export function forgedRemoval(
   by: Identity,
   { admin, group, who }: { readonly group: string; readonly admin: PeerKey; readonly who: PeerKey },
@@ -235,12 +232,12 @@ export function forgedRemoval(
   return signed(by, { group, author: admin, type: REMOVAL, text: Buffer.from(who, 'hex') });
 }
 
-/** Something that only a newer program can read, honestly signed. */
+/** A validly signed record that only a newer version can read. */
 export function newerRecord(group: string, identity: Identity): Message {
   return signed(identity, { group, author: identity.publicKey, type: 31, text: 'a poll' });
 }
 
-/** Removals of people who do not exist, each honestly signed. */
+/** Validly signed removals of members that do not exist. */
 export function removals(group: string, identity: Identity, count: number): readonly Message[] {
   const writer = new RecordWriter(Buffer.from(group, 'hex'), identity, null);
   const wishes = Array.from({ length: count }, () => {
@@ -269,14 +266,14 @@ function signed(by: Identity, { author, group, text, type }: Said): Message {
   return { id: recordId(sentAt, digest), author, after, sentAt, body };
 }
 
-/** Adds a text in this author's name to the log of a peer that is down, as a leader could whose program lies. */
+/** Appends a forged text to a stopped peer's log, as a Byzantine leader could. */
 export function forge(folder: string, author: string, text: string): void {
   forgeEntry(folder, ({ group, last }) => {
     return { ...last, ...forgedText(hexOf(group), author, text), kind: 'message' };
   });
 }
 
-/** The same with a list of voters that has somebody whom nobody has invited. */
+/** Appends a voter set with an uninvited voter to a stopped peer's log. */
 export function forgeVoter(folder: string, id: number): void {
   const key = createIdentity().publicKey;
   forgeEntry(folder, ({ last, voters }) => {
@@ -286,7 +283,7 @@ export function forgeVoter(folder: string, id: number): void {
   });
 }
 
-/** Who a peer is that is down: a program that lies has the key of its user, too. */
+/** Reads a stopped peer's identity: a modified client has its user's key, too. */
 export function identityOf(folder: string): Identity {
   const db = openLog(folder);
   const stored = db.load({ entries: 1, bytes: 1 });
@@ -295,7 +292,7 @@ export function identityOf(folder: string): Identity {
   return identityWith(stored.value.metadata.privateKey);
 }
 
-/** The message with this text in the log of a peer that is down. */
+/** Finds the message with this text in a stopped peer's log. */
 export function oldMessage(folder: string, text: string): Message {
   const db = openLog(folder);
   const entries = unpackEntries(db.readEntries({ from: 1, to: 100, bytesMax: 1_000_000 }).slice());
@@ -311,7 +308,7 @@ function openLog(folder: string): LogDatabase {
   return opened.value;
 }
 
-/** What a forger knows of a log. */
+/** The state of a log that is needed to forge its next entry. */
 interface Forged {
   readonly group: Uint8Array;
   readonly last: Entry;

@@ -44,14 +44,14 @@ describe('with an old invite', () => {
     ['a candidate', { kind: 'prepare', epoch: far }],
     ['a refusal', { kind: 'reject', epoch: { number: 1, leader: 1 }, promised: far, leader: null }],
     ['a log', heartbeat({ last: { seq: 2 ** 50, epoch: far }, mark: 2 ** 50 })],
-  ])('%s of the last epoch there is ends nothing', async (_what, message) => {
+  ])('%s with the maximum epoch stops no peer', async (_what, message) => {
     await onThree(async (group) => {
       for (const id of group.ids) (await intruder(group, id)).send(message);
       await expectUnharmed(group);
     });
   });
 
-  test('one alone who says that the histories differ stops nobody', async () => {
+  test('a single peer that claims divergence stops no member', async () => {
     await onThree(async (group) => {
       const { commit } = await group.peer(1).status();
       for (const id of group.ids) {
@@ -74,7 +74,7 @@ describe('with an old invite', () => {
     });
   });
 
-  test('addresses of many who came once are not dialled on', async () => {
+  test('addresses of many one-time visitors are not redialled for ever', async () => {
     let calls = 0;
     const stranger = createServer((socket) => {
       calls++;
@@ -93,11 +93,11 @@ describe('with an old invite', () => {
       }
       await expectUnharmed(group);
     });
-    // A link that ends is looked for once.
+    // A closed connection is redialled once.
     expect(calls).toBeLessThanOrEqual(count);
   });
 
-  test('addresses of strangers are not dialled', async () => {
+  test('addresses of non-members are not dialled', async () => {
     let calls = 0;
     const stranger = createServer((socket) => {
       calls++;
@@ -121,7 +121,7 @@ describe('with an old invite', () => {
     expect(calls).toBe(0);
   });
 
-  test('a peer that asks to be called lets nobody call another computer without end', async () => {
+  test('a call-back request cannot make peers dial another host repeatedly', async () => {
     let calls = 0;
     const stranger = createServer((socket) => {
       calls++;
@@ -141,12 +141,12 @@ describe('with an old invite', () => {
         await pause(50);
       }
       await hasRead(link);
-      // Once at each place that it names.
+      // Once for each address in the request.
       expect(calls).toBeLessThanOrEqual(20);
     });
   });
 
-  test('a text under the id of a waiting one does not take its place', async () => {
+  test('a text with the id of a pending message does not replace it', async () => {
     await onTwo(async (group) => {
       await group.peer(2).kill();
       await group.peer(1).statusWhere('no quorum', ({ established }) => !established);
@@ -169,7 +169,7 @@ describe('with an old invite', () => {
       ({ body }) => ({ body: body.map((byte, i) => (i === 9 ? ~byte : byte)) }),
     ],
     ['another time', ({ sentAt }) => ({ sentAt: sentAt + 2 ** 48 })],
-  ])('a waiting text is not ordered with %s', async (_what, spoil) => {
+  ])('a pending text is not ordered with %s', async (_what, spoil) => {
     await onTwo(async (group) => {
       await group.peer(2).kill();
       await group.peer(1).statusWhere('no quorum', ({ established }) => !established);
@@ -196,8 +196,8 @@ describe('with an old invite', () => {
   });
 });
 
-describe('with a vote and a program that lies', () => {
-  /** Peer 1 follows somebody with the key of peer 3, who gives an entry of this kind the id of an old message. */
+describe('with a Byzantine voter', () => {
+  /** Makes peer 1 follow an attacker with peer 3's key, which reuses an old message's id for an entry of this kind. */
   async function repeat(
     group: Trial<Wiring>,
     old: Message,
@@ -218,10 +218,10 @@ describe('with a vote and a program that lies', () => {
     return link;
   }
 
-  test('a leader may give old ids to its own entries, and is not believed when it repeats a message', async () => {
+  test('a leader may reuse old ids for its own entries, but a repeated message is rejected', async () => {
     await trial(three, async (group) => {
       const [text = ''] = group.send(1, 1);
-      // More than a peer keeps in memory.
+      // More entries than a peer caches in memory.
       for (let i = 0; i < 10; i++) await group.final(group.ids, group.send(2, 300));
       await group.peer(3).quit();
       const old = oldMessage(group.cluster.dataOf(3), text);
@@ -240,19 +240,19 @@ describe('with a vote and a program that lies', () => {
   });
 });
 
-/** Ids of messages that nobody has written. */
+/** Ids of messages that do not exist. */
 function inventedIds(count: number): string[] {
   const digits = (i: number): string => i.toString(16).padStart(12, '0');
   return Array.from({ length: count }, (_, i) => `01890000-0000-7000-8000-${digits(i)}`);
 }
 
 describe('floods', () => {
-  /** Where the history begins. */
+  /** The position at the start of the history. */
   const start = { seq: 0, epoch: { number: 0, leader: 0 } };
 
   /**
-   * Everybody gets more history than there is room for in one answer, 192 KiB, and more than a peer keeps in memory. A few
-   * hundred answers are more than a link may hold back.
+   * Grows the history beyond one response (192 KiB) and beyond the in-memory cache. A few hundred responses exceed a
+   * connection's send buffer.
    */
   async function fillAnswers(group: Trial<Wiring>): Promise<void> {
     await group.final(group.ids, group.send(1, 300, 'x'.repeat(1_000)));
@@ -262,7 +262,7 @@ describe('floods', () => {
     ['requests for history', { kind: 'fetch', request: 1, after: start, epoch: null }, 10_000],
     ['signs of life', heartbeat({ intervalMs: 1 }), 25_000],
     ['offers', { kind: 'offer', ids: inventedIds(8_000) }, 100],
-  ])('of %s keep no member from talking', async (_what, message, count) => {
+  ])('of %s do not block members', async (_what, message, count) => {
     await onThree(async (group) => {
       await fillAnswers(group);
       const link = await intruder(group, 3);
@@ -272,7 +272,7 @@ describe('floods', () => {
     });
   });
 
-  test('of removals that do not count keep no member from talking', async () => {
+  test('of unauthorised removals do not block members', async () => {
     await onThree(async (group) => {
       const { group: name, key: admin } = await group.peer(1).event('ready');
       const { key: who } = await group.peer(2).event('ready');
@@ -289,14 +289,14 @@ describe('floods', () => {
       }
       await group.final([1], group.send(1, 1));
       await hasRead(link);
-      // Only Linux tells.
+      // Memory figures exist only on Linux.
       if (process.platform === 'linux')
         expect(group.peer(3).processorMs - cpuMs).toBeLessThan(8_000);
       await expectUnharmed(group);
     });
   });
 
-  test('of requests under many names fill no memory with answers that nobody reads', async () => {
+  test('of requests from many identities do not fill memory with unread responses', async () => {
     await onThree(async (group) => {
       const victim = group.peer(3);
       await fillAnswers(group);
@@ -317,7 +317,7 @@ describe('floods', () => {
     });
   });
 
-  test('of strangers at the door keep no joiner out', async () => {
+  test('of unauthenticated connections do not block a joining peer', async () => {
     await trial({ ids: [1, 2], wiring: plain }, async (group) => {
       const port = group.cluster.portOf(2);
       const callers = new Set<Socket>();

@@ -21,17 +21,17 @@ import {
   expectUnharmed,
 } from './fixtures/attacks.ts';
 
-/** An ACK as it stands in a link once it is decrypted. */
+/** A decrypted ACK frame. */
 function ackOf(epoch: Epoch): Buffer {
   return Buffer.from(sealFrame(encodeMessage({ kind: 'ack', epoch, seq: 1 }, HEADER_BYTES)));
 }
 
-describe('on the path', () => {
+describe('on the network path', () => {
   const open = (ids: readonly number[]): Promise<Tapped<Wiretap>> =>
     Tapped.open(ids, () => Wiretap.open());
   const onPath = sharedTrial({ ids: [1, 2], wiring: open });
 
-  test('one who listens hears no text, no name and no group', async () => {
+  test('an eavesdropper sees no text, name or group id', async () => {
     await onPath(async (group) => {
       const { group: id, key } = await group.peer(1).event('ready');
       await group.final([1, 2], group.send(1, 20, ' a secret'));
@@ -49,14 +49,14 @@ describe('on the path', () => {
     ['changes', (piece) => [Buffer.concat([piece.subarray(0, -1), Buffer.of(7)])]],
     ['adds', (piece) => [piece, Buffer.from('17030300050102030405', 'hex')]],
     ['repeats', (piece) => [piece, piece]],
-    // Before links were secret, the one that it was said to be from was refused from its next start on.
+    // A forged frame must not get its claimed sender refused after a restart.
     ['adds an ACK to the', (piece) => [piece, ackOf(far)]],
-  ])('one who %s bytes breaks that link and nothing else', async (_what, touch) => {
+  ])('an attacker who %s bytes breaks only that connection', async (_what, touch) => {
     await onPath(async (group) => {
       const taps = [...group.network.taps.values()];
       for (let round = 0; round < 3; round++) {
         const texts = group.send(1, 20);
-        // Once, in the middle of it.
+        // Tamper once, mid-stream.
         for (const tap of taps) {
           tap.touch = (piece) => {
             tap.touch = (next) => [next];
@@ -72,7 +72,7 @@ describe('on the path', () => {
     });
   });
 
-  test('one who ends TLS on both sides is let in by neither', async () => {
+  test('both peers refuse a man in the middle that terminates TLS', async () => {
     const network = await Tapped.open([1, 2], () => Impostor.open());
     closing.push(() => network.close());
     await trial({ ids: [1], wiring: () => Promise.resolve(network) }, async (group) => {
@@ -88,7 +88,7 @@ describe('on the path', () => {
 });
 
 describe('with an old invite', () => {
-  /** A message that nobody has written, as an entry of this epoch. */
+  /** A forged message, as an entry of this epoch. */
   function forged(seq: number, epoch: Epoch): Entry {
     return {
       seq,
@@ -103,7 +103,7 @@ describe('with an old invite', () => {
     };
   }
 
-  test('nobody leads without an election', async () => {
+  test('a peer cannot lead without an election', async () => {
     await onThree(async (group) => {
       const { commit, epoch } = await group.peer(1).status();
       const mine = { number: epoch[0] + 1, leader: 9 };
@@ -120,7 +120,7 @@ describe('with an old invite', () => {
     });
   });
 
-  test('programs of another version under many names cause few notices', async () => {
+  test('many identities with another protocol version cause few notices', async () => {
     await onOne(async (group) => {
       const versions = { lowest: 1, highest: 1 };
       for (let i = 0; i < 15; i++) {
@@ -133,7 +133,7 @@ describe('with an old invite', () => {
     });
   });
 
-  test('a text in another’s name is not let in', async () => {
+  test('a text under another member’s name is rejected', async () => {
     await onTwo(async (group) => {
       const { group: name, key } = await group.peer(1).event('ready');
       const link = await intruder(group, 2);
@@ -145,7 +145,7 @@ describe('with an old invite', () => {
     });
   });
 
-  test('another member’s id is of no use', async () => {
+  test('claiming another member’s id gains nothing', async () => {
     await onThree(async (group) => {
       await expect(intrude(group.peer(1), { id: 2 })).rejects.toThrow('ID_TAKEN');
       await expectServing(group);
@@ -153,8 +153,8 @@ describe('with an old invite', () => {
   });
 });
 
-describe('with a vote and a program that lies', () => {
-  test('a text that a leader has made up in another’s name shows that it is not signed', async () => {
+describe('with a Byzantine voter', () => {
+  test('a text forged by the leader is marked as unsigned', async () => {
     await trial({ ids: [1], wiring: plain, args: ['--verify'] }, async (group) => {
       const { key } = await group.peer(1).event('ready');
       await group.peer(1).quit();

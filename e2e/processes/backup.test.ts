@@ -10,14 +10,14 @@ let group: Cluster | null = null;
 
 afterEach(() => group?.close());
 
-test('a restored backup of the higher of two gives no number twice', async () => {
+test('a restored backup of the higher of two voters reuses no sequence number', async () => {
   group = await Cluster.start(2);
   const [first, second] = [group.peer(1), group.peer(2)];
   const copy = join(group.home, 'copy');
   const run = spawnSync(process.execPath, [cliPath, 'backup', copy, '--data', group.dataOf(2)]);
   expect([run.status, String(run.stderr)]).toEqual([0, '']);
   await group.allFinal([await second.say({ cmd: 'send', text: 'after the backup' })]);
-  // Peer 2 is a quorum alone, so peer 1 may not have stored it yet. Its store answers a read behind all earlier writes.
+  // Peer 2 is a quorum alone, so peer 1 may not have persisted it yet. A read queues behind all earlier writes.
   first.send({ cmd: 'history', limit: 100 });
   await first.event('history');
   await group.stop();
@@ -33,14 +33,14 @@ test('a restored backup of the higher of two gives no number twice', async () =>
   expect(restored.texts()).toEqual(['after the backup', 'after the restore']);
   expect(historyFaults([first, second, restored, returned].map(({ final }) => final))).toEqual([]);
 
-  // The mark is gone for good.
+  // The stale marker is cleared permanently.
   await returned.kill();
   await restored.quit();
   const again = await group.startPeer(2);
   await group.allFinal([await again.say({ cmd: 'send', text: 'alone' })]);
 });
 
-test('a copy without its write-ahead log says so, and numbers again after go-on', async () => {
+test('a copy without its write-ahead log reports that, and commits again after go-on', async () => {
   group = new Cluster();
   const killed = await group.startPeer(1);
   await killed.say({ cmd: 'send', text: 'lost' });

@@ -28,7 +28,7 @@ async function listen(
 }
 
 describe('the group', () => {
-  test('a seed that does not answer: said once, and tried on until it does', async () => {
+  test('an unresponsive seed is reported once, and retried until it answers', async () => {
     const { server, port } = await listen(() => {});
     server.close();
     const joiner = start(2, '--seed', `1:127.0.0.1:${port}`);
@@ -43,14 +43,14 @@ describe('the group', () => {
     await joiner.statusWhere('both are members', ({ voters }) => voters.length === 2);
   });
 
-  test('a seed that accepts and says nothing', async () => {
+  test('a seed that accepts the connection and stays silent', async () => {
     const { server, port } = await listen(() => {});
     const joiner = start(2, '--seed', `127.0.0.1:${port}`);
     expect((await joiner.event('error')).code).toBe('UNREACHABLE');
     joiner.send({ cmd: 'send', text: 'lost?', ref: 1 }, { cmd: 'quit' });
     expect((await joiner.ended()).code).toBe(0);
     expect(joiner.accepted.size).toBe(0);
-    // The author is told that the message was not sent.
+    // The author gets an error that the message was not sent.
     const refused = await joiner.event('error', ({ ref }) => ref === 1);
     expect(refused.code).toBe('NOT_READY');
     server.close();
@@ -69,12 +69,12 @@ describe('the group', () => {
     await say(first, 'all is well');
     expect(first.texts()).toEqual(['all is well']);
 
-    // The folder was of no use yet: another id may be tried in it.
+    // The folder is still unused, so it can be started with another id.
     const again = start(9, '--data', join(home, 'other-1'), '--seed', `127.0.0.1:${port}`);
     await again.statusWhere('9 is in', ({ voters }) => voters.includes(9));
   });
 
-  test('seeds that are of no use say why: no peer, or none with a group; its own address is ignored', async () => {
+  test('unusable seeds are reported as no peer or no group; the peer’s own address is ignored', async () => {
     const web = await listen((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     const one = start(1, '--seed', `127.0.0.1:${web.port}`);
     expect((await one.event('error')).message).toContain('is no Lockstep peer');
@@ -117,7 +117,7 @@ describe('the data', () => {
     expect(again.events.some(({ event }) => event === 'ready')).toBe(false);
   });
 
-  test('a folder that was rolled back goes on as another voter', async () => {
+  test('a folder that was rolled back continues as another voter', async () => {
     const { first, second } = await startPair();
     await say(first, 'one');
     await first.quit();
@@ -126,7 +126,7 @@ describe('the data', () => {
     const returned = start(1);
     await returned.event('ready');
     await second.statusWhere('back', ({ voters }) => voters.length === 2);
-    // Another epoch, and another process of the first that reports its promise of it.
+    // Start another epoch, and restart the first peer so that it reports its promise of that epoch.
     await second.kill();
     const again = start(2);
     await again.statusWhere('leads', ({ leader, established }) => leader === 2 && established);
@@ -145,7 +145,7 @@ describe('the data', () => {
     await say(old, 'three');
     await again.until('all', () => again.texts().includes('three'));
     expect(old.texts()).toEqual(expect.arrayContaining(['two', 'three']));
-    // A service is still started with the id that it was made with, and never gets the old vote back.
+    // A service restarts with its original id, and must never regain the old vote.
     await old.quit();
     expect((await start(1).event('ready')).id).toBe(id);
   });

@@ -27,7 +27,7 @@ import {
   endsWith,
 } from './fixtures/bad-input.ts';
 
-describe('the place', () => {
+describe('the data folder', () => {
   test('a first start that fails does not spoil the folder', async () => {
     const wrong = start(1, '--host', 'no.such.host.invalid');
     await wrong.event('error', ({ code }) => code === 'BAD_OPTION');
@@ -65,7 +65,7 @@ describe('the place', () => {
 });
 
 describe('the group', () => {
-  test('no invite, or one that nobody has made', async () => {
+  test('a missing or forged invite', async () => {
     const first = start(1);
     const { port } = await first.event('ready');
     const invite = await first.invite();
@@ -96,7 +96,7 @@ describe('the group', () => {
       socket.on('error', () => undefined);
       socket.write(Buffer.alloc(1_000 * (i + 1), i * 13));
       socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n');
-      // The peer has to hang up, not this test.
+      // The peer must close the connection, not this test.
       ends.push(new Promise((resolve) => socket.once('close', () => resolve())));
       socket.resume();
     }
@@ -108,9 +108,9 @@ describe('the group', () => {
 });
 
 describe('the data', () => {
-  test('a copied folder: the newcomer stops, the group does not', async () => {
+  test('a copied folder stops the duplicate peer, and not the group', async () => {
     const { first, second } = await startPair();
-    // The copy must not be older than what the first has told the second.
+    // The copy must include everything that the first peer has reported to the second.
     await first.statusWhere('follows 2', ({ leader, established }) => leader === 2 && established);
     await say(first, 'before the copy');
     const copy = join(home, 'copy');

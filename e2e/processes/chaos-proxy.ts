@@ -2,7 +2,7 @@
 import { ChaosProxy, type Treatment } from '../../main/lab/proxy.ts';
 import { type Direction, type FaultyNetwork, loopback } from './wiring.ts';
 
-/** A proxy for every pair of peers and each of the two that may dial. */
+/** One proxy per ordered pair of peers. */
 export class ProxyNetwork implements FaultyNetwork {
   readonly kind = 'proxies';
   readonly hostOf = loopback.hostOf;
@@ -10,7 +10,7 @@ export class ProxyNetwork implements FaultyNetwork {
   readonly wrapOf = loopback.wrapOf;
   readonly #ids: readonly number[];
   readonly #ports = new Map<number, number>();
-  /** By who dials and who is dialled. */
+  /** Keyed by the dialling and the dialled peer. */
   readonly #proxies = new Map<string, ChaosProxy>();
 
   static async open(ids: readonly number[]): Promise<ProxyNetwork> {

@@ -5,15 +5,15 @@ import { clockAhead } from './wrong-clock.ts';
 
 const DAY_MS = 86_400_000;
 
-test('a member whose clock is ten days ahead is told, and keeps no newcomer out', async () => {
+test('a member whose clock is ten days ahead is warned, and blocks no joining peer', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
-    // It believes two members about the time, and they have to be members when it meets them.
+    // The peer trusts the time of two members, who must already be members when it connects to them.
     const odd = await group.start(3, { env: clockAhead(10 * DAY_MS) });
     await group.cluster.settled();
     expect((await odd.event('error')).code).toBe('CLOCK');
     const link = await group.peer(1).invite({ hours: 24 });
     const [before, ...seeds] = link.split('&seed=');
-    // The one with the odd clock is asked first.
+    // The joining peer dials the member with the skewed clock first.
     const port = group.cluster.portOf(3);
     const first = [before, `127.0.0.1:${port}`, ...seeds].join('&seed=');
     await group.start(8, { joinBy: ['--invite', first] });

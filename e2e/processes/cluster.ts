@@ -8,21 +8,20 @@ import { join } from 'node:path';
 import { type FinalEvent, PeerProcess, patienceMs, type StatusEvent } from './peer-process.ts';
 import { type Wiring, loopback } from './wiring.ts';
 
-/** More of them would only wait for the processors, and could come too late. */
+/** More concurrent starts would only compete for CPU, and could time out. */
 const STARTS_AT_ONCE = 4;
 
-/** What one start of one peer may have of its own. */
+/** Overrides for one start of one peer. */
 export interface StartOptions {
   /** Another build of the program than the one in dist. */
   readonly program?: string;
-  /** Command put before the program. */
+  /** Command prefix. */
   readonly wrap?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** Options by which it finds the group; unless given, it dials the peer that started first. */
+  /** Options for finding the group; by default the peer dials the peer that started first. */
   readonly joinBy?: readonly string[];
 }
 
-/** One group under test. */
 export class Cluster {
   readonly home = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   readonly peers = new Map<number, PeerProcess>();
@@ -33,13 +32,13 @@ export class Cluster {
   readonly #wiring: Wiring;
   #seed: number | null = null;
 
-  /** The wiring stays the caller's to close. */
+  /** The caller still owns the network and closes it. */
   constructor(args: readonly string[] = [], wiring: Wiring = loopback) {
     this.#args = args;
     this.#wiring = wiring;
   }
 
-  /** Starts a group of peers 1 … size and waits until all are voters, the highest leads, and nothing is on its way. */
+  /** Starts peers 1 … size and waits until all are voters, the highest leads, and nothing is in flight. */
   static async start(
     size: number,
     args: readonly string[] = [],
@@ -133,7 +132,7 @@ export class Cluster {
   }
 
   /**
-   * Waits until the group is at rest (`look`) under its highest running peer. Call it before asserting anything
+   * Waits until the group has converged (`look`) under its highest running peer. Call it before asserting anything
    * about the group as a whole.
    */
   async settled(limitMs = patienceMs): Promise<void> {
@@ -147,12 +146,12 @@ export class Cluster {
     }
   }
 
-  /** Asks every running peer for its status. The group is at rest if they agree and none has a write ahead of it. */
+  /** Polls every running peer's status. The group has converged if they agree and none has an outstanding write. */
   async look(
     leader: 'highest' | 'any',
   ): Promise<{ readonly isSettled: boolean; readonly statuses: readonly StatusEvent[] }> {
     const peers = this.running();
-    // Before the statuses: these count a message as pending only once it is stored.
+    // Check before the statuses, which count a message as pending only once it is persisted.
     const isIdle = peers.every(
       (peer) => peer.unanswered.size === 0 && (!this.#newcomers.has(peer) || hasAnnounced(peer)),
     );
@@ -169,7 +168,7 @@ export class Cluster {
     await Promise.all(this.running().map((peer) => peer.statusWhere(what, accepts, limitMs)));
   }
 
-  /** Waits until every running peer was told these messages as final. */
+  /** Waits until every running peer has reported these messages as final. */
   async allFinal(messages: readonly string[], limitMs = patienceMs): Promise<void> {
     await Promise.all(
       this.running().map((peer) =>
@@ -196,13 +195,15 @@ export class Cluster {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  /** The last words of every peer. */
+  /** The latest output of every peer, for failure messages. */
   describe(): string {
     return [...this.peers.values()].map((peer) => peer.describe()).join('\n\n');
   }
 }
 
-/** True if all have one established leader, one list of voters that includes them, one history, and nothing pending. */
+/**
+ * True if all peers share an established leader, a voter set that includes them and a history, with nothing pending.
+ */
 export function isAgreed(statuses: readonly StatusEvent[], leader: 'highest' | 'any'): boolean {
   const ids = statuses.map(({ id }) => id);
   const views = new Set(statuses.map((s) => [s.leader, s.epoch, s.commit, s.hash].join(' ')));
@@ -235,7 +236,7 @@ export async function startTogether(
   while (others.length > 0) await Promise.all(others.splice(0, STARTS_AT_ONCE).map(start));
 }
 
-/** What is wrong with the histories that processes were told; empty when nothing is. */
+/** Returns the inconsistencies among the histories that the processes reported. */
 export function historyFaults(histories: readonly (readonly FinalEvent[])[]): readonly string[] {
   const faults: string[] = [];
   const canonical = new Map<number, FinalEvent>();
@@ -257,7 +258,7 @@ export function historyFaults(histories: readonly (readonly FinalEvent[])[]): re
   return faults;
 }
 
-/** Messages by author whose order among the final ones is not the order in which they were accepted. */
+/** Returns violations of per-author FIFO order: messages committed in another order than they were accepted. */
 export function orderFaults(
   history: readonly FinalEvent[],
   sent: ReadonlyMap<number, readonly string[]>,

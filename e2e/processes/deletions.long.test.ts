@@ -6,7 +6,7 @@ import { openStoredRows } from '../stored-rows.ts';
 import { plain, trial } from './trial.ts';
 import { findOnDisk, deleteMessage } from './fixtures/deletions.ts';
 
-test('with a message its edits leave every disk, also those of an earlier start', async () => {
+test('deleting a message erases its edits on every disk, including those from before a restart', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const [first = '', after = ''] = group.send(1, 2, ' a-secret-of-one');
     await group.final(group.ids, [first, after]);
@@ -21,7 +21,7 @@ test('with a message its edits leave every disk, also those of an earlier start'
     await group.start(1);
     await group.cluster.settled();
     await edit('a-third-secret');
-    // Nobody else can do it.
+    // Only the author may delete it.
     group.peer(2).send({ cmd: 'edit', message, text: 'not-mine', ref: 'theft' });
     group.peer(2).send({ cmd: 'react', message, emoji: '👍', ref: 'reaction' });
     await group.final(group.ids, group.send(2, 1));
@@ -33,7 +33,7 @@ test('with a message its edits leave every disk, also those of an earlier start'
     group.peer(1).send({ cmd: 'delete', message });
     await group.final(group.ids, group.send(1, 1));
     await expect.poll(secrets).toEqual([]);
-    // Nothing would take a text away that comes after the deletion.
+    // An edit that arrived after the deletion would never be erased.
     await group.peer(1).kill();
     await group.start(1);
     group.peer(1).send({ cmd: 'edit', message, text: 'a-second-secret', ref: 'too late' });
@@ -43,7 +43,7 @@ test('with a message its edits leave every disk, also those of an earlier start'
   });
 });
 
-test('a preview leaves every disk with its message, and when its address leaves the text', async () => {
+test('a preview is erased on every disk with its message, or when its URL is edited out', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const address = 'https://a.example/b';
     const texts = [`one: ${address}`, `two: ${address}`];
@@ -62,7 +62,7 @@ test('a preview leaves every disk with its message, and when its address leaves 
       texts.flatMap((text) => findOnDisk(group, group.ids, `secret of ${text}`));
     await expect.poll(secrets).toEqual([1, 2, 1, 2]);
     const [first, second] = texts.map((text) => group.peer(1).accepted.get(text));
-    // The next process finds them, too.
+    // A restarted peer finds the previews, too.
     await group.peer(1).kill();
     await group.start(1);
     await group.cluster.settled();
@@ -76,7 +76,7 @@ test('a preview leaves every disk with its message, and when its address leaves 
   });
 });
 
-test('a message is deleted without a quorum as well, before it has a place', async () => {
+test('a pending message can be deleted without a quorum', async () => {
   await trial({ ids: [1, 2, 3, 4], wiring: plain }, async (group) => {
     await Promise.all([group.peer(3).kill(), group.peer(4).kill()]);
     await group.peer(1).statusWhere('no quorum', ({ established }) => !established);
@@ -85,12 +85,12 @@ test('a message is deleted without a quorum as well, before it has a place', asy
     await expect.poll(() => findOnDisk(group, [1, 2], secret)).toEqual([1, 2]);
     await deleteMessage(group, 1, secret);
     await expect.poll(() => findOnDisk(group, [1, 2], secret)).toEqual([]);
-    // One that holds a message is away when that is deleted.
+    // A peer that holds a message is offline when it is deleted.
     const [missed = ''] = group.send(1, 1, ' a-secret-of-one');
     await group.shown(2, missed);
     await group.peer(2).kill();
     await deleteMessage(group, 1, missed);
-    // Contents come back from no memory when the messages take their places.
+    // Committing the messages must not restore their contents from any cache.
     await Promise.all([group.start(3), group.start(4)]);
     await group.final([1, 3, 4], [kept]);
     await group.start(2);
@@ -102,11 +102,11 @@ test('a message is deleted without a quorum as well, before it has a place', asy
   });
 });
 
-test('a text that one peer withholds comes from another', async () => {
+test('a text that one peer withholds is fetched from another', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const [text = '', ...others] = group.send(2, 3);
     await group.final(group.ids, [text, ...others]);
-    // A disk takes writes in their order. Once it has a later message, it has the numbers of the first three.
+    // Writes are persisted in order, so a later message on disk implies the numbers of the first three.
     const [last = ''] = group.send(2, 1);
     await expect.poll(() => findOnDisk(group, [1], last)).not.toEqual([]);
     const message = group.peer(2).accepted.get(text) ?? '';

@@ -22,7 +22,7 @@ const canFilter = ((): boolean => {
 })();
 
 test.runIf(canFilter)(
-  'a firewall, a peer that is not open, and another network are told apart',
+  'diagnostics distinguish a firewall, a peer that is not open, and another network',
   async () => {
     const wiring = (ids: readonly number[]) => NamespaceNetwork.open(ids);
     await trial({ ids: [1, 2, 3], wiring }, async (group) => {

@@ -11,7 +11,7 @@ import { Undo } from './undo.ts';
 import { ids, untilRefused, comesBack } from './fixtures/disks.ts';
 
 test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
-  'a full disk ends its peer, the others go on, and with more room it returns',
+  'a full disk stops only its own peer, which returns once there is space',
   async () => {
     await trial({ ids: [1, 2], wiring: plain }, async (group) => {
       const undo = new Undo();
@@ -29,7 +29,7 @@ test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
         await comesBack(group);
         await group.peer(3).kill();
       } finally {
-        // Lazily: a process that is still there keeps its disk until it ends.
+        // Lazy unmount: a process that still runs keeps the disk until it exits.
         await undo.now();
       }
     });
@@ -47,7 +47,7 @@ describe('with a slow disk', () => {
 
   afterAll(() => slow.close());
 
-  test('a leader whose disk hangs holds nobody up, and accepts nothing itself', async () => {
+  test('a leader with a hung disk blocks no other peer, and accepts no message itself', async () => {
     const start = (id: number): StartOptions => (id === 3 ? slow.start : {});
     await trial({ ids, wiring: plain, start }, async (group) => {
       slow.hang();
@@ -63,13 +63,13 @@ describe('with a slow disk', () => {
     });
   });
 
-  test('a leave that the disk outlasts answers each message, and each answer is true', async () => {
+  test('a leave that times out on the disk gives each message a correct answer', async () => {
     const cluster = new Cluster();
     try {
       const peer = await cluster.startPeer(1, [], slow.start);
       await peer.until('it leads and is listed', () => peer.final.length === 2);
       slow.delay(2_500);
-      // The first is in the write under way, the others in those behind it.
+      // The first message is in the write in progress, the others in queued writes.
       peer.send({ cmd: 'send', text: 'm0', ref: 0 });
       await peer.status();
       const refs = [1, 2, 3, 4, 5];
@@ -100,7 +100,7 @@ describe('with a slow disk', () => {
     }
   });
 
-  /** A group of one whose disk the test slows. */
+  /** A one-peer group with a slow disk. */
   async function alone(story: (peer: PeerProcess) => Promise<void>): Promise<void> {
     const cluster = new Cluster();
     try {
@@ -112,7 +112,7 @@ describe('with a slow disk', () => {
     }
   }
 
-  test('input is not read on while far too much of it is not stored', async () => {
+  test('backpressure pauses stdin while too much input is not yet persisted', async () => {
     await alone(async (peer) => {
       slow.delay(1_000);
       const many = Array.from({ length: 20_000 }, (_, ref) => ({ cmd: 'send', text: 'm', ref }));
@@ -120,7 +120,7 @@ describe('with a slow disk', () => {
       await peer.event('history');
       const kinds = peer.events.map(({ event }) => event);
       const before = kinds.slice(0, kinds.indexOf('history')).filter((kind) => kind === 'accepted');
-      // What is held at most, and what is in the pipe and in chunks that were read.
+      // The buffer limit, plus the bytes in the pipe and in chunks already read.
       expect(before.length).toBeGreaterThan(20_000 - 8_192 - 4_000);
       slow.delay(0);
     });
@@ -131,7 +131,7 @@ describe('with a slow disk', () => {
       slow.hang();
       peer.send({ cmd: 'send', text: 'never stored', ref: 1 });
       await expect.poll(() => slow.hangs).toBe(true);
-      // Two of a kind can become one on their way.
+      // The OS may coalesce two identical signals.
       peer.signal('SIGINT');
       peer.signal('SIGTERM');
       expect(await peer.ended()).toEqual({ code: null, signal: 'SIGKILL' });

@@ -4,9 +4,9 @@ import type { StartOptions } from './cluster.ts';
 import { plain, trial } from './trial.ts';
 import { ids, untilRefused, comesBack } from './fixtures/disks.ts';
 
-test('a disk that refuses to let files grow ends its peer, and nothing is lost', async () => {
+test('a file size limit stops its peer, and nothing is lost', async () => {
   let limited = true;
-  // Files of this process may not pass 400 KiB; the signal that comes with it is ignored.
+  // Limits this process's files to 400 KiB, and ignores the resulting signal.
   const wrap = ['sh', '-c', `trap '' XFSZ; ulimit -f 800; exec "$@"`, 'sh'];
   const start = (id: number): StartOptions => (id === 3 && limited ? { wrap } : {});
   await trial({ ids, wiring: plain, start }, async (group) => {

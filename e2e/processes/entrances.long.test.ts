@@ -8,12 +8,12 @@ import { peakMbOf } from '../usage.ts';
 import { crowd, crumble, intrude } from './attacker.ts';
 import { plain, trial } from './trial.ts';
 
-/** What a small rented server has, MB. */
+/** The memory of a small virtual server, MB. */
 const MEMORY_MAX = 256;
 const NEWCOMERS = 20;
 const CALLS_A_SECOND = 500;
 
-test('a peer with little memory serves its group while all its entrances are misused', async () => {
+test('a peer with little memory serves its group under all floods at once', async () => {
   await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
     const victim = group.peer(3);
     const links: RawPeer[] = [];
@@ -28,7 +28,7 @@ test('a peer with little memory serves its group while all its entrances are mis
       for (const end of ends) end();
       for (const link of links) link.destroy();
     }
-    // Only Linux tells.
+    // Memory figures exist only on Linux.
     if (process.platform === 'linux') expect(peakMbOf(victim.pid)).toBeLessThan(MEMORY_MAX);
     expect(await group.atRest()).toEqual([]);
   });

@@ -8,21 +8,21 @@ import type { StatusEvent } from './peer-process.ts';
 import { Trial, plain } from './trial.ts';
 import { type Wiring, loopback } from './wiring.ts';
 
-/** How one evening and the days after it went. */
+/** The result of one scenario. */
 export interface Outcome {
   readonly size: number;
   readonly days: number;
   /** Days on which the peers that were up had a quorum. */
   readonly quorumDays: number;
   readonly newcomers: number;
-  /** For each message, how long it took until every other peer that was up showed it, milliseconds. */
+  /** For each message, the time until every other running peer showed it, milliseconds. */
   readonly heardMs: readonly number[];
   readonly violations: readonly string[];
-  /** Where everything was kept; null when nothing was wrong. */
+  /** Folder with the preserved data and logs; null on success. */
   readonly folder: string | null;
 }
 
-/** One line that a peer wrote. */
+/** One message that a peer sent. */
 interface Line {
   readonly text: string;
   /** How long it took until every other peer showed it, milliseconds. */
@@ -31,16 +31,16 @@ interface Line {
 
 type Group = Trial<Wiring>;
 
-/** A line has to be on every screen within this time, milliseconds. */
+/** Deadline for a message to reach every running peer, milliseconds. */
 export const heardMsMax = 2_000;
 
-/** How long the group may take to come to rest when everybody is back, milliseconds. */
+/** Deadline for convergence once all peers are back, milliseconds. */
 const restMsMax = 30_000;
 
-/** In some evenings a peer is off the list after this silence, and a day may last longer, milliseconds. */
+/** Some scenarios remove a silent voter after this time, which a day may exceed, milliseconds. */
 const shortEvictionMs = 3_500;
 
-/** Each of these peers writes a line, and each waits until it shows the lines of the others. */
+/** Each of these peers sends a message and waits until it shows those of the others. */
 export async function talk(group: Group, ids: readonly number[]): Promise<readonly Line[]> {
   return await Promise.all(
     ids.map(async (id) => {
@@ -53,7 +53,7 @@ export async function talk(group: Group, ids: readonly number[]): Promise<readon
   );
 }
 
-/** Peers start again. They find each other by what is in their own folders. */
+/** Restarts peers, which find each other by the addresses in their data folders. */
 export async function comeBack(group: Group, ids: readonly number[]): Promise<void> {
   await Promise.all(ids.map((id) => group.start(id, { joinBy: [] })));
 }
@@ -64,13 +64,13 @@ export async function joinThrough(group: Group, id: number, host: number): Promi
   await group.start(id, { joinBy: ['--invite', invite] });
 }
 
-/** A peer quits, as when somebody closes the app. */
+/** Quits a peer gracefully, as closing the app does. */
 export async function quit(group: Group, id: number): Promise<void> {
   const { code, signal } = await group.peer(id).quit();
   if (code !== 0) throw new Error(`peer ${id} quit and ended with ${code ?? signal}`);
 }
 
-/** True if these peers can make messages final, as far as each of them knows. */
+/** True if each of these peers reports a quorum. */
 function haveQuorum(statuses: readonly StatusEvent[]): boolean {
   const up = new Set(statuses.map(({ id }) => id));
   return statuses.every(({ lists }) =>
@@ -81,7 +81,7 @@ function haveQuorum(statuses: readonly StatusEvent[]): boolean {
   );
 }
 
-/** Draws an evening and the days after it from a seed, and tells them. */
+/** Generates a scenario (an evening and the following days) from a seed, and runs it. */
 export async function evening(seed: number): Promise<Outcome> {
   const story = new Story(seed);
   try {
@@ -110,7 +110,7 @@ class Story {
     const random = new Random(seed);
     const size = random.pick([3, 4, 5, 9]);
     this.#random = random;
-    // There is room between the ids: a newcomer may be the highest, the lowest, or in the middle.
+    // Ids have gaps, so that a joining peer may be the highest, the lowest, or in between.
     this.#first = Array.from({ length: size }, (_, i) => (i + 1) * 10);
     this.#evicts = random.chance(0.25);
     const args = this.#evicts ? ['--evict-after-ms', String(shortEvictionMs)] : [];
@@ -132,7 +132,7 @@ class Story {
     this.violations.push(...(await group.histories.atRest(group.cluster.running())));
   }
 
-  /** Ends everything; keeps the folder if something was wrong. */
+  /** Stops all peers; preserves the folder on failure. */
   async end(): Promise<Outcome> {
     const { cluster } = this.#group;
     const isSound = this.violations.length === 0;
@@ -150,7 +150,7 @@ class Story {
     };
   }
 
-  /** Some peers are back, perhaps with newcomers. All of them talk, and go again. */
+  /** One day: some peers return, new ones may join, and all send and quit again. */
   async #day(): Promise<void> {
     const random = this.#random;
     this.#days += 1;
@@ -176,8 +176,8 @@ class Story {
   }
 
   /**
-   * Half of them at most, mostly two or more. One was there on the first evening: two newcomers that
-   * never met do not know of each other.
+   * Picks at most half of the peers, usually two or more. One is from the first evening, since two later joiners may
+   * not know each other.
    */
   #whoIsBack(): readonly number[] {
     const first = this.#shuffled(this.#first);
@@ -200,8 +200,8 @@ class Story {
   }
 
   /**
-   * Everybody writes, and everybody hears it. True if the peers had a quorum; then they also wait until
-   * every line is final.
+   * Every peer sends, and receives all messages. Returns whether they had a quorum; if so, also waits until all
+   * messages are final.
    */
   async #talk(up: readonly number[]): Promise<boolean> {
     const lines = await talk(this.#group, up);
@@ -217,7 +217,7 @@ class Story {
     return true;
   }
 
-  /** In any order, one by one or at the same instant. Now and then a computer dies before its app quits. */
+  /** Quits peers in random order, one by one or all at once. Occasionally a peer is killed instead. */
   async #everybodyGoes(up: readonly number[]): Promise<void> {
     const random = this.#random;
     const pauseMsMax = random.pick([0, 0, 50, 1_000]);

@@ -10,7 +10,7 @@ import type { Wiring } from './wiring.ts';
 /** How long a large group may take to form, milliseconds. */
 const settleMs = 120_000;
 
-/** Everybody quits, evenly spread over `withinMs`. What is wrong afterwards; empty when nothing is. */
+/** Quits all peers, evenly spread over `withinMs`, and returns the violations. */
 export async function exodus(size: number, withinMs: number): Promise<readonly string[]> {
   const ids = Array.from({ length: size }, (_, i) => i + 1);
   return await trial({ ids, wiring: plain, settleMs }, async (group) => {
@@ -23,7 +23,7 @@ export async function exodus(size: number, withinMs: number): Promise<readonly s
     );
     const last = lastVoters(group, commit);
     if (last.length !== 3) return [`${last.length} voters remain: ${last.join(', ')}`];
-    // One after the other sleeps.
+    // Each remaining voter is offline in turn.
     await comeBack(group, last.slice(1));
     for (const [i, sleeper] of last.entries()) {
       const pair = last.filter((id) => id !== sleeper);
@@ -40,7 +40,7 @@ export async function exodus(size: number, withinMs: number): Promise<readonly s
   });
 }
 
-/** The shortest list of voters that anybody told of since this mark: nobody joined, so it is the last one. */
+/** The smallest voter set reported since this point. No peer joined, so it is the latest. */
 function lastVoters(group: Trial<Wiring>, since: number): readonly number[] {
   const told = group.ids.flatMap((id) => group.peer(id).events);
   return told

@@ -16,7 +16,7 @@ import { FILE } from '../../shared/record/record.ts';
 import { intrude } from './attacker.ts';
 import { plain, trial } from './trial.ts';
 
-test('whoever has a link takes no photo off the disks of others', async () => {
+test('the holder of an invite link cannot evict photos from members’ disks', async () => {
   const ids = [1, 2, 3];
   await trial({ ids, wiring: plain, args: ['--keep-files', '40M'] }, async (group) => {
     const { cluster } = group;
@@ -34,7 +34,7 @@ test('whoever has a link takes no photo off the disks of others', async () => {
     };
     const digest = await photo('Grandma.jpg', 12_000_000);
 
-    // Mallory comes under two names, both of which are asked first about this photo. He says that he has it.
+    // Mallory joins under two identities that both rank first for this photo, and claims to have a copy.
     const keys = await Promise.all(
       ids.map(async (id) => (await group.peer(id).event('ready')).key),
     );
@@ -48,7 +48,7 @@ test('whoever has a link takes no photo off the disks of others', async () => {
         void claimEverything(link);
       }
     }
-    // Then he names files that do not exist, and with which the disks would be full.
+    // Then he announces nonexistent files that would fill the disks.
     const { group: id } = await group.peer(1).event('ready');
     const inventions = inventedFiles(id, names[0] as Identity);
     links[2]?.send({ kind: 'submit', messages: inventions });
@@ -59,7 +59,7 @@ test('whoever has a link takes no photo off the disks of others', async () => {
         return group.peer(one).until('named', () => final.some(({ message }) => message === last));
       }),
     );
-    // Another photo has its turn when room was made for his files.
+    // A second photo is processed only after the eviction for his files.
     await photo('Lake.jpg', 1_000_000);
     const isAt = (one: number): boolean =>
       existsSync(join(cluster.dataOf(one), 'files.noindex', digest));
@@ -68,7 +68,7 @@ test('whoever has a link takes no photo off the disks of others', async () => {
   });
 });
 
-/** Two people who come before all of these in the order in which a file is kept. */
+/** Finds two identities that rank before all of these as keepers of a file. */
 function namesBefore(digest: string, keys: readonly string[]): readonly Identity[] {
   const names: Identity[] = [];
   while (names.length < 2) {

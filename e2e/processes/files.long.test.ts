@@ -22,13 +22,13 @@ import {
   whileBytesCome,
 } from './fixtures/files.ts';
 
-/** Asks for the file of a message as soon as a peer has that. */
+/** Requests a message's file as soon as the peer has the message. */
 async function fetchFile(peer: PeerProcess, message: string): Promise<void> {
   await peer.until('the message', () => peer.final.some((entry) => entry.message === message));
   peer.send({ cmd: 'fetch', message });
 }
 
-/** Without what is noted about them. */
+/** Excludes the files' metadata. */
 function filesOnDisk(cluster: Cluster, id: number): readonly string[] {
   return bytesOnDisk(cluster, id).filter((name) => !name.includes('.'));
 }
@@ -41,7 +41,7 @@ function hasWhole(cluster: Cluster, id: number, digest: string): boolean {
   return has(cluster, id, `${digest}.list`);
 }
 
-/** Whether each piece of a file is at one of these peers. */
+/** Whether each chunk of a file is on at least one of these peers. */
 function haveTogether(
   cluster: Cluster,
   ids: readonly number[],
@@ -58,13 +58,13 @@ function haveTogether(
   return true;
 }
 
-/** Ada deletes the message with a file, which takes that from every disk. */
+/** Ada deletes the message, which erases its file on every disk. */
 async function deleteFile(cluster: Cluster, message: string): Promise<void> {
   cluster.peer(1).send({ cmd: 'delete', message });
   await emptied(cluster, [1, 2, 3]);
 }
 
-test('a large file comes when somebody wants it, and goes on after a crash', async () => {
+test('a large file is downloaded on request, and resumes after a crash', async () => {
   await onThree(async ({ cluster }) => {
     const film = makeFile('film.mp4', 105_000_000);
     const message = await sendFile(cluster.peer(1), film.path);
@@ -87,7 +87,7 @@ test('a large file comes when somebody wants it, and goes on after a crash', asy
   });
 });
 
-test('Ada is killed before anybody has all of her film, and each of the others later: both finish', async () => {
+test('Ada is killed before any peer has her whole video, and each of the others later: both finish', async () => {
   await onThree(async ({ cluster }) => {
     const { bytes, path } = makeFile('film', 12_000_000);
     const message = await sendFile(cluster.peer(1), path);
@@ -111,7 +111,7 @@ test('Ada is killed before anybody has all of her film, and each of the others l
   });
 });
 
-test('a damaged copy is not served, and the right bytes come from somebody else', async () => {
+test('a corrupt copy is not served, and another peer supplies the right bytes', async () => {
   await onThree(async ({ cluster }) => {
     await cluster.peer(3).kill();
     const { bytes, path } = makeFile('film', 12_000_000);
@@ -131,7 +131,7 @@ test('a damaged copy is not served, and the right bytes come from somebody else'
   });
 });
 
-test('a deleted file goes from every disk: while it comes, where somebody was away, and if it was sent twice', async () => {
+test('a deleted file is erased on every disk: mid-download, on an offline peer, and if it was sent twice', async () => {
   await onThree(async ({ cluster }) => {
     const [ada, ben, cleo] = [1, 2, 3].map((id) => cluster.peer(id)) as [
       PeerProcess,
@@ -156,7 +156,7 @@ test('a deleted file goes from every disk: while it comes, where somebody was aw
   });
 });
 
-/** A newcomer's copy of a file does not count for an hour. A restarted peer takes no voter that it knows for a newcomer. */
+/** A new member's copy does not count for an hour. After a restart, a peer no longer treats known voters as new. */
 async function endNewcomersHour(cluster: Cluster): Promise<void> {
   // A kill could come before the newest voter is stored as known.
   await Promise.all(cluster.running().map((peer) => peer.quit()));
@@ -164,7 +164,7 @@ async function endNewcomersHour(cluster: Cluster): Promise<void> {
   await cluster.settled();
 }
 
-test('disks that are full keep two copies of every file, and cupboards have them all', async () => {
+test('full disks retain two copies of every file, and file archives hold them all', async () => {
   const cluster = await Cluster.start(3, ['--keep-files', '40M']);
   try {
     await endNewcomersHour(cluster);
@@ -179,12 +179,12 @@ test('disks that are full keep two copies of every file, and cupboards have them
       digests.map((digest) => [1, 2, 3].filter((id) => has(cluster, id, digest)).length);
     expect(copies()).toEqual([3, 3, 3]);
 
-    // Now everybody needs room at the same time. Only one of the three may drop the oldest file.
+    // Now all peers need space at once. Only one of the three may evict the oldest file.
     await send('d');
     await cluster.peer(1).until('one has dropped it', () => copies()[0] !== 3);
     for (const id of [1, 2, 3]) cluster.peer(id).send({ cmd: 'send', text: `Room at ${id}?` });
     await cluster.peer(2).until('texts', () => cluster.peer(2).texts().length === 7);
-    // The others ask before they drop it, and have an answer within two seconds.
+    // The others ask before they evict it, and get an answer within two seconds.
     for (const end = Date.now() + 3_000; Date.now() < end;) {
       expect(Math.min(...copies())).toBe(2);
       await cluster.peer(1).change(100);
@@ -194,7 +194,7 @@ test('disks that are full keep two copies of every file, and cupboards have them
   }
 });
 
-test('a file that was taken off a computer comes back when somebody wants it', async () => {
+test('a locally removed file is downloaded again on request', async () => {
   await onThree(async ({ cluster }) => {
     await endNewcomersHour(cluster);
     const [ada, ben, cleo] = [cluster.peer(1), cluster.peer(2), cluster.peer(3)];
@@ -206,7 +206,7 @@ test('a file that was taken off a computer comes back when somebody wants it', a
     await cleo.until('gone', () => filesOnDisk(cluster, 3).length === 0);
     ada.send({ cmd: 'free', message, ref: 'last' });
     await ada.event('error', ({ ref }) => ref === 'last');
-    // Ben wants it while nobody is here who has it, and still does after a restart.
+    // Ben requests it while no holder is online, and the request survives a restart.
     await ada.kill();
     ben.send({ cmd: 'fetch', message });
     await ben.event(
@@ -224,7 +224,7 @@ test('a file that was taken off a computer comes back when somebody wants it', a
 });
 
 test.skipIf(process.getuid?.() !== 0 || process.platform !== 'linux')(
-  'files leave the disk room for the conversation',
+  'files leave free disk space for the conversation',
   async () => {
     const [cluster, undo] = [new Cluster(), new Undo()];
     let ben: PeerProcess | null = null;

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { makeFile, sendFile, saved, onThree, emptied } from './fixtures/files.ts';
 
-/** The beginning of a photo with 400 times 300 pixels. */
+/** The header of a 400 × 300 photo. */
 const JPEG = Buffer.from('ffd8ffc0001108012c0190', 'hex');
 
-test('a file goes to everybody, and from whoever has it to those who come later', async () => {
+test('a file reaches every peer, and later joiners get it from any holder', async () => {
   await onThree(async ({ cluster }) => {
     const photo = makeFile('Hütte', 3_500_000, JPEG);
     const message = await sendFile(cluster.peer(1), photo.path, 'Look!');
@@ -21,7 +21,7 @@ test('a file goes to everybody, and from whoever has it to those who come later'
     });
     expect(await saved(late, message)).toEqual(photo.bytes);
 
-    // Its author comes back and deletes it: the bytes go from every disk.
+    // The author returns and deletes it, which erases it on every disk.
     const author = await cluster.startPeer(1);
     author.send({ cmd: 'delete', message });
     await emptied(cluster, [1, 2, 3, 4]);

@@ -67,7 +67,7 @@ test('the highest leads also where peers join by link and by code', async () => 
   await allFollow(3, [one, two, three]);
 });
 
-test('where the founder has the app’s id, a higher newcomer waits for an hour, and all say until when', async () => {
+test('if the founder has an app’s id, a higher joining peer waits an hour to lead, and all peers report the deadline', async () => {
   const before = Date.now();
   const { founder, seed } = await found(1_000_000);
   const higher = start(2_000_000, 0, seed);
@@ -82,7 +82,7 @@ test('where the founder has the app’s id, a higher newcomer waits for an hour,
   }
 });
 
-test('the error that ends a peer is its last one', async () => {
+test('a fatal error is the last error that a peer emits', async () => {
   const { founder, seed } = await found(9);
   const used = await founder.invite({ uses: 1 });
   await allFollow(9, [founder, start(2, 0, ['--invite', used], elsewhere())]);

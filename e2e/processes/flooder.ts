@@ -23,26 +23,26 @@ import {
 import { heartbeat } from './attacker.ts';
 import type { Flood } from './trials/floods.ts';
 
-/** Frames and calls so far. */
+/** Frames and connections so far. */
 let sent = 0;
 
-/** Strangers a second, at all peers together. */
+/** Unauthenticated connections per second, across all victims. */
 const CALLS_A_SECOND = 500;
-/** Frames may wait for a slow peer up to so many bytes. */
+/** Maximum bytes buffered for a slow victim. */
 const WAITING_BYTES_MAX = 256 * 1024;
-/** Small frames leave together, in as many bytes as TLS encrypts at once: that costs the attacker the least. */
+/** Small frames are batched to the TLS record size, which is cheapest for the attacker. */
 const PIECE_BYTES = 16 * 1024;
 const IDS_IN_AN_OFFER = 8_000;
 
-/** The first bytes of a TLS handshake that never goes on. */
+/** The first bytes of a TLS handshake that never completes. */
 const HALF_A_HELLO = Buffer.from('16030100c8010000c40303', 'hex');
 
-/** An id that nobody has heard of. */
+/** An unknown id. */
 function anyId(n: number): string {
   return `01890000-0000-7000-8000-${n.toString(16).padStart(12, '0')}`;
 }
 
-/** A text that says to be the first of somebody. Its id is right, its signature is not. */
+/** A text that claims to be an author's first, with a valid id and an invalid signature. */
 function spam(group: Uint8Array, author: string, n: number): Message {
   const sentAt = Date.now();
   const draft = { type: TEXT, salt: new Uint8Array(SALT_BYTES), content: Buffer.from(`spam ${n}`) };
@@ -77,7 +77,7 @@ function framesOf(kind: Flood, group: Uint8Array, own: string): () => ProtocolMe
   }
 }
 
-/** Links with one peer, one after the other, as fast as it takes what comes. */
+/** Floods one victim as fast as it reads, reconnecting whenever it is disconnected. */
 async function pour(kind: Flood, invite: string, port: number): Promise<void> {
   const parsed = parseInvite(invite);
   if (!parsed.ok) throw new Error(parsed.error);
@@ -113,7 +113,7 @@ async function pour(kind: Flood, invite: string, port: number): Promise<void> {
   }
 }
 
-/** Strangers who say nothing, half a word, or nonsense, and stay until they are sent away. */
+/** Opens connections that send nothing, a partial handshake or garbage, and stay until they are closed. */
 function call(port: number, localAddress: string, n: number): void {
   const socket = connect({ host: '127.0.0.1', port, localAddress });
   socket.on('error', () => undefined);

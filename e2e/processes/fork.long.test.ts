@@ -27,7 +27,7 @@ concurrently(
     dora.send({ cmd: 'go-on' });
     await dora.statusWhere('it is alone', ({ voters }) => voters.length === 1);
     const { key } = await dora.event('ready');
-    // Everybody else may start anew before anybody comes back.
+    // All other peers may restart before any missing member returns.
     await dora.kill();
     const waiting = await group.startPeer(4);
 
@@ -46,12 +46,12 @@ concurrently(
     const group = await startGroup(4, context);
     const [one, three] = [group.peer(1), group.peer(3)];
     await says(three, 'to all', [one, three]);
-    // A peer that stores this message stores with it that the first one is final.
+    // Persisting this message also persists that the first one is final.
     await says(three, 'to all again', [one, three]);
     const numberAt = ({ final }: PeerProcess): number | undefined =>
       final.find(({ text }) => text === 'to all')?.seq;
     const number = numberAt(one);
-    // What only the third has is not lost either, though it comes back much later.
+    // Messages that only the third peer has survive too, although it returns much later.
     for (const id of [2, 4]) await group.peer(id).kill();
     await three.statusWhere('nobody is a quorum', ({ established }) => !established);
     await one.kill();
@@ -70,7 +70,7 @@ concurrently(
     await alone.until('its message is final', () => alone.texts().includes('is anybody there?'));
     const newcomers = [await group.startPeer(8), await group.startPeer(9)];
     await says(newcomers[0] as PeerProcess, 'hello', [alone, ...newcomers]);
-    // The numbers of what was final are as before.
+    // Final messages keep their numbers.
     expect(newcomers.map(numberAt)).toEqual([number, number]);
 
     const late = await group.startPeer(3);

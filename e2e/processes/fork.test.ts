@@ -20,7 +20,7 @@ concurrently(
     cleo.send({ cmd: 'go-on' });
     await cleo.statusWhere('it is alone', ({ voters }) => voters.length === 1);
     await says(ben, 'we are still here', [ada, ben]);
-    // By now Cleo has told both of them.
+    // By now Cleo has announced her fork to both.
     await expect.poll(() => toldOf(ada) + toldOf(ben)).toBeGreaterThan(1);
     cleo.send({ cmd: 'remove', member: key, ref: 'removal' });
     expect(await cleo.event('error', ({ ref }) => ref === 'removal')).toBeDefined();
@@ -28,7 +28,7 @@ concurrently(
       const { commit: now, established, members } = await peer.status();
       expect([established, now > commit]).toEqual([true, true]);
       expect(members.filter(({ admin }) => admin === true).map(({ id }) => id)).toEqual([1]);
-      // They are told, and nobody goes along by themselves.
+      // Both report the fork, and neither follows it automatically.
       expect(await goneOn(peer)).toMatchObject({ isHere: false });
       expect((await peer.status()).voters).toEqual(expect.arrayContaining([1, 2]));
     }
@@ -59,7 +59,7 @@ concurrently(
   },
 );
 
-/** How often this peer was told that the group has gone on without it. */
+/** Counts this peer's reports that the group has forked without it. */
 function toldOf({ stderr }: PeerProcess): number {
   return stderr.split('"code":"GONE_ON"').length - 1;
 }

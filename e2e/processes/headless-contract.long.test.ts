@@ -10,7 +10,7 @@ import { PeerProcess, type StatusEvent } from './peer-process.ts';
 import { root, home, started, start, startOn, startAlone } from './fixtures/headless-contract.ts';
 
 describe('options', () => {
-  test('port 0 picks a free one, which the folder keeps; so it does with name and id', async () => {
+  test('port 0 picks a free port, which the folder persists along with name and id', async () => {
     const first = startAlone('--name', 'Ada');
     const { port } = await first.event('ready');
     expect(port).toBeGreaterThan(0);
@@ -33,7 +33,7 @@ describe('options', () => {
     await second.statusWhere('both are members', ({ voters }) => voters.length === 2);
   });
 
-  test('a peer that joined by an invite has one for others on the same machine', async () => {
+  test('a peer that joined by invite can invite others on the same machine', async () => {
     const invite = await startAlone().invite();
     const elsewhere = join(home, 'elsewhere');
     mkdirSync(elsewhere);
@@ -47,7 +47,7 @@ describe('options', () => {
 });
 
 describe('events and commands', () => {
-  test('a joiner is ready at 0, told of its progress, and gets everything', async () => {
+  test('a joining peer is ready at 0, reports its progress, and receives the whole history', async () => {
     const cluster = new Cluster();
     try {
       const first = await cluster.startPeer(1);
@@ -67,8 +67,8 @@ describe('events and commands', () => {
   });
 });
 
-describe('the end', () => {
-  test('the others see who quits, wait for nobody who leaves for good, and need not answer', async () => {
+describe('shutdown', () => {
+  test('peers see who quits, do not wait for a member who leaves for good, and need not answer', async () => {
     const cluster = await Cluster.start(4);
     try {
       expect((await cluster.peer(4).quit()).code).toBe(0);
@@ -90,7 +90,7 @@ describe('the end', () => {
     }
   });
 
-  test('the end of input gives a slow reader every entry and every answer, and cuts no line', async () => {
+  test('at end of input a slow reader gets every entry and answer, and no truncated line', async () => {
     const peer = startAlone();
     const { stdout, stdin } = peer.child;
     // 64 KiB at most in 20 ms: the peer has its answers ready long before they are read.
@@ -112,7 +112,7 @@ describe('the end', () => {
     expect(answers).toEqual(Array<number>(10).fill(1_000));
   });
 
-  test('a reader that is far behind when its peer leaves meets no gap', async () => {
+  test('a reader that lags far behind at shutdown sees no gap', async () => {
     const cluster = await Cluster.start(2);
     try {
       const [slow, other] = [cluster.peer(1), cluster.peer(2)];
@@ -122,10 +122,10 @@ describe('the end', () => {
         for (let i = 0; i < count; i++) other.send({ cmd: 'send', text: `${n++} ${text}` });
       };
       slow.child.stdout?.pause();
-      // More than the peer keeps for a reader: it stops, to fetch the rest from its disk later.
+      // More than the peer buffers for a reader: it pauses, and later reads the rest from disk.
       say(6_000);
       await other.until('all are final', () => other.texts().length === 6_000, 60_000);
-      // What becomes final while it leaves must not be shown before what is missing.
+      // Entries committed during the leave must not be emitted before the backlog.
       const more = setInterval(() => say(5), 5);
       slow.send({ cmd: 'quit' });
       slow.child.stdout?.resume();
@@ -142,7 +142,7 @@ describe('the end', () => {
   test('a second signal cuts the leave short', async () => {
     const cluster = await Cluster.start(2);
     try {
-      // The one that could let it go does not answer.
+      // The peer that has to confirm the leave does not answer.
       cluster.peer(2).signal('SIGSTOP');
       const peer = cluster.peer(1);
       peer.signal('SIGTERM');
@@ -156,7 +156,7 @@ describe('the end', () => {
     }
   });
 
-  test('/dev/null is not read: a service lives', async () => {
+  test('stdin at /dev/null does not stop a service', async () => {
     const first = startAlone();
     const { port } = await first.event('ready');
     const node = `${root}node_modules/.bin/node`;
@@ -177,7 +177,7 @@ describe('the end', () => {
       await first.statusWhere('it has left', ({ voters }) => !voters.includes(2));
       expect(await ended).toEqual([0, null]);
     } finally {
-      // Before its folder goes.
+      // Stop the process before its folder is removed.
       service.kill('SIGKILL');
       await ended;
     }
@@ -186,7 +186,7 @@ describe('the end', () => {
 
 describe('the terminal interface', () => {
   test.runIf(process.platform === 'linux')(
-    'at a terminal an error is told once, in words',
+    'in a terminal an error is printed once, as plain text',
     async () => {
       const invite = await startAlone().invite();
       const command = `"${root}node_modules/.bin/node" "${root}dist/main/cli.js" --id 1 --port 0 --data "${home}/same-id"`;
@@ -202,7 +202,7 @@ describe('the terminal interface', () => {
   test('a message that is not final is marked, and printed again when it is', async () => {
     const cluster = await Cluster.start(3);
     try {
-      // With the second message a peer stores that the first one is final, and with it the list of all three.
+      // Persisting the second message also persists that the first one, and the voter set of all three, are final.
       for (const text of ['one', 'two']) {
         cluster.peer(1).send({ cmd: 'send', text });
         await cluster.peer(1).until('final', () => cluster.peer(1).texts().includes(text));

@@ -83,7 +83,7 @@ describe('events and commands', () => {
       ref: { any: ['thing'] },
       message: expect.stringMatching(uuidV7),
     });
-    // The last one says what this peer's app can read.
+    // The last entry is this peer's features record.
     await peer.until('four final entries', () => peer.final.length >= 4);
     const common = {
       event: 'final',
@@ -138,7 +138,7 @@ describe('events and commands', () => {
     expect(peer.events.filter(({ event }) => event === 'error')).toEqual([]);
     expect(peer.accepted.has(1)).toBe(true);
     const again = startAlone('--data', 'quick');
-    // It may have become final before the quit, and is told once a process.
+    // The message may have become final before the quit; each process reports it once.
     await again.statusWhere(
       'all is final',
       ({ established, pending }) => established && pending === 0,
@@ -148,7 +148,7 @@ describe('events and commands', () => {
     expect(entries.map(({ text }) => text)).toContain('hello');
   });
 
-  test('bad input gets an error each, and the process goes on', async () => {
+  test('each bad input gets an error, and the process continues', async () => {
     const peer = startAlone();
     await peer.event('ready');
     peer.sendRaw('nonsense\n[1]\nnull\n\n');
@@ -178,7 +178,7 @@ describe('events and commands', () => {
     expect(peer.exit).toBeNull();
   });
 
-  test('a ref that cannot be echoed and a text far too long cost nothing else', async () => {
+  test('a ref that cannot be echoed and an oversized text affect no other command', async () => {
     const peer = startAlone();
     const depth = 20_000;
     const deep = `${'['.repeat(depth)}${']'.repeat(depth)}`;
@@ -195,7 +195,7 @@ describe('events and commands', () => {
     expect(peer.texts()).toEqual(['fine']);
   });
 
-  test('a peer tells each final entry once per process, after the commit of its ready', async () => {
+  test('a peer emits each final entry once per process, starting after the commit index in its ready event', async () => {
     const first = startAlone();
     first.send({ cmd: 'send', text: 'one', ref: 1 });
     await first.until('final', () => first.texts().includes('one'));
@@ -205,7 +205,7 @@ describe('events and commands', () => {
     expect(commit).toBe(first.final.length);
     second.send({ cmd: 'send', text: 'two', ref: 2 });
     await second.until('final', () => second.texts().includes('two'));
-    // Those that the peer writes by itself may come before or after.
+    // The peer's automatic records may come before or after.
     const told = second.final.map(({ seq }) => seq);
     expect(told).toEqual(told.map((_, i) => commit + 1 + i));
   });
@@ -237,8 +237,8 @@ describe('events and commands', () => {
   });
 });
 
-describe('the end', () => {
-  test('the end of input sends own messages first', async () => {
+describe('shutdown', () => {
+  test('at end of input the peer first sends its own messages', async () => {
     const peer = startAlone();
     peer.send({ cmd: 'send', text: 'last words', ref: 1 });
     peer.child.stdin?.end();
@@ -253,18 +253,15 @@ describe('the end', () => {
     expect((await peer.ended()).code).toBe(0);
   });
 
-  test.runIf(process.platform === 'linux')(
-    'an output that takes no more is a failure',
-    async () => {
-      const node = `${root}node_modules/.bin/node`;
-      const args = [`${root}dist/main/cli.js`, '--json', '--id', '1', '--port', '0'];
-      const child = spawn(node, args, {
-        env: { ...process.env, LOCKSTEP_HOME: home },
-        stdio: ['pipe', openSync('/dev/full', 'w'), 'ignore'],
-      });
-      expect(await once(child, 'exit')).toEqual([1, null]);
-    },
-  );
+  test.runIf(process.platform === 'linux')('an unwritable stdout is a failure', async () => {
+    const node = `${root}node_modules/.bin/node`;
+    const args = [`${root}dist/main/cli.js`, '--json', '--id', '1', '--port', '0'];
+    const child = spawn(node, args, {
+      env: { ...process.env, LOCKSTEP_HOME: home },
+      stdio: ['pipe', openSync('/dev/full', 'w'), 'ignore'],
+    });
+    expect(await once(child, 'exit')).toEqual([1, null]);
+  });
 });
 
 describe('the terminal interface', () => {
@@ -274,7 +271,7 @@ describe('the terminal interface', () => {
     await peer.until('ready', () => printed().includes('listens at'));
     peer.sendRaw('hello there\n');
     await peer.until('final', () => printed().includes('#3 Ada: hello there'));
-    // The last entry says what this peer's app can read.
+    // The last entry is this peer's features record.
     await peer.until('its record', () => printed().includes('#4 Ada told the group'));
     peer.sendRaw('/status\n/peers\n/history 2\n/invite\n/help\n/nonsense\n');
     await peer.until('an answer to each', () => printed().includes('/nonsense'));

@@ -2,9 +2,9 @@
 import { Judge } from '../../main/lab/checker.ts';
 import type { FinalEvent, PeerEvent, PeerProcess } from './peer-process.ts';
 
-/** The one history of a group, and everything that must agree with it. */
+/** The group's canonical history, against which all reports are checked. */
 export class Histories extends Judge {
-  /** Asks a peer for the entries of the gap, which it has in its folder. */
+  /** Fills a gap with the entries that a peer has persisted. */
   async fillGap(peer: PeerProcess): Promise<readonly string[]> {
     const faults: string[] = [];
     for (let { gap } = this; gap !== null; { gap } = this) {
@@ -16,8 +16,8 @@ export class Histories extends Judge {
   }
 
   /**
-   * G4 and G8, once everything has come to rest: everything accepted is final, and each of these peers
-   * has the whole history in its data folder, without what was deleted.
+   * Checks G4 and G8 after convergence: every accepted message is final, and each of these peers has persisted the
+   * whole history, without deleted content.
    */
   async atRest(peers: readonly PeerProcess[]): Promise<readonly string[]> {
     const folders = await Promise.all(peers.map(async (peer) => await stored(peer)));
@@ -39,7 +39,7 @@ async function stored(peer: PeerProcess): Promise<readonly FinalEvent[]> {
   const { commit } = await peer.status();
   const all: FinalEvent[] = [];
   while (all.length < commit) all.push(...(await page(peer, all.length + 1, 500)));
-  // The page may go on past the mark that was asked for. By then the reader has been told of those entries.
+  // The page may extend past the requested commit index. By then the peer has emitted those entries.
   return all.slice(0, commit);
 }
 
@@ -53,7 +53,7 @@ async function page(
   peer.send({ cmd: 'history', from, limit });
   const { entries } = await peer.event('history', (event) => peer.events.indexOf(event) >= seen);
   if (entries.length === 0) throw new Error(`no history at ${from}`);
-  // Pages are large and many, and nobody asks for them again.
+  // Pages are large and never read again, so release them.
   peer.events.splice(seen, peer.events.length, ...withoutPages(peer.events.slice(seen)));
   return entries;
 }

@@ -13,11 +13,11 @@ import type { Wiring } from './wiring.ts';
 export type Home =
   /** With a public address, and nothing in between. */
   | 'open'
-  /** Behind a router that keeps the port of a program, whomever that talks to. */
+  /** Behind a NAT with endpoint-independent port mapping. */
   | 'router'
-  /** Behind a router that takes a new port for each conversation: nobody can tell the next one. */
+  /** Behind a symmetric NAT, which picks an unpredictable port for each flow. */
   | 'random-router'
-  /** Behind one that lets only TCP through. */
+  /** Behind a router that passes only TCP. */
   | 'no-udp';
 
 const NODES_HOST = '45.0.200.2';
@@ -118,7 +118,7 @@ export class Internet implements Wiring {
     await once(nodes.stdout, 'data');
   }
 
-  /** The home gets another public address, as in another café: whatever was open is cut. */
+  /** Gives the home a new public address, which breaks its open connections. */
   move(id: number): void {
     const router = `${this.#name}r${id}`;
     run('ip', ['-n', router, 'addr', 'del', `45.0.${id}.2/24`, 'dev', 'wan']);
@@ -160,7 +160,7 @@ interface End {
   readonly address: string;
 }
 
-/** What a router does: nobody comes in who was not called from inside. */
+/** The router's NAT and firewall rules: inbound traffic passes only in reply to outbound traffic. */
 function rulesOf(home: Home): string {
   const random = home === 'random-router' ? 'fully-random' : '';
   const noUdp = home === 'no-udp' ? 'meta l4proto udp drop' : '';

@@ -6,7 +6,7 @@
 import { Cluster, historyFaults, orderFaults } from './cluster.ts';
 import type { FinalEvent, PeerProcess } from './peer-process.ts';
 
-/** What one telling of the story found. */
+/** The result of one run. */
 export interface Outcome {
   readonly accepted: number;
   readonly final: number;
@@ -28,7 +28,7 @@ async function allAccepted(peer: PeerProcess, count: number): Promise<void> {
   await peer.until(`${count} accepted`, () => peer.accepted.size >= count);
 }
 
-/** Tells the story once. Throws where something does not happen in time. */
+/** Runs the scenario once. Throws if a step times out. */
 export async function leaderKilled(): Promise<Outcome> {
   const cluster = await Cluster.start(3);
   try {
@@ -38,7 +38,7 @@ export async function leaderKilled(): Promise<Outcome> {
     for (const id of [1, 2, 3]) sent.get(id)?.push(...cluster.peer(id).accepted.values());
     await cluster.allFinal([...sent.values()].flat());
 
-    // The leader dies while messages of all three are on their way.
+    // Kill the leader while messages of all three peers are in flight.
     const dead = cluster.peer(3);
     for (const id of [1, 2, 3]) sendMany(cluster.peer(id), `second-${id}`, 50);
     await dead.until('some accepted', () => dead.accepted.size > 100);

@@ -7,7 +7,7 @@ import { bothWays, oneWay } from './wiring.ts';
 const ids = [1, 2, 3];
 const three = { ids, wiring: (all: readonly number[]) => ProxyNetwork.open(all) };
 
-test('slow links that break again and again under load lose and double nothing', async () => {
+test('slow connections that break repeatedly under load lose and duplicate nothing', async () => {
   await trial(three, async (group) => {
     const { network } = group;
     network.delay(bothWays([1], [2, 3]), 30);
@@ -16,7 +16,7 @@ test('slow links that break again and again under load lose and double nothing',
     for (let round = 0; round < 12; round++) {
       const texts = ids.flatMap((id) => group.send(id, 20));
       all.push(...texts);
-      // In the middle of it: as soon as some of this round have arrived somewhere.
+      // Break mid-round, as soon as any peer has received some of its messages.
       const mark = group.peer(2).final.length;
       await group.peer(2).until('something arrives', () => group.peer(2).final.length > mark);
       network.reset(1 + (round % 2), 3);
@@ -27,7 +27,7 @@ test('slow links that break again and again under load lose and double nothing',
   });
 });
 
-test('links swallowed one way and both ways, without namespaces', async () => {
+test('connections black-holed in one and in both directions, without namespaces', async () => {
   await trial(three, async (group) => {
     const { network } = group;
     network.cut(oneWay([3], [1]));

@@ -31,7 +31,7 @@ async function keyOf(id: number): Promise<string> {
   return (await peer(id).event('ready')).key;
 }
 
-test('only those who may do it change a list, and a deleted one leaves no option on any disk', async () => {
+test('only authorised members change a list, and deleting it erases its options on every disk', async () => {
   const options = [{ label: 'Car', seats: 1 }, 'Train'];
   const message = await says(2, { cmd: 'list', text: 'How do you come?', options });
   await says(3, { cmd: 'pick', message });
@@ -83,7 +83,7 @@ function isOnDisk(words: string): boolean {
   );
 }
 
-test('two people who open the same topic at once get one, and only those who may do it change it', async () => {
+test('two members who open the same topic at once get one, and only authorised members change it', async () => {
   const said = await Promise.all([
     peer(2).say({ cmd: 'send', text: 'Who drives?', topic: 'Trip' }),
     peer(3).say({ cmd: 'send', text: 'When do we go?', topic: 'trip' }),

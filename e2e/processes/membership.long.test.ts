@@ -7,7 +7,7 @@ import { bothWays, type Wiring } from './wiring.ts';
 import { comes, fateOf, keyOf, remove } from './fixtures/membership.ts';
 
 describe('an invite', () => {
-  test('of somebody who came while the member at the door slept is not refused for that', async () => {
+  test('from a member who joined while the admitting peer was offline is accepted', async () => {
     await trial({ ids: [1, 2], wiring: plain }, async (group) => {
       await group.peer(1).kill();
       const cleo = await group.start(3, { joinBy: ['--invite', await group.peer(2).invite()] });
@@ -17,14 +17,14 @@ describe('an invite', () => {
       const { port } = await ada.event('ready');
       const only = link.replace(/(?:&seed=[^&]*)+/, `&seed=127.0.0.1:${port}`);
       const dan = comes(8, '--log-level', 'debug', '--invite', only);
-      // An older program was refused for good here.
+      // This refusal must not be permanent.
       await dan.until('he has asked', () => dan.exit !== null || dan.stderr.includes('"WAIT"'));
       await group.start(2);
       expect(await fateOf(dan)).toBe('in');
     });
   });
 
-  test('for one person counts again for somebody whose id was taken', async () => {
+  test('for one person can be reused after a refusal for a taken id', async () => {
     await trial({ ids: [1, 2], wiring: plain }, async (group) => {
       const link = await group.peer(1).invite({ uses: 1 });
       expect(await fateOf(comes(2, '--invite', link))).toBe('ID_TAKEN');
@@ -32,7 +32,7 @@ describe('an invite', () => {
     });
   });
 
-  test('that does not count lets nobody in who says to be in already', async () => {
+  test('that is invalid does not admit a peer that claims to be a member', async () => {
     await trial({ ids: [1], wiring: plain }, async (group) => {
       const ada = group.peer(1);
       const over = await ada.invite({ hours: 1e-6 });
@@ -45,7 +45,7 @@ describe('an invite', () => {
     });
   });
 
-  test('gives no vote to somebody who only says that a member has let them in, and then no link', async () => {
+  test('gives no vote to a peer that falsely claims admission, and its connection is closed', async () => {
     await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
       const cleo = group.peer(3);
       const [over, link] = [await cleo.invite({ hours: 1e-6 }), await cleo.invite()];
@@ -57,7 +57,7 @@ describe('an invite', () => {
       await Promise.all([1, 2].map((id) => group.start(id)));
       await cleo.statusWhere('a quorum', ({ established }) => established);
       const { address, id, key, name } = peer.hello;
-      // Until his link ends he does all that a newcomer does who wants a vote.
+      // Until its connection closes, the attacker acts like a joining peer that wants a vote.
       for (;;) {
         const heard = await restingHeartbeat(peer).catch(() => null);
         if (heard === null) break;
@@ -72,7 +72,7 @@ describe('an invite', () => {
     });
   });
 
-  test('can be a code that somebody reads out, for one person', async () => {
+  test('can be a single-use join code', async () => {
     await trial({ ids: [1], wiring: plain }, async (group) => {
       group.peer(1).send({ cmd: 'code' });
       const { address, code } = await group.peer(1).event('code');
@@ -86,8 +86,8 @@ describe('an invite', () => {
   });
 });
 
-describe('somebody who is removed', () => {
-  test('in a partition is refused by those who have heard of it, and then by all', async () => {
+describe('a removed member', () => {
+  test('in a partition is refused by the peers that know of the removal, and then by all', async () => {
     await trial({ ids: [1, 2, 3], wiring: openNetwork }, async (group) => {
       // Cleo, whom Ada removes, and Ben are on the other side.
       group.network.cut(bothWays([1], [2, 3]));
@@ -115,7 +115,7 @@ describe('of two admins who remove each other', () => {
     }
   }
 
-  test('the one whose removal came too late hears who has removed them, whomever they meet', async () => {
+  test('the one whose removal came too late learns from any peer who removed them', async () => {
     await trial({ ids: [1, 2, 3], wiring: openNetwork }, async (group) => {
       await appointBen(group);
       group.network.cut(bothWays([1], [2, 3]));
@@ -127,13 +127,13 @@ describe('of two admins who remove each other', () => {
       const told = await group.peer(1).event('error', ({ code }) => code === 'REMOVED');
       expect(told.message).toMatch(/^peer_2 has removed you from this group\./);
       await group.final([2, 3], group.send(2, 3));
-      // It knows that by itself from now on.
+      // From now on the peer knows that without asking.
       const again = group.cluster.spawnPeer(1);
       expect(await again.event('error')).toMatchObject({ code: 'REMOVED', message: told.message });
     });
   });
 
-  test('at the same moment one stays, and the other hears it', async () => {
+  test('at the same moment one stays, and the other is notified', async () => {
     await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
       await appointBen(group);
       const keys = [await keyOf(group.peer(1)), await keyOf(group.peer(2))];
@@ -151,7 +151,7 @@ describe('of two admins who remove each other', () => {
   });
 });
 
-test('somebody whom a lying leader has listed is shown as invited by nobody', async () => {
+test('a voter added by a Byzantine leader is shown as uninvited', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     await group.peer(1).quit();
     await group.peer(2).quit();

@@ -6,10 +6,10 @@ import { plain, trial } from './trial.ts';
 import { comes, fateOf, keyOf, remove } from './fixtures/membership.ts';
 
 describe('an invite', () => {
-  test('for one person lets in one of two who use it at the same moment', async () => {
+  test('for one person admits only one of two concurrent users', async () => {
     await trial({ ids: [1, 2], wiring: plain }, async (group) => {
       const link = await group.peer(1).invite({ uses: 1 });
-      // One of them asks Ada, the other one Ben.
+      // One peer joins through Ada, the other through Ben.
       const doors = link.match(/&seed=[^&]*/g) ?? [];
       const newcomers = doors.map((door, i) =>
         comes(8 + i, '--invite', link.replace(doors.join(''), door)),
@@ -21,7 +21,7 @@ describe('an invite', () => {
     });
   });
 
-  test('lets nobody in when its time is over, or when it was taken back', async () => {
+  test('admits no peer once it has expired or been revoked', async () => {
     await trial({ ids: [1], wiring: plain }, async (group) => {
       const ada = group.peer(1);
       const over = await ada.invite({ hours: 1e-6 });
@@ -34,7 +34,7 @@ describe('an invite', () => {
     });
   });
 
-  test('stands in no list of processes and in no log', async () => {
+  test('appears in neither the process list nor a log', async () => {
     await trial({ ids: [1], wiring: plain }, async (group) => {
       const link = await group.peer(1).invite();
       const newcomer = comes(8, '--log-level', 'debug', '--invite', link);
@@ -49,8 +49,8 @@ describe('an invite', () => {
   });
 });
 
-describe('somebody who is removed', () => {
-  test('hears it, can’t come back, and counts for nothing, also as the leader', async () => {
+describe('a removed member', () => {
+  test('is notified, cannot rejoin, and has no vote, even as the leader', async () => {
     await trial({ ids: [1, 2, 3], wiring: plain }, async (group) => {
       const leader = group.peer(3);
       await remove(group, 3);
@@ -61,14 +61,14 @@ describe('somebody who is removed', () => {
         .peer(1)
         .statusWhere('three is off the list', ({ voters: ids }) => !ids.includes(3));
       expect(voters.voters).toEqual([1, 2]);
-      // It may hear that before it is ready.
+      // The peer may learn of its removal before it is ready.
       const again = group.cluster.spawnPeer(3);
       expect(await again.event('error')).toMatchObject({ code: 'REMOVED' });
       await again.ended();
     });
   });
 
-  test('can’t come back under another key with a link of that time, also where nobody can decide', async () => {
+  test('cannot rejoin with a new key and an old invite link, even without a quorum', async () => {
     await trial({ ids: [1, 2], wiring: plain }, async (group) => {
       const ada = group.peer(1);
       const link = await ada.invite({ uses: 5 });

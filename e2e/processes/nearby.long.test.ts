@@ -12,12 +12,12 @@ import {
   releasePort,
 } from './fixtures/nearby.ts';
 
-/** Starts a peer that has nothing to go by but its data and those who are nearby. */
+/** Starts a peer without a seed, so that it has only its data folder and mDNS. */
 function comeBack(id: number): Promise<PeerProcess> {
   return cluster.startPeer(id, ['--nearby'], { joinBy: [] });
 }
 
-/** Waits until the one in the middle is told that all others are in this network. */
+/** Waits until the middle peer reports all others as on its network. */
 async function allAreIn(network: string): Promise<void> {
   const isThere = ({ members }: StatusEvent, id: number): boolean =>
     members.some((member) => member.id === id && member.address === `${network}.${id}.2:6001`);

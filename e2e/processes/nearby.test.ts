@@ -6,7 +6,7 @@ import { test } from 'vitest';
 import { MIDDLE, canRun, cluster, moveTo, linkedWith } from './fixtures/nearby.ts';
 
 test.runIf(canRun)(
-  'a link leads to its maker also after the maker has got another address',
+  'an invite link still works after the inviter’s address has changed',
   async () => {
     moveTo('10.81');
     const maker = await cluster.startPeer(MIDDLE, ['--nearby']);

@@ -12,7 +12,7 @@ import { Undo } from './undo.ts';
 import type { Direction, FaultyNetwork } from './wiring.ts';
 
 const port = 6001;
-/** Where the nodes of the public network are, in place of a peer. */
+/** The pseudo peer id of the host that runs the DHT nodes. */
 const NODES_ID = 200;
 const NODES_PORT = 49_737;
 let opened = 0;
@@ -22,7 +22,7 @@ export async function openNetwork(ids: readonly number[]): Promise<FaultyNetwork
   try {
     return await NamespaceNetwork.open(ids);
   } catch (error) {
-    // After its own headline, the error of a command has what the command said.
+    // The command's stderr follows the first line of the error message.
     const [headline = '', said = headline] = String(error).split('\n');
     console.warn(`No network namespaces here (${said}); links are cut by proxies instead.`);
     return await ProxyNetwork.open(ids);
@@ -36,7 +36,7 @@ export class NamespaceNetwork implements FaultyNetwork {
   readonly #undo = new Undo();
   readonly #cuts = new Map<string, Direction>();
 
-  /** The first two numbers of all addresses. */
+  /** The first two octets of all addresses. */
   readonly #net: string;
   #nodes: ChildProcess | null = null;
 
@@ -53,8 +53,8 @@ export class NamespaceNetwork implements FaultyNetwork {
   }
 
   /**
-   * The same with a public network in it. Everybody joins through peer 1. Of the others, those with odd and those with even
-   * ids reach each other through that network only: no TCP gets from one to the other. The addresses look public, because HyperDHT takes no others.
+   * Adds a DHT to the network. All peers join through peer 1. TCP is blocked between the other odd and even ids, so
+   * they connect only through HyperDHT. The addresses look public, because HyperDHT accepts no others.
    */
   static async openMixed(ids: readonly number[]): Promise<NamespaceNetwork> {
     const network = new NamespaceNetwork('45.77');
@@ -174,7 +174,7 @@ export class NamespaceNetwork implements FaultyNetwork {
     this.mend([...this.#cuts.values()]);
   }
 
-  /** The peer's computer is in a second network as well, as with a cable beside Wi-Fi, or a VPN. */
+  /** Attaches the peer's host to a second network, like Ethernet beside Wi-Fi, or a VPN. */
   plugIn(id: number): void {
     const inside = this.#namespaceOf(id);
     ip(
@@ -199,12 +199,12 @@ export class NamespaceNetwork implements FaultyNetwork {
     return `10.78.${id}.2`;
   }
 
-  /** The first of its two networks is gone. */
+  /** Takes the host's first network down. */
   unplug(id: number): void {
     ip(['-n', this.#namespaceOf(id)], ['link set wire down']);
   }
 
-  /** It is back. */
+  /** Brings the host's first network back up. */
   plug(id: number): void {
     ip(
       ['-n', this.#namespaceOf(id)],
@@ -212,10 +212,7 @@ export class NamespaceNetwork implements FaultyNetwork {
     );
   }
 
-  /**
-   * From now on the peer's line carries so many megabits a second each way, as at home. What is too much waits for up to a
-   * second.
-   */
+  /** Limits the peer's bandwidth to this many Mbit/s each way. Excess traffic queues for up to a second. */
   narrow(id: number, megabits: number): void {
     const shape = `root tbf rate ${megabits}mbit burst 5kb latency 1s`;
     const shapes = (name: string, device: string): void =>
@@ -224,7 +221,7 @@ export class NamespaceNetwork implements FaultyNetwork {
     shapes(this.#namespaceOf(id), 'wire');
   }
 
-  /** From now on a firewall on the peer's computer lets nobody in who was not called from there. */
+  /** Adds a firewall on the peer's host that drops unsolicited inbound traffic. */
   shut(id: number): void {
     const rules = `table ip wall {
       chain in { type filter hook input priority 0

@@ -5,7 +5,7 @@ import { type Trial, trial } from './trial.ts';
 
 const ids = [1, 2, 3];
 
-/** Everybody listens in all networks, and joins through peer 1. */
+/** All peers listen on all interfaces, and join through peer 1. */
 const three = {
   ids,
   wiring: (all: readonly number[]) => NamespaceNetwork.open(all),
@@ -14,7 +14,7 @@ const three = {
   }),
 };
 
-/** Waits until peer 2 has heard where peer 3 is. */
+/** Waits until peer 2 knows peer 3's address. */
 async function told(group: Trial<NamespaceNetwork>, hosts: readonly string[]): Promise<void> {
   const address = hosts.map((host) => `${host}:6001`).join(',');
   await group
@@ -25,7 +25,7 @@ async function told(group: Trial<NamespaceNetwork>, hosts: readonly string[]): P
 }
 
 test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
-  'a leader that changes its network is found there, and nobody else is elected',
+  'a leader that changes its network is found there, without a new election',
   async () => {
     await trial(three, async (group) => {
       const { network } = group;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { oneWay } from './wiring.ts';
 import { ids, onFive, converse, led, split } from './fixtures/partitions.ts';
 
-test('a minority of followers talks provisionally, and its words take their places later', async () => {
+test('a minority of followers sends provisional messages, which are committed later', async () => {
   await onFive((group) => split(group, [1, 2]));
 });
 
@@ -23,11 +23,11 @@ test('a peer that cannot hear the leader, but is heard, misses nothing', async (
   });
 });
 
-test('a paused leader is replaced, and comes back without a loss', async () => {
+test('a paused leader is replaced, and returns without losing a message', async () => {
   await onFive(async (group) => {
     await converse(group, ids);
     const old = group.peer(5);
-    // Some of these are in its hands when it stops.
+    // The leader holds some of these when it is paused.
     const open = ids.flatMap((id) => group.send(id, 100));
     await old.until('some are final', () => old.texts().length > 60);
     old.signal('SIGSTOP');

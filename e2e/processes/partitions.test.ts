@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ids, onFive, converse, split } from './fixtures/partitions.ts';
 
-test('a leader cut off with one follower orders nothing that is final', async () => {
+test('a leader cut off with one follower commits nothing', async () => {
   await onFive((group) => split(group, [4, 5]));
 });
 
@@ -17,7 +17,7 @@ test('all processes die at once and come back with everything', async () => {
     await Promise.all(ids.map((id) => group.start(id)));
     await group.cluster.settled();
     await converse(group, ids);
-    // What came after them from the same author is final.
+    // Later messages of the same author are final.
     group.peer(5).send({ cmd: 'history', limit: 1_000 });
     const { entries } = await group.peer(5).event('history');
     expect(entries.map(({ text }) => text)).toEqual(expect.arrayContaining([...kept()]));

@@ -13,10 +13,10 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const nodePath = `${root}node_modules/.bin/node`;
 export const cliPath = `${root}dist/main/cli.js`;
 
-/** How long a condition may take unless a test knows better, milliseconds. */
+/** Default deadline for a condition, milliseconds. */
 export const patienceMs = 20_000;
 
-/** A condition may be about files or the log, and no peer says when these change: look again after this, milliseconds. */
+/** Poll interval for conditions on files or the log, whose changes emit no event, milliseconds. */
 const LOOK_MS = 100;
 
 /** A final entry as the `final` event has it. */
@@ -30,9 +30,9 @@ export interface FinalEvent {
   readonly text: string | null;
   readonly sentAt: number;
   readonly hash: string;
-  /** It says who belongs to the group, and nothing to people. */
+  /** Set for a membership record, which is not shown to users. */
   readonly belonging?: string;
-  /** It says what its author's app can read, and nothing to people. */
+  /** Set for a features record, which is not shown to users. */
   readonly features?: number;
   readonly file?: { readonly name: string; readonly size: number; readonly digest: string };
   readonly topic?: string;
@@ -41,7 +41,6 @@ export interface FinalEvent {
   readonly voters?: readonly { id: number; key: string; name: string; address: string }[];
 }
 
-/** A status event. */
 export interface StatusEvent {
   readonly event: 'status';
   readonly id: number;
@@ -51,7 +50,7 @@ export interface StatusEvent {
   readonly leader: number | null;
   readonly epoch: readonly [number, number];
   readonly voters: readonly number[];
-  /** Lists of voters in effect, newest last. */
+  /** Voter sets in effect, newest last. */
   readonly lists: readonly (readonly number[])[];
   readonly commit: number;
   readonly hash: string;
@@ -63,7 +62,7 @@ export interface StatusEvent {
     readonly name: string;
     readonly isClosed: boolean;
   }[];
-  /** Links through the internet, and the members that pass them on. */
+  /** Connections through the internet, and the members that relay them. */
   readonly farLinks: readonly { readonly to: number; readonly through: number | null }[];
   readonly members: readonly {
     readonly id: number;
@@ -83,7 +82,7 @@ export interface StatusEvent {
   }[];
 }
 
-/** The events that tests look into; any other is kept as it came. */
+/** The events that tests inspect; all others are stored unparsed. */
 export type PeerEvent =
   | FinalEvent
   | StatusEvent
@@ -153,14 +152,13 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** How to start one. */
 export interface SpawnOptions {
   readonly args: readonly string[];
   /** Per-user folder of keys and default data, so that no test sees another's. */
   readonly home: string;
   /** Another build of the program than the one in dist. */
   readonly program?: string;
-  /** Command put before the program, as `ip netns exec NAME`. */
+  /** Command prefix, such as `ip netns exec NAME`. */
   readonly wrap?: readonly string[];
   /** Other environment variables. */
   readonly env?: Readonly<Record<string, string>>;
@@ -168,11 +166,11 @@ export interface SpawnOptions {
   readonly logFile?: string;
 }
 
-/** A started peer and everything it has said so far. */
+/** A spawned peer and all its output so far. */
 export class PeerProcess {
   readonly child: ChildProcess;
   readonly events: PeerEvent[] = [];
-  /** Final entries in the order in which they were told. */
+  /** Final entries in the order of their events. */
   readonly final: FinalEvent[] = [];
   /** Ids of accepted messages by ref. */
   readonly accepted = new Map<unknown, string>();
@@ -199,7 +197,7 @@ export class PeerProcess {
       this.stderr += text;
       if (log !== null) writeSync(log, text);
     });
-    // A peer that dies while a test writes to it is what some tests are about.
+    // Some tests kill the peer while they write to it, so write errors are expected.
     this.child.stdin?.on('error', () => undefined);
     this.#readLines();
     this.#ended = new Promise((settle) => {
@@ -228,7 +226,7 @@ export class PeerProcess {
     return processorMsOf(this.pid);
   }
 
-  /** Writes commands, one JSON line each, in one piece. */
+  /** Writes commands as JSON lines, in a single write. */
   send(...commands: readonly object[]): void {
     for (const { cmd, ref } of commands as readonly { cmd?: string; ref?: unknown }[]) {
       if ((cmd === 'send' || cmd === 'delete') && typeof ref === 'string') this.unanswered.add(ref);
@@ -245,14 +243,14 @@ export class PeerProcess {
     );
   }
 
-  /** Says something, and gives the id of its record; throws if it is refused. */
+  /** Sends a text and returns its record id; throws if it is refused. */
   async say(command: object): Promise<string> {
     const answer = await this.ask(command);
     if (answer.event !== 'accepted') throw new Error(`refused: ${JSON.stringify(answer)}`);
     return answer.message;
   }
 
-  /** The link of a new invite, for anybody and for ever unless said otherwise. */
+  /** Creates an invite and returns its link. By default it is reusable and never expires. */
   async invite(terms: { readonly uses?: number; readonly hours?: number } = {}): Promise<string> {
     const answer = await this.ask({ cmd: 'invite', uses: 0, hours: 0, ...terms });
     if (answer.event === 'invite') return answer.link;
@@ -331,7 +329,6 @@ export class PeerProcess {
     return this.final.flatMap((entry) => (entry.text === null ? [] : [entry.text]));
   }
 
-  /** Sends a signal. */
   signal(name: NodeJS.Signals): void {
     this.child.kill(name);
   }
@@ -366,7 +363,7 @@ export class PeerProcess {
 
   #readLines(): void {
     const decoder = new StringDecoder('utf8');
-    // A line may be many megabytes long: its parts are joined once, when its end has come.
+    // A line may be many megabytes long, so its chunks are joined once, at the newline.
     let parts: string[] = [];
     this.child.stdout?.on('data', (bytes: Buffer) => {
       const [first = '', ...others] = decoder.write(bytes).split('\n');
@@ -398,7 +395,7 @@ export class PeerProcess {
     for (const watcher of this.#watchers) watcher();
   }
 
-  /** Waits until the process says something or ends, at most this long. */
+  /** Waits until the process emits output or exits, at most this long. */
   async change(limitMs: number): Promise<void> {
     await new Promise<void>((settle) => {
       const done = (): void => {

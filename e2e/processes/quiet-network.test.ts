@@ -5,7 +5,7 @@ import { farThingsOf } from './far-things.ts';
 import { openPublicNetwork } from '../../main/platform/network/testing/local-dht.ts';
 
 test.runIf(process.platform === 'linux')(
-  'without --anywhere there is no UDP socket, with it there is',
+  'a peer opens a UDP socket only with --anywhere',
   async () => {
     const network = await openPublicNetwork();
     const cluster = new Cluster();

@@ -15,7 +15,7 @@ import { group, says } from './fixtures/released.ts';
 
 const firstRelease = released('e07d30d');
 
-test('the older version shows a text without its preview, also when it is hidden, and no line for that', async () => {
+test('the older version shows a text without its preview, and no row when the preview is hidden', async () => {
   const newer = await group.startPeer(1);
   // It reads the invitations of an app with a site, too.
   const invitation = onSite('https://a.example', await newer.invite());
@@ -31,7 +31,7 @@ test('the older version shows a text without its preview, also when it is hidden
   const preview = older.final.find((entry) => entry.message === message);
   expect(preview).toMatchObject({ kind: 'message', text: null });
   expect(older.texts()).toEqual([address, 'look at that']);
-  // Without a quorum it would have one, so the text goes alone.
+  // Without a quorum the older version would show such a row, so the text is sent alone.
   await older.kill();
   await newer.statusWhere('no quorum', ({ established }) => !established);
   newer.send({ cmd: 'preview', message: text?.message, address, title: 'A page', ref: 'alone' });
@@ -40,7 +40,7 @@ test('the older version shows a text without its preview, also when it is hidden
   });
 });
 
-test('the older version shows the words of a topic, and what it exports of a list can be verified', async () => {
+test('the older version shows a topic’s messages, and its export of a list verifies', async () => {
   const newer = await group.startPeer(1);
   const older = await group.startPeer(2, [], firstRelease);
   const message = await newer.say({
@@ -73,7 +73,7 @@ test('the older version shows the words of a topic, and what it exports of a lis
   expect(run('verify', file)).toMatchObject({ status: 0 });
 });
 
-/** A peer of a later version, in this process: it can read something that no app can read today. */
+/** An in-process peer of a future version, with a feature that no current app supports. */
 async function openLaterPeer(id: number, invite: string): Promise<Peer> {
   const folder = memoryFolder();
   const opened = await openPeer(
@@ -91,7 +91,7 @@ async function openLaterPeer(id: number, invite: string): Promise<Peer> {
   return opened.value;
 }
 
-test('a later app says what it can read, which tells people with an older app nothing', async () => {
+test('the features record of a later version is invisible to users of an older app', async () => {
   const older = await group.startPeer(1, [], firstRelease);
   const later = await openLaterPeer(2, await older.invite());
   try {
@@ -104,7 +104,7 @@ test('a later app says what it can read, which tells people with an older app no
     await later.messages.sendMessage('good morning');
     await older.until('the answer', () => older.texts().includes('good morning'));
     expect(older.texts()).toEqual(['hello', 'good morning']);
-    // Without a quorum the older app would show a line for it.
+    // Without a quorum the older app would show a row for it.
     expect(older.events.filter(({ event }) => event === 'provisional')).toEqual([]);
   } finally {
     await later.leave();

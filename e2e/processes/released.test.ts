@@ -27,7 +27,7 @@ test.each(
   expect(historyFaults([founder, second, third].map(({ final }) => final))).toEqual([]);
 });
 
-test.each(RELEASES)('what %s has stored opens whole, and goes on', async (release) => {
+test.each(RELEASES)('a data folder of %s opens intact, and the peer continues', async (release) => {
   const older = await group.startPeer(1, [], released(release));
   older.send({ cmd: 'name-group', name: 'Lake weekend' });
   await says(older, 'who comes along?');

@@ -31,13 +31,13 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-server-'));
   data = join(folder, 'data');
   execFileSync('tar', ['-xzf', await packServer(), '-C', folder]);
-  // What npm would fetch.
+  // Stands in for the dependencies that npm would install.
   const addons = join(folder, 'package', 'node_modules');
   mkdirSync(addons);
   for (const name of ['sodium-native', 'udx-native']) {
     symlinkSync(join(root, 'node_modules', name), join(addons, name));
   }
-  // Without what set-up may have compiled for an old Node, and its sources.
+  // Omits any addon that set-up compiled for an old Node, and its sources.
   const sqlite = join(root, 'node_modules', 'better-sqlite3');
   for (const part of ['package.json', 'lib', 'prebuilds']) {
     cpSync(join(sqlite, part), join(addons, 'better-sqlite3', part), { recursive: true });
@@ -57,19 +57,19 @@ function ask(...args: readonly string[]): { readonly code: number | null; readon
   return { code: status, out: String(stdout) };
 }
 
-test('what its README refers to is in the package', () => {
+test('the package contains the files that its README refers to', () => {
   const readme = readFileSync(join(folder, 'package', 'README.md'), 'utf8');
   const files = [...readme.matchAll(/\]\((?!https?:)([^)#]+)/g)].map((link) => link[1] ?? '');
   expect(files.filter((file) => !existsSync(join(folder, 'package', file)))).toEqual([]);
 });
 
-test('everything by others in it is named', () => {
+test('the package lists all its third-party components', () => {
   const licences = readFileSync(join(folder, 'package', 'licences.txt'), 'utf8');
   const named = [...packagesIn('server'), 'libsodium', 'SQLite'];
   expect(named.filter((name) => !licences.includes(`\n${name}`))).toEqual([]);
 });
 
-test('a running peer tells how it is and gives out links, also after a crash', async () => {
+test('a running peer reports its status and creates invite links, also after a crash', async () => {
   expect(ask('status')).toEqual({ code: 1, out: '' });
   const args = ['--json', '--data', data];
   const first = new PeerProcess({
@@ -97,7 +97,7 @@ const wine = findWine();
 if (wine === null) console.log('Skipped: Wine is missing, so no peer runs on Windows.');
 
 test.skipIf(wine === null)(
-  'on Windows a peer without an input stays, gives out links, and hears who joins',
+  'on Windows a peer without stdin keeps running, creates invite links, and reports joins',
   { timeout: 600_000 },
   () => {
     const story = join(root, 'e2e', 'processes', 'windows-story.mjs');
@@ -110,7 +110,7 @@ describe('where Node is too old for the database', () => {
   let inOldNode: string;
 
   beforeAll(() => {
-    // The tests have no old Node; this one says that it is.
+    // No old Node is available, so this one fakes its version.
     inOldNode = join(folder, 'in-old-node.mjs');
     const versions = '{ ...process.versions, node: "20.19.0", napi: "9" }';
     const pretend = `Object.defineProperty(process, 'versions', { value: ${versions} });`;
@@ -120,7 +120,7 @@ describe('where Node is too old for the database', () => {
     );
   });
 
-  test('one sentence says so', () => {
+  test('the error is one sentence', () => {
     const node = join(root, 'node_modules', '.bin', 'node');
     const { status, stderr } = spawnSync(node, [inOldNode, '--help'], { encoding: 'utf8' });
     expect(stderr).toMatch(
@@ -129,7 +129,7 @@ describe('where Node is too old for the database', () => {
     expect(status).toBe(1);
   });
 
-  test('the newer one goes on that npm has installed beside it, and ends with the first', async () => {
+  test('the newer Node that npm installed takes over, and exits with its parent', async () => {
     const isWindows = process.platform === 'win32';
     const name = `node-${isWindows ? 'win' : process.platform}-${process.arch}`;
     const brought = join(folder, 'package', 'node_modules', name);
@@ -149,9 +149,9 @@ describe('where Node is too old for the database', () => {
   });
 });
 
-test('a git address gives the command, too, and needs no more packages than it fetches', () => {
+test('installing from a git URL provides the command, and needs no further packages', () => {
   const node = join(root, 'node_modules', '.bin', 'node');
-  // npm does so with a clone, and then takes the files that package.json names.
+  // npm runs this step on a clone, and then takes the files that package.json lists.
   const env = { ...process.env, npm_package_resolved: root };
   execFileSync(node, [join(root, 'scripts', 'prepare.mjs')], { cwd: root, env });
   const description = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {

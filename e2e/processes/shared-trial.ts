@@ -6,7 +6,7 @@ import { afterAll, afterEach } from 'vitest';
 import { openTrial, type Trial, type TrialOptions } from './trial.ts';
 import type { Wiring } from './wiring.ts';
 
-/** Returns what tells a story on the group. The first story starts it. */
+/** Returns a function that runs a scenario on the shared group. The first call starts the group. */
 export function sharedTrial<W extends Wiring>(
   options: TrialOptions<W>,
 ): (story: (group: Trial<W>) => Promise<void>) => Promise<void> {

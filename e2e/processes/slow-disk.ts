@@ -11,7 +11,7 @@ import type { StartOptions } from './cluster.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** A build with a slow disk, and the knob for how slow. */
+/** A test build with adjustable disk latency. */
 export class SlowDisk {
   readonly #folder: string;
   readonly #control: string;
@@ -29,7 +29,7 @@ export class SlowDisk {
     mkdirSync(cache, { recursive: true });
     const slow = new SlowDisk(mkdtempSync(join(cache, 'slow-disk-')));
     try {
-      // A run of hours must not be hit by the next `npm run build`.
+      // Copied, so that a later `npm run build` cannot disturb a run of hours.
       cpSync(join(root, 'dist', 'main'), join(slow.#folder, 'dist'), { recursive: true });
       const node = join(root, 'node_modules', '.bin', 'node');
       const program = join(root, 'e2e', 'processes', 'variant', 'build.mjs');
@@ -41,12 +41,12 @@ export class SlowDisk {
     }
   }
 
-  /** How to start a peer of the real build, as it was when this one was built. */
+  /** Start options for the unmodified build, as it was when this one was built. */
   get unchanged(): StartOptions {
     return { program: join(this.#folder, 'dist', 'cli.js') };
   }
 
-  /** How to start a peer of this build. */
+  /** Start options for the slow-disk build. */
   get start(): StartOptions {
     return {
       program: join(this.#folder, 'main', 'cli.js'),
@@ -59,7 +59,7 @@ export class SlowDisk {
     writeFileSync(this.#control, String(ms));
   }
 
-  /** From now on a transaction never ends, and nothing but the end of the process ends its thread. */
+  /** Makes every transaction hang; only process exit ends the storage thread. */
   hang(): void {
     for (const end of ['never', 'hangs']) rmSync(`${this.#control}.${end}`, { force: true });
     execFileSync('mkfifo', [`${this.#control}.never`]);

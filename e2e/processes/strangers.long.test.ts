@@ -29,7 +29,7 @@ test.each<RefusalCode>(['INVITE_REVOKED', 'NOT_INVITED', 'ID_TAKEN', 'TOO_OLD'])
   },
 );
 
-test('who takes the address of a member who is away, and once had a link, does not learn who calls', async () => {
+test('a former invitee at an offline member’s address does not learn who dials it', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const [here, away] = [group.peer(1), group.peer(2)];
     const parsed = parseInvite(await here.invite());
@@ -58,7 +58,7 @@ test('who takes the address of a member who is away, and once had a link, does n
     );
     closing.push(() => carrier.close());
     expect(listening.ok).toBe(true);
-    // The caller waits for him to say who he is, and gives up.
+    // The dialling peer waits for the listener to authenticate, and times out.
     await expect.poll(() => calls.length).toBeGreaterThan(0);
     expect(calls[0]).toEqual([FRAME.knock]);
   });

@@ -11,7 +11,7 @@ import { PeerProcess } from './peer-process.ts';
 import { plain, trial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';
 
-test('who answers in the place of a member who is away tells the others nothing', async () => {
+test('an impostor at an offline member’s address cannot influence the other members', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const [here, away] = [group.peer(1), group.peer(2)];
     const { port } = await away.event('ready');
@@ -23,7 +23,7 @@ test('who answers in the place of a member who is away tells the others nothing'
   });
 });
 
-test('with an invite that is over learns neither who answers nor who else is there', async () => {
+test('the holder of an expired invite learns neither the listener’s identity nor the members', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     const parsed = parseInvite(await group.peer(1).invite({ hours: 1e-6 }));
     if (!parsed.ok) throw new Error(parsed.error);
@@ -37,12 +37,12 @@ test('with an invite that is over learns neither who answers nor who else is the
     await stranger.introduce();
     const heard: (Uint8Array | null)[] = [];
     while (heard.at(-1) !== null) heard.push(await stranger.next());
-    // That he knows the group's id was agreed before.
+    // The group id is exempt: the invite holder already knows it.
     expect(heard.map((frame) => frame?.[0])).toEqual([FRAME.refuse, undefined]);
   });
 });
 
-test('an invitation whose only address is this computer itself founds no group, and says why', async () => {
+test('an invitation whose only address is this host founds no group, and reports why', async () => {
   await trial({ ids: [1], wiring: plain }, async (group) => {
     const { port } = await group.peer(1).event('ready');
     const link = await group.peer(1).invite();

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { plain, trial } from './trial.ts';
 
-test('more waits for the quorum than a link may hold back at once', async () => {
+test('a pending backlog larger than a connection’s send buffer is committed', async () => {
   await trial({ ids: [1, 2], wiring: plain }, async (group) => {
     await group.peer(2).kill();
     await group.peer(1).statusWhere('no quorum', ({ established }) => !established);

@@ -6,6 +6,6 @@ test('300 messages from all at once, the leader is killed, comes back and leads 
   const { accepted, final, faults } = await leaderKilled();
   expect(faults).toEqual([]);
   expect(accepted).toBeGreaterThan(400);
-  // What the killed leader had not accepted may or may not have become final; nothing else is there.
+  // Messages that the killed leader had not accepted may or may not be final; there are no others.
   expect(final).toBeGreaterThanOrEqual(accepted);
 });

@@ -10,26 +10,25 @@ import { Histories } from './histories.ts';
 import { type PeerProcess, type StatusEvent, patienceMs } from './peer-process.ts';
 import { type Wiring, loopback } from './wiring.ts';
 
-/** How a trial is set up. */
 export interface TrialOptions<W extends Wiring> {
   /** Peers that start. The others join through the first. */
   readonly ids: readonly number[];
-  /** Opens what they are joined by; closed with the trial. */
+  /** Opens the peers' network, which is closed with the trial. */
   readonly wiring: (ids: readonly number[]) => Promise<W>;
   /** Further options of every peer. */
   readonly args?: readonly string[];
   /** How long the group may take to form, milliseconds. */
   readonly settleMs?: number;
-  /** What single peers have of their own. */
+  /** Per-peer overrides. */
   readonly start?: (id: number) => StartOptions;
 }
 
-/** The plain network, as a trial takes it. */
+/** The loopback network without faults, as a trial option. */
 export function plain(): Promise<Wiring> {
   return Promise.resolve(loopback);
 }
 
-/** What a story has at hand. */
+/** The context of a scenario. */
 export class Trial<W extends Wiring> {
   readonly cluster: Cluster;
   readonly network: W;
@@ -68,7 +67,7 @@ export class Trial<W extends Wiring> {
     return texts;
   }
 
-  /** Lets a peer delete a message that its process has accepted, if there is one left. */
+  /** Makes a peer delete a message that its process has accepted, if one is left. */
   deleteOne(id: number, random: Random): void {
     const peer = this.peer(id);
     const left = [...peer.accepted].flatMap(([text, message]) => {
@@ -80,18 +79,18 @@ export class Trial<W extends Wiring> {
     peer.send({ cmd: 'delete', message: gone.message, ref: this.histories.deletes(id, gone) });
   }
 
-  /** Waits until the peer has said that these are stored. */
+  /** Waits until the peer has accepted these messages, which means that they are persisted. */
   async accepted(id: number, texts: readonly string[]): Promise<void> {
     const peer = this.peer(id);
     let next = 0;
     await peer.until(`${texts.length} accepted`, () => {
-      // Texts may be long, and a peer says hundreds of things a second: look at each text once.
+      // Texts may be long, and a peer emits hundreds of events a second, so check each text once.
       while (next < texts.length && peer.accepted.has(texts[next])) next++;
       return next === texts.length;
     });
   }
 
-  /** Waits until these peers have told these texts as final. */
+  /** Waits until these peers have reported these texts as final. */
   async final(
     ids: readonly number[],
     texts: readonly string[],
@@ -136,8 +135,8 @@ export class Trial<W extends Wiring> {
   }
 
   /**
-   * Waits until the group is at rest (`Cluster.look`) and every accepted message is final. The checkers judge all that is told
-   * meanwhile. Empty when all is well.
+   * Waits until the group has converged (`Cluster.look`) and every accepted message is final, checking all reports
+   * meanwhile. Returns the violations.
    */
   async comesToRest(limitMs: number, leader: 'highest' | 'any'): Promise<Faults> {
     const deadline = Date.now() + limitMs;
@@ -156,13 +155,13 @@ export class Trial<W extends Wiring> {
     }
   }
 
-  /** Waits until the group has come to rest, then asks the checkers about all data folders, too. */
+  /** Waits for convergence, then also checks all data folders. */
   async atRest(limitMs = patienceMs): Promise<Faults> {
     const faults = await this.comesToRest(limitMs, 'highest');
     return faults.length > 0 ? faults : await this.histories.atRest(this.cluster.running());
   }
 
-  /** Writes down what was wrong and what every peer said, beside the data folders and logs. */
+  /** Saves the violations and every peer's output beside the data folders and logs. */
   keepEvidence(violations: readonly string[]): void {
     const { home, peers } = this.cluster;
     const words = `${violations.join('\n')}\n\n${this.cluster.describe()}\n`;
@@ -173,13 +172,13 @@ export class Trial<W extends Wiring> {
     }
   }
 
-  /** Starts all, and waits until they are a group. */
+  /** Starts all peers and waits until they form a group. */
   async begin(settleMs?: number): Promise<void> {
     await startTogether(this.ids, (id) => this.start(id));
     await this.cluster.settled(settleMs);
   }
 
-  /** Tells a story. The error of one that fails has the last words of every peer. */
+  /** Runs a scenario. On failure the error includes every peer's latest output. */
   async tell<Result>(story: (trial: this) => Promise<Result>): Promise<Result> {
     try {
       return await story(this);
@@ -194,7 +193,7 @@ export class Trial<W extends Wiring> {
     await this.network.close();
   }
 
-  /** Why there is no rest. */
+  /** Explains why the group has not converged. */
   #unrest(statuses: readonly StatusEvent[], limitMs: number): string {
     const open = this.histories.open();
     const lines = [
@@ -207,7 +206,7 @@ export class Trial<W extends Wiring> {
 
 type Faults = readonly string[];
 
-/** Opens a group on trial: all started and settled. The caller closes it. */
+/** Starts a group and waits until it has converged. The caller closes it. */
 export async function openTrial<W extends Wiring>(options: TrialOptions<W>): Promise<Trial<W>> {
   const group = new Trial(options, await options.wiring(options.ids));
   try {
@@ -219,7 +218,7 @@ export async function openTrial<W extends Wiring>(options: TrialOptions<W>): Pro
   }
 }
 
-/** Runs a story on a fresh group: all started and settled before, everything gone afterwards. */
+/** Runs a scenario on a fresh, converged group, and cleans up afterwards. */
 export async function trial<W extends Wiring, Result>(
   options: TrialOptions<W>,
   story: (trial: Trial<W>) => Promise<Result>,

@@ -8,15 +8,15 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 
-// Signals go to the whole group of a terminal, and the shell must outlive the processes that they end. Its input ends
-// with the last process that can write to it. That is the one it cleans up after.
+// Terminal signals reach the whole process group, and the shell must survive them. Its stdin closes when the last
+// process that can write to it exits, which triggers the cleanup.
 const script = `trap '' INT TERM HUP
 undo=:
 while IFS= read -r line; do undo="$line
 $undo"; done
 eval "$undo"`;
 
-/** A list of things to undo. */
+/** A stack of cleanup commands. */
 export class Undo {
   readonly #shell = spawn('sh', ['-c', script], {
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -25,12 +25,12 @@ export class Undo {
   readonly #ended = once(this.#shell, 'close');
 
   constructor() {
-    // A process that has nothing else to do may end; that is when the shell does its work.
+    // The watchdog must not keep this process alive, since it acts on its exit.
     this.#shell.unref();
     (this.#shell.stdin as Socket).unref();
   }
 
-  /** Adds one command. Its words must not hold quotes. */
+  /** Registers a command. Its arguments must not contain quotes. */
   add(...words: readonly string[]): void {
     this.#shell.stdin.write(`${words.map((word) => `'${word}'`).join(' ')}\n`);
   }

@@ -9,17 +9,17 @@ import { ConnectionLimiter } from '../../main/peer/network/connection-limiter.ts
 import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { loopback, type Wiring } from './wiring.ts';
 
-/** What becomes of a piece that was heard; by default it passes as it is. */
+/** Transforms an intercepted chunk; the default forwards it unchanged. */
 export type Touch = (piece: Buffer) => readonly Buffer[];
 
 const untouched: Touch = (piece) => [piece];
 
-/** Listens in front of one port. */
+/** A proxy in front of one port. */
 export class Wiretap {
-  /** Everything that was heard, both ways. */
+  /** All intercepted bytes, in both directions. */
   readonly heard: Buffer[] = [];
   touch = untouched;
-  /** Where it leads. */
+  /** The forwarding target. */
   target = 0;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
@@ -62,9 +62,9 @@ export class Wiretap {
   }
 }
 
-/** Speaks TLS with both sides, each of which believes to speak with the other, and passes on every word. */
+/** Terminates TLS with both peers, posing as the other to each, and forwards the plaintext. */
 export class Impostor {
-  /** What was said in the clear. */
+  /** The intercepted plaintext. */
   readonly words: Buffer[] = [];
   target = 0;
   readonly #carrier = createTlsTransport();

@@ -3,23 +3,23 @@
  * one; network.ts and chaos-proxy.ts add fault injection. It starts no peer and is protocol-agnostic.
  */
 
-/** Everything a process needs to know to take its place in the network. */
+/** The network configuration of each peer's process. */
 export interface Wiring {
   /** Address that a peer listens on. */
   readonly hostOf: (id: number) => string;
   /** Port that a peer is asked to listen on at its first start; 0 lets it pick one. */
   readonly portOf: (id: number) => number;
-  /** Command put before the program of a peer. */
+  /** Command prefix for a peer. */
   readonly wrapOf: (id: number) => readonly string[];
   /** Further options of a peer. */
   readonly argsOf: (id: number) => readonly string[];
-  /** A peer is ready and listens on this port. */
+  /** Called when a peer is ready and listens on this port. */
   readonly listening: (id: number, port: number) => void;
   /** Undoes everything. */
   readonly close: () => Promise<void>;
 }
 
-/** A wiring with faults. A cut is silent: a peer that sends into it learns nothing. */
+/** A network with fault injection. Cuts drop data silently, so the sender gets no error. */
 export interface FaultyNetwork extends Wiring {
   readonly kind: 'namespaces' | 'proxies';
   /** Nothing sent by `from` reaches `to` any more; the other direction is as it was. */
@@ -30,7 +30,7 @@ export interface FaultyNetwork extends Wiring {
   readonly mend: (cuts: readonly Direction[]) => void;
 }
 
-/** One direction of the link between two peers. */
+/** One direction of the connection between two peers. */
 export interface Direction {
   readonly from: number;
   readonly to: number;

@@ -20,7 +20,7 @@ expect.addEqualityTesters([
   },
 ]);
 
-// Each library takes a while to load, so only the files that use one pay for it.
+// Each library is slow to load, so only test files that use it import it.
 const path = expect.getState().testPath ?? '';
 const source = readFileSync(path, 'utf8');
 

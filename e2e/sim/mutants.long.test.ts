@@ -10,15 +10,15 @@ test('without an edit a script does not fail', async () => {
   expect(await scriptFailure([], 'election/no-damage-without-a-quorum.txt')).toBeNull();
 });
 
-describe('every variant', () => {
-  test.each(mutants)('$name still has the place that it breaks', ({ edits }) => {
+describe('every mutant', () => {
+  test.each(mutants)('$name still matches the source that it edits', ({ edits }) => {
     for (const file of new Set(edits.map((edit) => edit.file))) {
       const source = readFileSync(new URL(file, protocol), 'utf8');
       expect(applyEdits(file, source, edits)).not.toBe(source);
     }
   });
 
-  test('has a name of its own', () => {
+  test('has a unique name', () => {
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
   });
 
@@ -30,7 +30,7 @@ describe('every variant', () => {
   });
 });
 
-test('every rule of the specification is taken out by some variant', () => {
+test('every rule of the specification is broken by some mutant', () => {
   const specification = readFileSync(new URL('README.md', protocol), 'utf8');
   const rules = [...specification.matchAll(/^\| ([SVE]\d{1,2}) \|/gm)].map(([, tag]) => tag);
   const broken = mutants.flatMap(({ breaks }) => breaks.match(/\b[SVE]\d{1,2}\b/g) ?? []);

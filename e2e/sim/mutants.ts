@@ -14,7 +14,7 @@ import type { Edit, Mutant } from '../../shared/sim/mutants/index.ts';
 
 const protocol = fileURLToPath(new URL('../../shared/protocol', import.meta.url));
 
-/** The source of a file under shared/protocol with the edits for it made. */
+/** Applies the edits for one file under shared/protocol to its source. */
 export function applyEdits(file: string, source: string, edits: readonly Edit[]): string {
   let text = source;
   for (const { find, replace } of edits.filter((edit) => edit.file === file)) {
@@ -27,10 +27,7 @@ export function applyEdits(file: string, source: string, edits: readonly Edit[])
   return text;
 }
 
-/**
- * Bundles a module that has this source, as if it lay in shared/protocol, with the edits made in what it
- * imports, and loads the bundle.
- */
+/** Bundles this source as a module in shared/protocol, applying the edits to its imports, and loads the bundle. */
 async function loadEdited<T>(source: string, edits: readonly Edit[]): Promise<T> {
   const entry = join(protocol, 'edited.ts');
   const edited = new Map(edits.map(({ file }) => [join(protocol, file), file]));
@@ -58,7 +55,7 @@ async function loadEdited<T>(source: string, edits: readonly Edit[]): Promise<T>
 
 type Run = (options: SimOptions) => Outcome;
 
-/** The simulator with the core that the edits make: what its machines keep of the protocol can be edited, too. */
+/** Loads the simulator with the mutated core. The edits may also target the simulator's storage model. */
 async function editedRun(edits: readonly Edit[]): Promise<Run> {
   type Edited = Pick<typeof import('../../shared/protocol/replica.ts'), 'Replica'> &
     Pick<typeof import('../../shared/protocol/membership/membership.ts'), 'foundGroup'> &
@@ -73,7 +70,7 @@ async function editedRun(edits: readonly Edit[]): Promise<Run> {
   return (options) => runSchedule(core, options);
 }
 
-/** What a variant's protocol script says of it: what was thrown, or what it shows now; null if all is as written. */
+/** Runs a mutant's protocol script. Returns the thrown error or the changed output; null if the script passes. */
 export async function scriptFailure(
   edits: readonly Edit[],
   script: string,
@@ -98,7 +95,7 @@ export async function scriptFailure(
   }
 }
 
-/** How a broken core was caught. */
+/** How a mutant was killed. */
 export interface Caught {
   /** Schedules run, the failing one included. */
   readonly schedules: number;
@@ -112,7 +109,7 @@ function optionsOf({ weights, amnesia = false, liars }: Mutant, seed: number): S
   return liars === true ? withLiar(options) : options;
 }
 
-/** Runs schedules of a variant until one fails; null if none of `max` does. */
+/** Runs schedules on a mutant until one fails; null if none of `max` does. */
 export async function hunt(variant: Mutant, max: number, firstSeed = 1): Promise<Caught | null> {
   const run = await editedRun(variant.edits);
   for (let i = 0; i < max; i++) {

@@ -29,7 +29,7 @@ import { hunt } from './mutants.ts';
 
 /** Schedules of a quick run: a few seconds. */
 const QUICK_RUNS = 300;
-/** Schedules of a run that says nothing else: under a minute. */
+/** Default number of schedules: under a minute. */
 const DEFAULT_RUNS = 2_000;
 
 const USAGE = `npm run sim -- [options]
@@ -54,7 +54,7 @@ const core: CoreUnderTest = {
   mayStop: isTrustedToRefuse,
 };
 
-/** A run as a file: enough to repeat it without its seed. */
+/** A saved run, replayable without its seed. */
 interface Case {
   readonly options: SimOptions;
   readonly operations: readonly Operation[];
@@ -124,7 +124,7 @@ function runOne(seed: number): number {
   return show(`seed ${seed}`, options, {});
 }
 
-/** Runs a schedule with everything that was asked to be shown of it. */
+/** Runs a schedule with the requested output options. */
 function show(name: string, options: SimOptions, settings: RunSettings): number {
   const facts: Fact[] = [];
   const watching = flags.open ? { witness: (fact: Fact): void => void facts.push(fact) } : {};
@@ -168,7 +168,7 @@ function replay(file: string): number {
   return show(basename(file), options, { source: recorded(operations), healAt });
 }
 
-/** What many runs add up to. */
+/** Totals over many runs. */
 interface Tally {
   readonly startedAt: number;
   readonly coverage: Coverage;
@@ -177,7 +177,7 @@ interface Tally {
   failed: number;
 }
 
-/** The seeds that failed once, then new ones; with a line about all of them. */
+/** Runs the regression seeds, then new ones, and prints a summary line. */
 function runMany(first: number): number {
   const tally: Tally = {
     startedAt: performance.now(),
@@ -228,7 +228,7 @@ function sumUp(first: number, { startedAt, coverage, done, events, failed }: Tal
   return failed > 0 ? 1 : 0;
 }
 
-/** Hunts every broken core that the simulator is to catch; fails if one is not caught in time. */
+/** Runs the simulator on each of its mutants; fails if one survives its schedule budget. */
 async function runVariants(): Promise<number> {
   let hunted = 0;
   let missed = 0;

@@ -37,20 +37,19 @@ const words = [
 
 const log = createLogger({ level: 'silent' });
 
-/** Damaged command lines. */
 export function commandLine(): Kind {
   const draw = damaged({ valid, words });
   return {
     draw,
     check: checkWords,
     shortRuns: 5_000,
-    // Node takes a while over thousands of letters behind one dash.
+    // Node's parser is slow on thousands of letters behind one dash.
     limitMs: 1_000,
   };
 }
 
 function checkWords(input: Input): void {
-  // No system passes a zero byte on.
+  // No OS passes a NUL byte in an argument.
   const words = input.map((_piece, at) => textOf(input, at).replaceAll('\0', ''));
   const parsed = parseCommandLine(words);
   if (!parsed.ok) demand(parsed.error !== '', 'refused without a reason');
@@ -77,7 +76,7 @@ function checkWords(input: Input): void {
   if (!options.ok) demand(options.error.code === 'BAD_OPTION', `refused as ${options.error.code}`);
 }
 
-/** What the command line lets through, the peer takes. */
+/** The peer must accept all options that the parser accepts. */
 function checkPeer(line: CommandLine): void {
   checkNumbers(line);
   demand(line.data !== '', 'no data folder');

@@ -32,7 +32,6 @@ const words = [
 
 const entries = chain(epoch(1, 1), [[1, 2], 'leader', messageOf(1, 1), messageOf(2, 2)]);
 
-/** Damaged lines. */
 export function commands(): Kind {
   return { draw: damaged({ valid, words }), check: checkLines, shortRuns: 4_000, limitMs: 500 };
 }
@@ -70,12 +69,12 @@ async function checkLines(chunks: Input): Promise<void> {
   demand(answers.length + quits === asked, `${asked} lines, ${answers.length + quits} answers`);
 }
 
-/** By the newline alone, as in the contract. */
+/** Splits on newline only, as the contract does. */
 function linesOf(bytes: Buffer): readonly string[] {
   return bytes.toString().split('\n');
 }
 
-/** Accepts every text, and has a short log. */
+/** A stub peer that accepts every text and has a short log. */
 function fakePeer(shown: JsonInterface): Peer {
   const author = keyOf(1);
   const id = entries[0]?.id ?? '';

@@ -13,7 +13,7 @@ type Change = (text: string) => string;
 
 const asItIs: Change = (text) => text;
 
-/** One of each row happens to a link, from the first row to the last. A row has what one kind of program does. */
+/** Manglings by kind of program, one row each. One from each row is applied, top to bottom. */
 const ways: readonly (readonly Change[])[] = [
   [asItIs, (text) => `${text}\n`],
   [asItIs, redirected, (text) => redirected(redirected(text))],
@@ -35,11 +35,11 @@ const ways: readonly (readonly Change[])[] = [
   [asItIs, (text) => text.replaceAll(/^/gm, '> '), (text) => text.replaceAll(/^/gm, '>> ')],
   [asItIs, (text) => broken(text, 40, '\u200b'), (text) => broken(text, 9, '\u00ad')],
   [asItIs, (text) => broken(text.replaceAll('=', '=3D'), 75, '=\r\n')],
-  // A field for one line.
+  // A single-line input field.
   [asItIs, (text) => text.replaceAll(/\r\n|\r|\n/g, ' ')],
 ];
 
-/** Links that were handed on. The first piece of an input is what is in the link, the second what happened to it. */
+/** The first part of an input is the invite's content; the second selects the manglings. */
 export function links(): Kind {
   return {
     draw: (random) => [noise(random, 128), noise(random, ways.length)],
@@ -58,7 +58,7 @@ export function links(): Kind {
   };
 }
 
-/** An invite with these bytes in it; zeros where there are too few. */
+/** Builds an invite from these bytes, padded with zeros. */
 function invitationOf(input: Input[number]): Invitation {
   const bytes = new Uint8Array(128);
   bytes.set(input.subarray(0, bytes.length));

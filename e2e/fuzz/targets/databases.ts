@@ -22,7 +22,7 @@ import { chainHash, CHECKPOINTED, log, makeFolders } from '../peer-folder.ts';
 import { scratchFolder } from '../scratch.ts';
 
 const CHANGES_MAX = 3;
-/** How seldom there is a write-ahead log: a damaged one is looked at again after a pause. */
+/** Write-ahead logs are generated rarely, because opening a corrupt one retries after a pause. */
 const KILLED_ONE_IN = 50;
 /** SQLite reads and writes whole pages; disks lose them. */
 const PAGE_BYTES = 4_096;
@@ -34,8 +34,8 @@ const folder = join(root, 'damaged');
 mkdirSync(folder);
 
 /**
- * Damaged databases: first the whole files (the second is the write-ahead log, empty in most), then each
- * change in words, as in {@link CHANGE}.
+ * An input is the intact files (the second is the write-ahead log, usually empty), then one textual mutation per part;
+ * see {@link CHANGE}.
  */
 export function databases(): Kind {
   const { closed, killed } = makeFolders(join(root, 'made'));
@@ -60,7 +60,7 @@ export function databases(): Kind {
   };
 }
 
-/** Where there is something: half of a database is empty. */
+/** Picks a position that holds data, since half of a database is empty. */
 function placesIn(bytes: Uint8Array): readonly number[] {
   return [...bytes.keys()].filter((at) => bytes[at] !== 0);
 }
@@ -82,10 +82,10 @@ function drawChange(random: Random, at: number, size: number): string {
   }
 }
 
-/** Which file is changed, how, where, and by what. */
+/** Syntax of a mutation: file, operation, position and argument. */
 const CHANGE = /^([01]) (cut|empty|copy|set|flip) (\d+) ?(\d*)$/;
 
-/** Changes one of the files; a change that makes no sense changes nothing. */
+/** Applies a mutation to one of the files; an invalid mutation is a no-op. */
 function change(files: Buffer[], text: string): void {
   const [, file, what, first, second] = CHANGE.exec(text) ?? [];
   const bytes = files[Number(file)];
@@ -98,13 +98,13 @@ function change(files: Buffer[], text: string): void {
   else bytes[at] = (bytes[at] ?? 0) ^ (1 << value);
 }
 
-/** What whole files hold, by the first of them. */
+/** Expected content of the intact files, keyed by the first file. */
 const wholes = new Map<Uint8Array, Content | string>();
 
 function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): void {
   const whole = wholes.get(database) ?? contentOf(database, wal);
   wholes.set(database, whole);
-  // A smaller input that is tried may be anything.
+  // Shrinking may produce arbitrary input.
   if (typeof whole === 'string') return;
   const files: Buffer[] = [Buffer.from(database), Buffer.from(wal)];
   for (const bytes of changes) change(files, Buffer.from(bytes).toString());
@@ -114,10 +114,10 @@ function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): voi
     demand(/^(CORRUPT|VERSION|DISK)$/.test(content), `refused as ${content}`);
     return;
   }
-  // A file without a byte is what a crash leaves of the first start. SQLite takes one with a single byte for the same.
+  // A crash during the first start leaves an empty file. SQLite treats a one-byte file as empty, too.
   if (changed.length <= 1) return;
   const { length } = content.entries;
-  // The end of a write-ahead log looks as if a crash had torn it off.
+  // Damage to a write-ahead log is indistinguishable from a torn write.
   const mayBeTorn = wal.length > 0 && length >= CHECKPOINTED;
   const expected = mayBeTorn ? without(whole, length) : whole;
   const [found, had] = [fieldsOf(content), fieldsOf(expected)];
@@ -125,7 +125,7 @@ function checkFiles([database = NOTHING, wal = NOTHING, ...changes]: Input): voi
   demand(other.length === 0, `opened with another content: ${other.join(', ')}`);
 }
 
-/** A folder whose write-ahead log was cut to nothing is marked as stale, which is no other content. */
+/** A folder with an emptied write-ahead log is marked stale, which does not count as different content. */
 function fieldsOf({
   durable,
   metadata: facts,
@@ -146,10 +146,10 @@ function without({ durable, ...whole }: Content, length: number): Content {
   };
 }
 
-/** What a folder holds, and how many bytes of ids its index finds. */
+/** A folder's content, and how many bytes of ids its index returns. */
 type Content = StoredState & { readonly entries: readonly Entry[]; readonly found: number };
 
-/** Everything that a folder with these files holds, or the code with which it is refused. */
+/** Reads the whole content of a folder with these files, or returns the error code. */
 function contentOf(database: Uint8Array, wal: Uint8Array): Content | string {
   const file = join(folder, DATABASE_FILE);
   writeFileSync(file, database);
@@ -171,14 +171,14 @@ function contentOf(database: Uint8Array, wal: Uint8Array): Content | string {
     if (problem !== null) return problem;
     return { ...unpackStored(stored.value), entries, found: found.length };
   } catch (error) {
-    // As the storage thread does: damage that a read meets ends the peer with a code, a defect is thrown.
+    // Like the storage thread: corruption found by a read gives an error code, and a bug throws.
     return storageError(error, folder).code;
   } finally {
     db.close();
   }
 }
 
-/** Writes the next entry, which must change none of the others; a code if the database refuses it. */
+/** Appends an entry, which must not change any other; returns an error code if the write is refused. */
 function goOn(db: LogDatabase, entries: readonly Entry[]): string | null {
   const last = entries.at(-1);
   if (last === undefined) return null;

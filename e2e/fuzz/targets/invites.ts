@@ -11,7 +11,6 @@ import { damaged } from '../mutate.ts';
 
 const invitation = { group: testGroup.id, ticket: ticketBy(founder), name: 'Käse & Wein' };
 
-/** Links and addresses that are right. */
 export const validLinks = [
   formatInvite({ ...invitation, seeds: ['1:127.0.0.1:6001'] }),
   formatInvite({
@@ -21,14 +20,13 @@ export const validLinks = [
 ];
 const validAddresses = ['2147483647:ada-1.example.org:1', '[fe80::1]:6001,10.0.0.1:6001'];
 
-/** Parts of links, and characters that texts bring along. */
+/** Dictionary: link fragments, and characters that come with pasted text. */
 export const linkWords = [
   ...'lockstep://join? lockstep: join/ group= &invite= &seed= = & ? %3A % : [ ] . ,'.split(' '),
   ...'0 65536 2147483648 1e3 -1 " < > … \0 \u202e 💬 \ufeff __proto__'.split(' '),
   ...[' ', '\n', '\u00a0', '!'.repeat(4_000), ' '.repeat(4_000)],
 ];
 
-/** Damaged links and addresses. */
 export function invites(): Kind {
   const valid = [...validLinks, ...validAddresses].map((text) => inputOf(text));
   return {

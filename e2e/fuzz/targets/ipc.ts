@@ -32,8 +32,8 @@ import { demand, type Input, inputOf, type Kind, textOf } from '../kind.ts';
 import { scratchFolder } from '../scratch.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
 
-// From here on an import of `electron` is one of the file beside this one, and so is the search for a free
-// port, which would be in the way of programs that listen.
+// From here on, imports of `electron` and of the port probe resolve to the stubs. Real probes would collide with
+// programs that listen.
 const stand = JSON.stringify(new URL('../electron.ts', import.meta.url).href);
 const resolve = `export const resolve = (name, context, next) =>
   name === 'electron' || name.endsWith('/free-port.ts')
@@ -45,7 +45,7 @@ const { createComputer } = await import('../../../main/app/system-requests.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');
 
-/** Requests in one input at most, and strange values in the arguments of one. */
+/** Maximum requests per input, and malformed values per request. */
 const REQUESTS_MAX = 3;
 const STRANGE_MAX = 2;
 
@@ -82,7 +82,7 @@ const remembered: Remembered = {
 
 const MESSAGE = '01900000-0000-7000-8000-000000000009';
 
-/** Right arguments by the names of fields, where others would not lead far. */
+/** Valid values by field name, for fields where a random value would be rejected early. */
 const preferred = {
   ...identity,
   group: known.ref,
@@ -96,7 +96,7 @@ const preferred = {
   url: 'https://example.org/',
 };
 
-/** What JSON cannot say, by the text that stands for it. Everything here survives the way from the page. */
+/** Values that JSON cannot express but IPC can carry, keyed by their placeholder. */
 const unspeakable: Readonly<Record<string, () => unknown>> = {
   $undefined: () => undefined,
   $nan: () => Number.NaN,
@@ -146,7 +146,7 @@ const strange = [
 ];
 const strangeNames = ['__proto__', 'constructor', 'toString', 'extra', 'text', 'id', 'invite', ''];
 
-/** Requests with arguments that are right, or strange in a place or two. */
+/** Generates requests whose arguments are valid, or malformed in one or two places. */
 export function ipc(): Kind {
   return { draw: drawRequests, check: sendRequests, shortRuns: 1_000, limitMs: 500 };
 }
@@ -198,7 +198,7 @@ async function sendRequests(input: Input): Promise<void> {
     askWhereFile: askWhere,
     openLink,
     room: { bytes: 0, isFull: false },
-    // No input of a test leads to the internet.
+    // No fuzz input may reach the internet.
     lookAtPage: async () => null,
     showProgress,
     inspectors,
@@ -227,19 +227,19 @@ async function sendRequests(input: Input): Promise<void> {
   store.flush();
 }
 
-/** What the text stands for; undefined if it is no JSON. */
+/** Parses JSON and resolves placeholders; undefined for invalid JSON. */
 function argumentsIn(text: string): { readonly value: unknown } | undefined {
   try {
     const revive = (_name: string, value: unknown): unknown =>
       typeof value === 'string' ? (unspeakable[value]?.() ?? value) : value;
     return { value: JSON.parse(text, revive) as unknown };
   } catch {
-    // A smaller input that is tried may be anything.
+    // Shrinking may produce arbitrary input.
     return undefined;
   }
 }
 
-/** Asks as the page's own top frame does. */
+/** Sends a request as the renderer's top frame. */
 async function isRefused(name: RequestName, args: unknown): Promise<boolean> {
   const frame = { url: PAGE_URL };
   try {
@@ -250,7 +250,7 @@ async function isRefused(name: RequestName, args: unknown): Promise<boolean> {
   }
 }
 
-/** Compares arguments with right ones, field by field; null if they are of that kind. */
+/** Compares arguments with valid ones field by field; null if their types match. */
 function whatIsWrong(name: RequestName, args: unknown): string | null {
   if (typeof args !== 'object' || args === null) return 'it has no arguments';
   const right = rightArgs(name, preferred);
@@ -285,7 +285,7 @@ function isInRange(name: string, value: number): boolean {
   return Number.isInteger(value) && value >= (least ?? 0) && value <= (most ?? 0);
 }
 
-/** A node whose group is there at once, unless it has to be found first. */
+/** A stub node that is ready at once, unless it has to discover its group first. */
 const openPeer: OpenNode<Node> = async (options, onEvent) => {
   const checked = checkOptions(options);
   if (!checked.ok) return err(checked.error);

@@ -19,7 +19,7 @@ import { arbitraryProtocolMessage } from '../../../shared/protocol/testing/arbit
 import { demand, type Input, type Kind } from '../kind.ts';
 import { damaged } from '../mutate.ts';
 
-/** Valid frames to start from, and the size up to which they are quick to damage. */
+/** Number of seed frames, and the size up to which they are quick to mutate. */
 const FRAMES = 2_000;
 const FRAME_BYTES = 1_000;
 
@@ -34,7 +34,6 @@ export function validFrames(): Input[] {
     .filter(([frame]) => (frame?.length ?? 0) <= FRAME_BYTES);
 }
 
-/** Damaged frames. */
 export function messages(): Kind {
   return {
     draw: damaged({ valid: validFrames() }),
@@ -51,13 +50,13 @@ function checkFrame([frame = new Uint8Array(0)]: Input): void {
     return;
   }
   const again = encodeMessage(decoded.value);
-  // A later version may have more behind it.
+  // A later version may append fields.
   const same = Buffer.compare(again, frame.subarray(0, again.length)) === 0;
   demand(same, `${decoded.value.kind} encodes to other bytes`);
   checkValue(decoded.value, '');
 }
 
-/** Upper ends of what is no plain integer, by the name of the field. */
+/** Upper bounds of fields that are not plain integers, by field name. */
 const MAXIMA: Readonly<Record<string, number>> = {
   leader: PEER_ID_MAX,
   id: PEER_ID_MAX,
@@ -70,7 +69,7 @@ const MAXIMA: Readonly<Record<string, number>> = {
   heldMs: Number.MAX_VALUE,
 };
 
-/** Longest texts and bytes, by the name of the field. */
+/** Maximum lengths of text and byte fields, by field name. */
 const LENGTHS: Readonly<Record<string, number>> = {
   name: NAME_BYTES_MAX,
   address: ADDRESS_BYTES_MAX,

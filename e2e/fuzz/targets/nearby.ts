@@ -12,11 +12,11 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { demand, type Input, type Kind } from '../kind.ts';
 import { damaged } from '../mutate.ts';
 
-/** Each byte of a datagram is read at most so often: as a part of the message, and of what its record says. */
+/** Maximum reads per byte of a datagram: once in the message, and again in its record's data. */
 const READINGS = 5;
-/** A longer name of a group does not fit when signs that are none have become U+FFFD, UTF-8 bytes. */
+/** A longer group name would not fit once invalid characters become U+FFFD, UTF-8 bytes. */
 const NAME_BYTES = 250;
-/** Steps for the head of a message, and for what is missing behind its end. */
+/** Step allowance for the header, and for reads past the end. */
 const STEPS_MORE = 4_000;
 
 const group = chance(0).subarray(0, 16);
@@ -25,7 +25,7 @@ const log = createLogger({ level: 'silent' });
 /** As long as an answer. */
 const noBits = new Uint8Array(246);
 
-/** Damaged datagrams, each with bits to turn in the answer of a member. */
+/** An input is a mutated datagram, and the bits to flip in a member's answer. */
 export function nearby(): Kind {
   const to = chance(1).subarray(0, 16);
   const visible = { kind: 'group', id: '00'.repeat(8), name: 'Käse & Wein', port: 6001 } as const;
@@ -45,7 +45,7 @@ export function nearby(): Kind {
   };
 }
 
-/** Bytes that look like chance, and are always the same. */
+/** Deterministic pseudo-random bytes. */
 function chance(number: number): Uint8Array {
   return hmac(Uint8Array.of(number), new Uint8Array(0));
 }
@@ -80,7 +80,7 @@ function checkDatagram([datagram = noBits, bits = noBits]: Input): void {
   );
 }
 
-/** Reads a datagram, and counts what is taken off it: one step for each call, and for each byte. */
+/** Parses a datagram and counts steps: one per read call, and one per byte. */
 function readCounting(datagram: Uint8Array): { steps: number; words: readonly Word[] } {
   const reader = ByteReader.prototype;
   const u8 = Reflect.get(reader, 'u8') as (this: ByteReader) => number;
@@ -102,7 +102,7 @@ function readCounting(datagram: Uint8Array): { steps: number; words: readonly Wo
   }
 }
 
-/** How many datagrams a member's computer sends because of this one. */
+/** Number of datagrams that a member sends in response to this one. */
 function saidAfter(datagram: Uint8Array): number {
   let said = 0;
   let hear: Listener['heard'] = () => undefined;
@@ -116,7 +116,7 @@ function saidAfter(datagram: Uint8Array): number {
   return said;
 }
 
-/** Whom a member calls after the answer of another one, in which somebody has turned these bits. */
+/** The addresses that a member dials after receiving another member's answer with these bits flipped. */
 function calledAfter(bits: Uint8Array): string[] {
   const places: string[] = [];
   const [ann, ben] = [new Members(), new Members()];

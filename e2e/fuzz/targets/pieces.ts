@@ -7,12 +7,11 @@ import type { Random } from '../../../shared/random.ts';
 import { demand, type Input, type Kind } from '../kind.ts';
 import { damagedFrames, playSession } from './sessions.ts';
 
-/** Single bytes at the most: a stranger whose words come in more pieces than this is cut. */
+/** Maximum number of one-byte reads: an unauthenticated connection that is more fragmented is closed. */
 const SINGLE_BYTES_MAX = 900;
-/** Longest read of those that are cut anywhere, bytes. */
+/** Longest read in a random split, bytes. */
 const READ_BYTES_MAX = 100;
 
-/** Sessions cut into reads. */
 export function pieces(): Kind {
   const draw = damagedFrames();
   return {

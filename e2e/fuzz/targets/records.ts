@@ -99,12 +99,11 @@ function messageWith(body: Uint8Array): Message | null {
   return { id: recordId(sentAt, digest), author, after, sentAt, body };
 }
 
-/** What its author deletes a message with. */
+/** The proof with which the author deletes a message. */
 function deletionFor({ id, author, sentAt }: Message): Message {
   return { id: idOf(2), author, after: id, sentAt, body: record(DELETION, deletionOf(id)) };
 }
 
-/** Damaged bodies. */
 export function records(): Kind {
   const text = record(TEXT, Buffer.from('Grüße aus Łódź 👋'), 3);
   const message = messageWith(text);
@@ -170,7 +169,7 @@ function checkBody([body = NOTHING]: Input): void {
   const left = isChange(body) ? 'void' : 'erased';
   demand(!isErased(body) || said.kind === left, `an erased record says ${said.kind}`);
   if (isErased(body)) {
-    // A deletion can be there or not, but nobody here has signed one.
+    // A deletion may be present, but no input carries a validly signed one.
     const frame = { kind: 'submit', messages: [message] } as const;
     demand(!signatures.areTrue(frame), 'a text counts as deleted without its author');
     return;
@@ -184,7 +183,7 @@ function checkBody([body = NOTHING]: Input): void {
   checkErasing(message);
 }
 
-/** What says the same again; null for what has no content of its own. */
+/** Re-encodes a record; null for one without content of its own. */
 function contentOf(said: Payload, type: number): Uint8Array | null {
   switch (said.kind) {
     case 'text':

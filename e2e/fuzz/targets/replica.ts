@@ -21,14 +21,14 @@ import { type Input, type Kind, textOf } from '../kind.ts';
 import { damaged, EDGES } from '../mutate.ts';
 
 const IDS = [1, 2, 3];
-/** Frames of one input: a new peer for each of them would take long. */
+/** Frames per input; creating a replica for each frame would be slow. */
 const FRAMES_MAX = 32;
-/** Valid frames of one kind to start from. */
+/** Seed frames per message kind. */
 const ALIKE_MAX = 20;
 
 const chainHash = chainHashWith(sha256);
 
-/** What the members of a real group send each other, and their disks afterwards. */
+/** Captures the frames of a real group, and its members' final storage. */
 class Original extends Stage {
   readonly messages = new Map<ProtocolMessage['kind'], ProtocolMessage[]>();
 
@@ -63,7 +63,7 @@ class Original extends Stage {
   }
 }
 
-/** The first piece says who is honest and how time passes; the others are the frames that it gets. */
+/** The first part selects the honest peer and the timing; the others are the frames that it receives. */
 export function replica(): Kind {
   const original = new Original();
   const kinds = [...original.messages.values()];
@@ -84,7 +84,7 @@ export function replica(): Kind {
   };
 }
 
-/** The message with some numbers in it replaced by the ends of ranges. */
+/** Replaces some numbers in the message with boundary values. */
 function strangeFrame(random: Random, message: ProtocolMessage): Uint8Array {
   const changed = structuredClone(message);
   const places = numbersIn(changed);
@@ -96,12 +96,12 @@ function strangeFrame(random: Random, message: ProtocolMessage): Uint8Array {
   try {
     return encodeMessage(changed);
   } catch {
-    // Nobody can send that.
+    // The message cannot be encoded.
     return encodeMessage(message);
   }
 }
 
-/** Where the numbers in a message are, bytes left out. */
+/** Paths of a message's numeric fields, excluding byte arrays. */
 function numbersIn(value: object): [object, string][] {
   if (value instanceof Uint8Array) return [];
   return Object.entries(value).flatMap(([name, part]: [string, unknown]): [object, string][] => {
@@ -120,7 +120,7 @@ function drawScenario(random: Random): string {
 
 function playOut(original: Original, input: Input): void {
   const scenario = SCENARIO.exec(textOf(input));
-  // A smaller input that is tried may be anything.
+  // Shrinking may produce arbitrary input.
   if (scenario === null) return;
   const [, honest, pause, aim = ''] = scenario;
   const peer = new Victim(original, Number(honest));
@@ -140,7 +140,7 @@ function playOut(original: Original, input: Input): void {
   peer.pass(10_000);
 }
 
-/** One honest peer with the disk that it had, whose writes are done at once. */
+/** An honest peer restored from captured storage, whose writes complete immediately. */
 class Victim {
   readonly #replica: Replica;
   #now = 0;
@@ -164,7 +164,7 @@ class Victim {
     if (write !== null) this.take({ kind: 'persisted', upTo: write.number });
   }
 
-  /** Lets time pass, with a look at the clock when the peer wants one, but not more often than is of use. */
+  /** Advances time and ticks the peer at its deadlines, with a bound on the number of ticks. */
   pass(ms: number): void {
     const end = this.#now + ms;
     for (let left = 20; this.#now < end && left > 0; left--) {
@@ -177,7 +177,7 @@ class Victim {
     this.take({ kind: 'tick', wall: 1_800_000_000_000 + this.#now });
   }
 
-  /** The message with the epoch that this peer believes in, or the next one, and with right hashes. */
+  /** Rewrites the message to this peer's current or next epoch, with valid hashes. */
   aimed(from: PeerId, aim: string, message: ProtocolMessage): ProtocolMessage {
     if (aim === 'as-is') return message;
     const { promised, entryAt } = this.#replica.inspect();

@@ -33,7 +33,7 @@ import { demand, type Input, type Kind } from '../kind.ts';
 import { validFrames } from './messages.ts';
 import { damaged } from '../mutate.ts';
 
-/** Cuts through one stream at most, and protocol frames behind one handshake. */
+/** Maximum splits per stream, and protocol frames after one handshake. */
 const CUTS_MAX = 6;
 const MESSAGES = 3;
 
@@ -77,7 +77,7 @@ function helloOf(publicKey: string): Hello {
   };
 }
 
-/** What a user does now, one of each kind. */
+/** One activity signal of each kind. */
 const presences = (
   [
     { kind: 'writing', isWriting: true },
@@ -88,7 +88,7 @@ const presences = (
   ] as const
 ).map((presence) => encodePresence(presence));
 
-/** A call that a member passes on, and one that it is asked to pass on. */
+/** A relayed connection, and a request to relay one. */
 const passed = [FRAME.passed, FRAME.pass].flatMap((kind) => {
   const parts: readonly Part[] = [
     { kind: 'call' },
@@ -100,7 +100,6 @@ const passed = [FRAME.passed, FRAME.pass].flatMap((kind) => {
   return parts.map((part) => passFrame(kind, { peer: 3, number: 1, isCaller: true }, part));
 });
 
-/** Streams of damaged frames in damaged order. */
 export function sessions(): Kind {
   const draw = damagedFrames();
   return {
@@ -113,12 +112,12 @@ export function sessions(): Kind {
   };
 }
 
-/** Draws the frames of one session, one a piece. */
+/** Generates the frames of one session, one per part. */
 export function damagedFrames(): (random: Random) => Input {
   const refusal = refuseFrame({ code: 'ID_TAKEN', message: 'id 2 belongs to someone else' });
   const handshake = [knock, helloBytes, proof, shown, WELCOME_FRAME];
   const messages = [...presences, ...validFrames().flat()].map(framed);
-  // A right PROOF costs two signatures each time: it comes seldom.
+  // A valid PROOF costs two signatures, so it is generated rarely.
   const valid: Input[] = [
     [knock, refusal],
     handshake,
@@ -137,13 +136,13 @@ function framed(payload: Uint8Array): Uint8Array {
   return sealFrame(Buffer.concat([Buffer.alloc(HEADER_BYTES), payload]));
 }
 
-/** Most damaged frames get their right length: the decoder would refuse everything behind a wrong one. */
+/** Most mutated frames get a correct length prefix, since the decoder rejects everything after a wrong one. */
 function perhapsSealed(random: Random, frame: Uint8Array): Uint8Array {
   const fits = frame.length > HEADER_BYTES && frame.length <= HEADER_BYTES + FRAME_BYTES_MAX;
   return fits && random.below(8) > 0 ? sealFrame(frame.slice()) : frame;
 }
 
-/** The pieces as the reads of a channel, which know nothing of frames. */
+/** Splits the parts into reads that ignore frame boundaries. */
 function cut(random: Random, frames: Input): Input {
   const stream = Buffer.concat(frames);
   const places = Array.from({ length: random.below(CUTS_MAX) }, () =>
@@ -156,8 +155,8 @@ function cut(random: Random, frames: Input): Input {
 const acceptor = createIdentity();
 
 /**
- * One connection that was called, and gets these bytes; only the right HELLO may ever count as proven. Returns what the host
- * was told, in order.
+ * Feeds these bytes to an inbound connection; only the valid HELLO may authenticate. Returns the events reported to the
+ * host, in order.
  */
 export async function playSession(chunks: Input): Promise<readonly unknown[]> {
   const stream = new Duplex({
@@ -215,7 +214,7 @@ export async function playSession(chunks: Input): Promise<readonly unknown[]> {
   });
   await nextTurn();
   for (const chunk of chunks) if (chunk.length > 0) stream.push(chunk);
-  // A connection that has read much lets others have their turn.
+  // A connection yields to the event loop after reading a lot.
   do await nextTurn();
   while (stream.readableLength > 0 && !stream.destroyed);
   passing.lost(2);

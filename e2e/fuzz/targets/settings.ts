@@ -18,7 +18,7 @@ const root = scratchFolder();
 const file = join(root, 'lockstep.json');
 const copy = join(root, 'lockstep.copy.json');
 const log = createLogger({ level: 'silent' });
-/** Writing costs most: files of so many lengths are left alone, and one is written again. */
+/** Writing dominates the cost, so only one in this many file lengths is written back. */
 const GO_ON_ONE_IN = 16;
 const screen = { x: 0, y: 0, width: 1920, height: 1080 };
 
@@ -75,7 +75,7 @@ const words = [
   '['.repeat(9_000),
 ];
 
-/** The file, and in some its second copy; either may be damaged. */
+/** An input is the file and sometimes its backup copy; either may be mutated. */
 export function settings(): Kind {
   const text = JSON.stringify(whole, null, 2);
   const valid = [inputOf(text), inputOf(JSON.stringify(whole)), inputOf(text, text)];
@@ -97,7 +97,7 @@ function checkFile(input: Input): void {
     return;
   }
   const left = parts(textOf(input));
-  // The copy is for a file that cannot be read; one that is whole is newer.
+  // The backup is used only if the file is unreadable, since an intact file is newer.
   checkGroups(left === null ? parts(textOf(input, 1)) : left, groups);
   if (left !== null) checkRest(left, groups);
 
@@ -109,7 +109,7 @@ function checkFile(input: Input): void {
   if ((input[0]?.length ?? 0) % GO_ON_ONE_IN === 0) checkGoesOn(groups);
 }
 
-/** What is added to it is there after the next start, with all the rest. */
+/** An update must survive a restart, along with all other content. */
 function checkGoesOn(groups: SettingsStore): void {
   groups.rememberGroup(record(3, 'three'));
   groups.saveDraft('three', 'more');
@@ -119,7 +119,7 @@ function checkGoesOn(groups: SettingsStore): void {
   demand(again.draft('three') === 'more', 'a new draft is lost');
 }
 
-/** Every group that the file still has as it was. */
+/** The groups that the mutation left intact. */
 function checkGroups(left: Partial<Remembered> | null, groups: SettingsStore): void {
   const listed = Array.isArray(left?.groups) ? left.groups : [];
   for (const one of whole.groups) {
@@ -129,7 +129,7 @@ function checkGroups(left: Partial<Remembered> | null, groups: SettingsStore): v
   }
 }
 
-/** Every draft and setting that the file still has as it was. */
+/** The drafts and settings that the mutation left intact. */
 function checkRest(left: Partial<Remembered>, groups: SettingsStore): void {
   for (const [ref, text] of Object.entries(whole.drafts)) {
     const isThere = typeof left.drafts === 'object' && left.drafts?.[ref] === text;

@@ -8,19 +8,19 @@ import type { SlowDisk } from '../slow-disk.ts';
 import type { Trial } from '../trial.ts';
 import { type Direction, type FaultyNetwork, bothWays, oneWay } from '../wiring.ts';
 
-/** A fault that has struck. */
+/** An injected fault. */
 export interface Struck {
   readonly kind: FaultKind;
-  /** What it hit, for the log. */
+  /** The fault's target, for the log. */
   readonly what: string;
-  /** Ends the fault; resolves when the peers that it hit take part again. */
+  /** Heals the fault; resolves when the affected peers take part again. */
   readonly mend: () => Promise<void>;
 }
 
-/** How often a start is tried again because another program has taken the port meanwhile. */
+/** Maximum retries of a start whose port another program has taken meanwhile. */
 const startsMax = 5;
 
-/** The one that strikes. */
+/** The fault injector. */
 export class Nemesis {
   readonly #trial: Trial<FaultyNetwork>;
   readonly #slowDisk: SlowDisk;
@@ -37,7 +37,7 @@ export class Nemesis {
     this.#slowPeer = slow.peer;
   }
 
-  /** Peers that no fault has ended, stopped or sent away. */
+  /** Peers that no fault has killed, paused or made to leave. */
   present(): readonly number[] {
     return this.#trial.ids.filter((id) => !this.#away.has(id));
   }
@@ -47,7 +47,7 @@ export class Nemesis {
     return this.#trial.ids.filter((id) => this.#away.get(id) !== 'down');
   }
 
-  /** Carries a fault out; null when there is nobody to hit. */
+  /** Injects a fault; null if there is no eligible victim. */
   strike({ kind, draw }: Fault): Struck | null {
     const { ids } = this.#trial;
     const half = ids.filter((_, i) => (((draw % (2 ** ids.length - 2)) + 1) >> i) & 1);
@@ -92,7 +92,7 @@ export class Nemesis {
     }
   }
 
-  /** The peer that most of the present peers followed when they last said so. */
+  /** The leader that most present peers last reported. */
   #leader(): number | undefined {
     const votes = new Map<number, number>();
     for (const id of this.present()) {
@@ -129,7 +129,7 @@ export class Nemesis {
       .then(({ code, signal }) => {
         if (code !== 0) throw new Error(`peer ${id} left with ${code ?? signal}`);
       });
-    // The peers are looked at when the fault is mended. Until then nobody waits for it.
+    // Not awaited here: the peers are checked when the fault is healed.
     gone.catch(() => undefined);
     return { kind: 'leave', what: `${id}`, mend: () => this.#startAgain(id, gone) };
   }
@@ -172,7 +172,7 @@ export class Nemesis {
     return { kind, what: cuts.map(nameOf).join(' '), mend };
   }
 
-  /** What somebody does whose network has gone for a moment: they start the program again. */
+  /** Restarts the peer after a brief network outage, as a user would. */
   #outage(id: number, rest: readonly number[]): Struck {
     const { mend, what } = this.#cut('outage', bothWays([id], rest));
     const startAgain = async (): Promise<void> => {
@@ -222,7 +222,7 @@ export class Nemesis {
   }
 }
 
-/** Undefined only when there is nobody. */
+/** Undefined only if there is no candidate. */
 function at(ids: readonly number[], draw: number): number | undefined {
   return ids[draw % ids.length];
 }

@@ -30,7 +30,7 @@ export type FaultKind = keyof typeof faultKinds;
 /** Kinds that only a proxy can do. */
 export const proxyOnly: ReadonlySet<FaultKind> = new Set(['break', 'slow-link']);
 
-/** One thing that goes wrong, and for how long. Times are milliseconds from the start of the phase. */
+/** One fault and its duration. Times are milliseconds from the start of the phase. */
 export interface Fault {
   readonly kind: FaultKind;
   readonly atMs: number;
@@ -39,7 +39,7 @@ export interface Fault {
   readonly draw: number;
 }
 
-/** A time of faults, after which the group has to come to rest. */
+/** A period of faults, after which the group must converge. */
 export interface Phase {
   readonly lastsMs: number;
   readonly faults: readonly Fault[];
@@ -72,14 +72,14 @@ export function drawPlan({ seed, lastsMs, peers, kinds }: PlanOptions): Plan {
   const count = Math.max(1, Math.round(lastsMs / phaseMs));
   return {
     seed,
-    // A short time makes members come and go with every partition, a long one keeps the list.
+    // A short timeout changes the voter set with every partition; a long one keeps it stable.
     evictAfterMs: random.pick([5_000, 8_000, 30_000]),
     slowPeer: random.between(1, peers),
     phases: Array.from({ length: count }, () => drawPhase(random, lastsMs / count, kinds)),
   };
 }
 
-/** Each phase has a few kinds of its own: faults that are rare among all kinds meet each other. */
+/** Each phase uses only a few fault kinds, so that rare kinds also occur together. */
 function drawPhase(random: Random, lastsMs: number, kinds: readonly FaultKind[]): Phase {
   const shuffled = kinds
     .map((kind) => ({ kind, order: random.unit() }))

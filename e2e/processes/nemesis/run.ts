@@ -16,12 +16,12 @@ import { SlowDisk } from '../slow-disk.ts';
 import { Trial } from '../trial.ts';
 import type { FaultyNetwork } from '../wiring.ts';
 
-/** How links are cut: whichever this machine can, or one way only. */
+/** Network implementations: the best that this machine supports, or a specific one. */
 export const networks = {
   auto: openNetwork,
   namespaces: (ids: readonly number[]) => NamespaceNetwork.open(ids),
   proxies: (ids: readonly number[]) => ProxyNetwork.open(ids),
-  /** Of five peers, four of the ten links go through the public network. */
+  /** With five peers, four of the ten connections go through HyperDHT. */
   mixed: (ids: readonly number[]) => NamespaceNetwork.openMixed(ids),
 } as const;
 
@@ -30,35 +30,35 @@ export interface RunOptions {
   readonly plan: Plan;
   readonly ids: readonly number[];
   readonly network: FaultyNetwork;
-  /** Told about every phase. */
+  /** Receives a progress report for every phase. */
   readonly say: (line: string) => void;
-  /** Ends the run early, with everything mended and nothing judged. */
+  /** Aborts the run: heals all faults and skips the checks. */
   readonly signal?: AbortSignal;
 }
 
 /** How a run went. */
 export interface Outcome {
   readonly seconds: number;
-  /** How often each kind struck. */
+  /** Number of injected faults by kind. */
   readonly struck: ReadonlyMap<FaultKind, number>;
   readonly counts: Counts;
-  /** How long the group took to come to rest after each phase, milliseconds. */
+  /** Convergence time after each phase, milliseconds. */
   readonly restMs: readonly number[];
   readonly violations: readonly string[];
-  /** Where everything was kept; null when nothing was wrong. */
+  /** Folder with the preserved data and logs; null on success. */
   readonly folder: string | null;
 }
 
-/** Longest time to rest after a phase: a link is found dead in 6 s, and redialled within 2. */
+/** Deadline for convergence after a phase: a dead connection is detected in 6 s, and redialled within 2. */
 const restMsMax = 45_000;
 
-/** A peer that lost the lead again and again waits up to a minute before it takes over for good. */
+/** A peer that has lost the leadership repeatedly backs off for up to a minute before it takes over. */
 const highestLeadsMsMax = 100_000;
 
-/** How often the checkers look at what was told, milliseconds. */
+/** Interval between history checks, milliseconds. */
 const checkMs = 250;
 
-/** Carries out a plan. The network stays the caller's to close. */
+/** Runs a plan. The caller owns the network and closes it. */
 export async function runNemesis(options: RunOptions): Promise<Outcome> {
   const run = await Run.begin(options);
   try {
@@ -130,7 +130,7 @@ class Run {
     return this.violations.length > 0 || this.#options.signal?.aborted === true;
   }
 
-  /** One phase: faults and messages as they are due, then everything mended. */
+  /** Runs one phase: injects faults and sends messages on schedule, then heals all faults. */
   async #phase(phase: Phase): Promise<void> {
     const begin = performance.now();
     const now = (): number => performance.now() - begin;
@@ -184,7 +184,7 @@ class Run {
     return struck;
   }
 
-  /** One of the peers sends: mostly a line, now and then several at once, or a long one. Or it deletes an older one. */
+  /** One peer sends a message, occasionally a burst or a long one, or deletes an older one. */
   #send(): void {
     const random = this.#random;
     const reachable = this.#nemesis.reachable();
@@ -198,7 +198,7 @@ class Run {
     this.#trial.send(random.pick(reachable), count, padding);
   }
 
-  /** What was told is sound so far, and nobody has ended who was not ended. */
+  /** Checks the histories so far, and that no peer has exited unexpectedly. */
   #check(): void {
     this.violations.push(...this.#trial.histories.check());
     for (const id of this.#nemesis.present()) {
@@ -214,7 +214,7 @@ class Run {
     this.violations.push(...(await this.#trial.comesToRest(limitMs, leader)));
   }
 
-  /** Ends everything; keeps the folder if something was wrong. */
+  /** Stops all peers; preserves the folder on failure. */
   async end(): Promise<Outcome> {
     const { cluster, histories } = this.#trial;
     const isSound = this.violations.length === 0;

@@ -77,14 +77,14 @@ async function measure(group: Trial<Internet>, homes: readonly Home[]): Promise<
   ];
 }
 
-/** How long a peer is cut off that has come to another network. */
+/** Measures how long a peer is disconnected after it moves to another network. */
 async function move(group: Trial<Internet>): Promise<string> {
   const before = await group.peer(1).status();
   const begun = performance.now();
   group.network.move(2);
   await group.final([1, 2, 3], group.send(2, 1), SETTLE_MS);
   const after = await group.peer(1).status();
-  // A follower that was away is no reason to elect anybody.
+  // A follower's absence must not trigger an election.
   if (String(before.epoch) !== String(after.epoch)) throw new Error('a needless election');
   return `final everywhere ${since(begun)} after peer 2 changed its network`;
 }

@@ -4,7 +4,7 @@ import { comeBack, quit, talk } from '../evening.ts';
 import { exodus } from '../exodus.ts';
 import { plain, trial } from '../trial.ts';
 
-test('four of five vanish; two newcomers join through the fifth under one id, and neither loses a word', async () => {
+test('four of five crash; two peers join through the fifth with the same id, and neither loses a message', async () => {
   await trial({ ids: [1, 2, 3, 4, 5], wiring: plain }, async (group) => {
     await Promise.all([2, 3, 4, 5].map((id) => group.peer(id).kill()));
     const invite = await group.peer(1).invite();
@@ -19,7 +19,7 @@ test('four of five vanish; two newcomers join through the fifth under one id, an
     const late = group.cluster.spawnPeer(7, [], asNine);
     expect(await late.event('error')).toMatchObject({ code: 'ID_TAKEN' });
     await late.ended();
-    // Under another id it goes on with what it wrote.
+    // The peer continues under another id, with its messages.
     await comeBack(group, [7]);
     await talk(group, [1, 7, 8]);
     expect(await group.comesToRest(30_000, 'any')).toEqual([]);

@@ -67,7 +67,7 @@ function share(part: number, whole: number): string {
   return `${((100 * part) / Math.max(1, whole)).toFixed(0)} %`;
 }
 
-/** The time within which this part of all messages was shown. */
+/** This percentile of the delivery latencies. */
 function at(part: number): string {
   const ms = heardMs[Math.ceil(part * heardMs.length) - 1] ?? 0;
   return `${ms.toFixed(0)} ms`;

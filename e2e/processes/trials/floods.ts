@@ -11,24 +11,24 @@ import { oneOf, readOptions, wholeNumber } from '../../../scripts/lib/options.mj
 import { plain, trial, type Trial } from '../trial.ts';
 import type { Wiring } from '../wiring.ts';
 
-/** By somebody with an old invite; then by strangers at the door, from one place and from many. */
+/** Floods by the holder of an old invite, then by unauthenticated clients from one address and from many. */
 const FLOODS = ['history', 'offers', 'heartbeats', 'goodbyes', 'texts', 'calls', 'crowds'] as const;
 export type Flood = (typeof FLOODS)[number];
 
 /** Resident memory of a peer, MB. */
 const MEMORY_MAX = 200;
-/** 99 of 100 messages may take so many times as long as without a flood. A newcomer joins both times. */
+/** Maximum ratio of p99 latency to that without a flood. A peer joins in both runs. */
 const SLOWER_MAX = 2;
 /** From the start of a newcomer's process until its first text is final, milliseconds. */
 const JOIN_MS_MAX = 5_000;
 /** What a peer may log during a flood, KB. */
 const LOG_MAX = 1_024;
 
-/** Members have higher ids than newcomers, so that nobody is elected when one comes. */
+/** Members have higher ids than joining peers, so that a join triggers no election. */
 const MEMBERS = [11, 12, 13];
 const MESSAGE_EVERY_MS = 50;
 const LOOK_EVERY_MS = 250;
-/** The attacker's process yields to the others: a real attacker brings his own computer. */
+/** The attacker runs at low priority, since a real one would not share the peers' CPUs. */
 const LOW_PRIORITY = 19;
 
 const { values } = readOptions({
@@ -39,19 +39,19 @@ const kinds = values.only === undefined ? FLOODS : [oneOf('only', values.only, F
 
 type Group = Trial<Wiring>;
 
-/** What was seen while people talked. */
+/** Measurements of one period of traffic. */
 interface Seen {
-  /** From sent to final on every screen, of each message, milliseconds. */
+  /** Per-message latency until it is final on every peer, milliseconds. */
   readonly tookMs: readonly number[];
   /** Highest resident memory of a peer, MB. */
   readonly memory: number;
-  /** How often a member was seen without a link to another. */
+  /** Number of samples in which a member was disconnected from another. */
   readonly lostLinks: number;
   /** Processor time of the busiest peer, per cent of one core. */
   readonly busy: number;
 }
 
-/** People talk for so long, and everything about it is written down. */
+/** Generates traffic for this long, and measures it. */
 async function talk(group: Group, ms: number): Promise<Seen> {
   const tookMs: number[] = [];
   const open: Promise<void>[] = [];
@@ -87,7 +87,7 @@ async function countLostLinks(group: Group): Promise<number> {
   return peers.filter(({ id, connected }) => MEMBERS.includes(id) && !connected).length;
 }
 
-/** How long a newcomer needs until people read its first text, milliseconds. */
+/** Time until members receive a joining peer's first text, milliseconds. */
 async function join(group: Group, id: number): Promise<number> {
   const began = performance.now();
   const joiner = group.cluster.spawnPeer(id);
@@ -103,14 +103,14 @@ async function join(group: Group, id: number): Promise<number> {
   }
 }
 
-/** People talk, and in the middle of it this newcomer joins. */
+/** Generates traffic, during which this peer joins. */
 async function talkWith(group: Group, newcomer: number): Promise<Seen & { joinMs: number }> {
   const joined = pause(floodMs / 2).then(() => join(group, newcomer));
   const seen = await talk(group, floodMs);
   return { ...seen, joinMs: await joined };
 }
 
-/** Begins a flood; returns what ends it and tells how many frames or calls it was. */
+/** Starts a flood; the returned function stops it and returns the number of frames or connections. */
 function flood(group: Group, kind: Flood, invite: string): () => number {
   const ports = MEMBERS.map((id) => String(group.cluster.portOf(id)));
   const program = fileURLToPath(new URL('../flooder.ts', import.meta.url));
@@ -136,7 +136,7 @@ function p99(sample: readonly number[]): number {
 /** Bounds that this flood has broken. */
 async function tryFlood(kind: Flood): Promise<readonly string[]> {
   return await trial({ ids: MEMBERS, wiring: plain }, async (group) => {
-    // Something to ask for.
+    // Creates history for the attacker to request.
     await group.final(MEMBERS, group.send(11, 100, 'x'.repeat(48_000)));
     const invite = await group.peer(13).invite();
     const before = await talkWith(group, 1);

@@ -13,7 +13,7 @@ import { openTrial, plain } from '../trial.ts';
 const IDS = [1, 2, 3];
 /** The peers write for up to this long before a kill, milliseconds. */
 const WRITING_MS = 800;
-/** The judge also looks at all data folders after this many kills. */
+/** The checker also inspects all data folders after this many kills. */
 const KILLS_A_CHECK = 50;
 const REST_MS = 120_000;
 

@@ -13,7 +13,7 @@ const ids = [1, 2, 3, 4, 5];
 const seeds = [{ seed: 1, lastsMs: 10_000 }];
 
 test.each(seeds)(
-  'the faults of seed $seed: nothing lost, doubled or reordered',
+  'the faults of seed $seed: nothing lost, duplicated or reordered',
   async ({ seed, lastsMs }) => {
     const network = await openNetwork(ids);
     try {

@@ -16,14 +16,14 @@ LogDatabase.prototype.transaction = function (this: LogDatabase, work) {
   const result = transaction.call(this, work);
   const delay = readFileSync(controlFile, 'utf8');
   if (delay === 'never') hang();
-  // Nothing ever changes the cell, so this always takes its time.
+  // The cell never changes, so the wait always runs to its timeout.
   Atomics.wait(nothing, 0, 0, Number(delay));
   return result;
 };
 
-/** In a call of the system, as a disk does: no exception and no end of the thread gets it out of there. */
+/** Blocks in a system call, like a hung disk: neither an exception nor terminating the thread interrupts it. */
 function hang(): void {
   writeFileSync(`${controlFile}.hangs`, '');
-  // A pipe that nobody ever writes to.
+  // A pipe without a writer.
   openSync(`${controlFile}.never`, 'r');
 }
