@@ -1,4 +1,4 @@
-/** Findings as sentences, in the words of one language. */
+/** Localised sentences for the findings of the connection diagnostics. */
 import { assertNever } from '../assert.ts';
 import type { Finding } from './findings.ts';
 import type { Texts } from '../i18n/en.ts';
@@ -35,7 +35,7 @@ export function wordsOf(
   }
 }
 
-/** What helps somebody who knows networks; empty if there is nothing. */
+/** Technical details for users who know networks; empty if there are none. */
 export function detailsOf(finding: Finding, { ways }: Pick<Texts, 'ways'>): string {
   if ('port' in finding) return ways.port(finding.port);
   const places = finding.kind === 'not-linked' ? (finding.places ?? []) : [];

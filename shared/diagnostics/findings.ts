@@ -1,51 +1,51 @@
-/** What a test of the ways between peers has found. Each finding is a sentence for people, most of them with a way out. */
+/** Findings of the connection diagnostics. Each is shown as a sentence, most with a remedy. */
 
-/** What one try to reach a place has found. */
+/** The result of probing one address. */
 export type Answer =
-  /** A program answers there as a peer does. */
+  /** A Lockstep peer answers. */
   | 'answers'
-  /** The computer is there, and nothing listens. */
+  /** The host is reachable, but nothing listens on the port. */
   | 'not-running'
   /** Another kind of program listens. */
   | 'other-program'
-  /** Nobody answers, though the place is in a network of this computer. */
+  /** No answer, though the address is in one of this computer's subnets. */
   | 'silent'
-  /** macOS lets nobody be reached in the network, or the computer is off. */
+  /** macOS denies local network access, or the host is off. */
   | 'kept-away'
-  /** Nobody answers at an address of homes and offices, of which this computer has others. */
+  /** No answer from a private address outside this computer's subnets. */
   | 'other-network'
-  /** Nobody answers at a public address. */
+  /** No answer from a public address. */
   | 'behind-router'
-  /** No machine has this name. */
+  /** The host name does not resolve. */
   | 'no-name'
-  /** The place is one that a computer has for itself. */
+  /** A loopback address. */
   | 'for-itself';
 
 export type Finding =
-  /** Everybody is connected. */
+  /** All members are connected. */
   | { readonly kind: 'all-linked' }
   /** This peer is the only member. */
   | { readonly kind: 'alone' }
-  /** Somebody is not connected: what stands in the way there. `who`: a name, or a place. */
+  /** Why a peer is not connected. `who` is its name or its address. */
   | {
       readonly kind: 'not-linked';
       readonly who: string;
       readonly place: string;
       readonly answer: Answer;
-      /** All places of that computer, if it has several. `place` is the one that says most. */
+      /** All addresses of that host, if it has several. `place` is the one with the most informative result. */
       readonly places?: readonly string[];
     }
-  /** Somebody is not found in the public network. */
+  /** The peer was not found in the DHT. */
   | { readonly kind: 'not-found'; readonly who: string }
-  /** This peer listens for its own computer only. */
+  /** This peer listens on loopback only. */
   | { readonly kind: 'only-here' }
-  /** A member has called this computer, and got through. */
+  /** A member's dial-back to this computer succeeded. */
   | { readonly kind: 'called' }
-  /** A member has called this computer in vain. `command` lets others in; null where none is known. */
+  /** A member's dial-back failed. `command` opens the firewall; null if none is known. */
   | { readonly kind: 'not-called'; readonly port: number; readonly command: string | null }
-  /** Nobody is here who could try. */
+  /** No member is connected that could dial back. */
   | { readonly kind: 'nobody-to-call'; readonly port: number; readonly command: string | null }
-  /** People elsewhere could be reached through the public network, which is off here. */
+  /** Remote members could be reached through the DHT, which is disabled here. */
   | { readonly kind: 'elsewhere-off' }
-  /** The public network does not answer. */
+  /** The DHT does not answer. */
   | { readonly kind: 'no-udp' };

@@ -1,8 +1,8 @@
-/** Small things that every German text has to keep to; whoever writes one thinks of its meaning. */
+/** Style rules that every German text must follow and that a translator easily overlooks. */
 import { expect, test } from 'vitest';
 import { german } from './de.ts';
 
-/** All texts below a part of the catalogue; of a function, what it is written with. */
+/** All strings in a subtree of the catalogue; for a function, its source text. */
 function textsIn(part: unknown): readonly string[] {
   if (typeof part !== 'object' || part === null) return [String(part)];
   return Object.values(part).flatMap(textsIn);

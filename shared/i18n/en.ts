@@ -1,7 +1,7 @@
 /**
- * Every text that people read in the app, in English. A text is a string, or a function of what it speaks of. These
- * files say which texts there are, and those in german/ have the same ones. What peers write into the log, logs and the
- * command line speak English always, and have no place here.
+ * The English message catalogue. An entry is a string, or a function of its parameters. The files in en/ define the
+ * keys, and those in de/ have the same ones. Log entries, log files and the command line are always English and are not
+ * in the catalogue.
  */
 import { app } from './en/app.ts';
 import { conversation } from './en/conversation.ts';
@@ -32,5 +32,5 @@ export const english = {
   ...together,
 };
 
-/** The texts of the app in some language. */
+/** The shape of a message catalogue. */
 export type Texts = typeof english;

@@ -1,4 +1,4 @@
-/** What it means for people that a group has ended here, in the words of the catalogue. */
+/** Maps the error that stopped a group on this computer to its localised explanation. */
 import type { NodeError } from '../model.ts';
 import { t } from './texts.ts';
 

@@ -1,4 +1,4 @@
-/** What the catalogues build their sentences with: plurals, lists and numbers in the manner of a language. Pure. */
+/** Locale-aware plurals, lists and numbers for the message catalogues. Pure. */
 import { inRegion } from './region.ts';
 import { lazy } from '../lazy.ts';
 
@@ -13,7 +13,7 @@ const UNITS = [
 /** The forms of a plural that a language has; `other` is for all numbers without a form of their own. */
 type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: string };
 
-/** The first number costs 20 ms, which a start should not wait for. So each tool is made when it is first needed. */
+/** The first Intl formatter costs 20 ms, so each is created lazily to keep it out of startup. */
 export function grammarOf(locale: string) {
   const rules = lazy(() => new Intl.PluralRules(locale));
   const ands = lazy(() => new Intl.ListFormat(locale, { type: 'conjunction' }));
@@ -23,7 +23,7 @@ export function grammarOf(locale: string) {
   const count = (value: number): string => numbersIn(inRegion(locale)).format(value);
   return {
     count,
-    /** The number, or “1,000+” where nobody has counted on. */
+    /** The number, or “1,000+” if counting stopped at the cap. */
     countUpTo: (most: number, value: number): string =>
       value < most ? count(value) : `${count(most)}+`,
     /** 2.4 MB */
@@ -44,24 +44,24 @@ export function grammarOf(locale: string) {
     /** Ann, Ben and Chiara */
     and: (items: readonly string[]): string => ands().format(items),
     or: (items: readonly string[]): string => ors().format(items),
-    /** For sorting: the order of a telephone book. */
+    /** Locale-aware comparison for sorting. */
     compare: (a: string, b: string): number => orders().compare(a, b),
   };
 }
 
 const numbers = new Map<string, Intl.NumberFormat>();
 
-/** The region may become known later. */
+/** Looked up per call, because the region may be set later. */
 function numbersIn(locale: string): Intl.NumberFormat {
   const format = numbers.get(locale) ?? new Intl.NumberFormat(locale);
   numbers.set(locale, format);
   return format;
 }
 
-/** A sentence with parts that are more than text, such as a name in bold: it is translated as a whole. */
+/** A sentence with embedded elements, such as a name in bold, that is translated as a whole. */
 export type Sentence<Part> = readonly (string | Part)[];
 
-/** Makes one: sentence`Not signed by ${name}.` */
+/** Template tag: sentence`Not signed by ${name}.` */
 export function sentence<Part>(
   words: TemplateStringsArray,
   ...parts: readonly (string | Part)[]

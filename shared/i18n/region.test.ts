@@ -27,7 +27,7 @@ test.each([
   expect(t.count(12_400).replaceAll(/\s/g, ' ')).toBe(number);
 });
 
-test('a file’s size has the point of the region, and the words of the language', () => {
+test('a file size uses the region’s decimal separator and the language’s unit', () => {
   speak('system', 'en-US', 'de-DE');
   expect(t.files.size(2_400_000)).toBe('2,4 MB');
 });

@@ -3,18 +3,18 @@
  * words: English with `de-DE` is `en-DE`, with 18:30 and 12.400. Pure.
  */
 
-/** A locale like `de-DE`; null: each language is written as where it comes from. */
+/** A locale like `de-DE`; null to use each language's default region. */
 let region: string | null = null;
 
-/** From now on numbers and times are written as there. */
+/** Sets the region for formatting numbers and times. */
 export function writeAsIn(place: string): void {
   region = place;
 }
 
-/** The first format costs some milliseconds, which a start should not wait for. So each is looked up when it is needed. */
+/** Cache of resolved locales. The first Intl call costs some milliseconds, so they are resolved lazily. */
 const known = new Map<string, string>();
 
-/** A locale like `en-GB` as it is written in the region of the system. */
+/** Combines a locale like `en-GB` with the system's region. */
 export function inRegion(locale: string): string {
   if (region === null) return locale;
   const asked = `${locale} ${region}`;
@@ -28,7 +28,7 @@ function find(locale: string, region: string): string {
   if (place === undefined) return locale;
   const own = `${new Intl.Locale(locale).language}-${place}`;
   if (new Intl.DateTimeFormat(own).resolvedOptions().locale === own) return own;
-  // Nobody has written down how this language looks there. The hours are counted as there all the same.
+  // There is no locale data for this language in that region; apply at least the region's hour cycle.
   return `${locale}-u-hc-${hoursIn(region)}`;
 }
 

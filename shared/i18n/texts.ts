@@ -1,6 +1,6 @@
 /**
- * The texts of this process, in the language of the person in front of it. The rest of shared/ is given what it needs.
- * The language is set once instead: otherwise every function that says something would have to hand it on.
+ * The process's active message catalogue. Unlike the rest of shared/, this is module state: otherwise every function
+ * that produces text would have to pass the language on.
  */
 import { english, type Texts } from './en.ts';
 import { german } from './de.ts';
@@ -11,20 +11,20 @@ export const LANGUAGES = { en: 'English', de: 'Deutsch' } as const;
 
 export type Language = keyof typeof LANGUAGES;
 
-/** `system`: the system's, or English where the app does not speak that. */
+/** `system`: the system's language, or English if the app has no catalogue for it. */
 export type LanguageChoice = Language | 'system';
 
 export const LANGUAGE_CHOICES: readonly LanguageChoice[] = ['system', 'en', 'de'];
 
 const TEXTS: Readonly<Record<Language, Texts>> = { en: english, de: complete(german) };
 
-/** Every text: `t.invite.copied`, `t.situation.here(3, 1)`. */
+/** The active catalogue: `t.invite.copied`, `t.situation.here(3, 1)`. */
 export let t: Texts = english;
 
-/** The one that `t` is in, also for whatever reads the texts aloud. */
+/** The language of `t`, also for screen readers. */
 export let language: Language = 'en';
 
-/** Where each language is from, for a system that does not say where it is. */
+/** Each language's default locale, used if the system names no region. */
 const HOMES: Readonly<Record<Language, string>> = { en: 'en-GB', de: 'de' };
 
 /** For dates and numbers: 12/17/2026 or 17/12/2026. */
@@ -33,8 +33,8 @@ export function locale(): string {
 }
 
 /**
- * From now on everything is said in this language. `system` is the locale of the system's language, like `de-AT`, and
- * `region` that of its regional settings.
+ * Selects the catalogue. `system` is the locale of the system's language, like `de-AT`, and `region` that of its
+ * regional settings.
  */
 export function speak(choice: LanguageChoice, system: string, region = system): void {
   const [spoken] = system.split('-');
@@ -43,7 +43,7 @@ export function speak(choice: LanguageChoice, system: string, region = system): 
   writeAsIn(region);
 }
 
-/** The same texts, and each takes as many arguments. One that it does not use is an error by itself. */
+/** Requires the same keys and, for functions, the same arity. An unused parameter is a compile error already. */
 type Complete<Given, Wanted> = Wanted extends string
   ? string
   : Wanted extends (...args: infer Args) => unknown
@@ -58,7 +58,7 @@ type Complete<Given, Wanted> = Wanted extends string
           : never;
       };
 
-/** Takes a translation in which nothing is missing, neither a text nor anything that one speaks of. */
+/** Accepts a translation only if it lacks no key and no parameter. */
 function complete<Given extends Texts>(texts: Given & Complete<Given, Texts>): Texts {
   return texts;
 }

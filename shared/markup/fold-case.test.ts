@@ -1,4 +1,4 @@
-/** Letters as everybody can type them. */
+/** Case and diacritic folding across scripts. */
 import { expect, test } from 'vitest';
 import { plainLetters } from './fold-case.ts';
 
@@ -29,6 +29,6 @@ test.each([
   expect(plainLetters(one)).not.toBe(plainLetters(other));
 });
 
-test('whatever the accents are made of', () => {
+test('composed and decomposed accents fold alike', () => {
   expect(plainLetters('e\u0301')).toBe(plainLetters('é'));
 });

@@ -1,7 +1,7 @@
-/** The links in a text that has been read. Pure. */
+/** Extracts the links from a parsed message. Pure. */
 import type { TextNode } from './text-node.ts';
 
-/** Where they lead, in their order. */
+/** The links' URLs in document order. */
 export function linksIn(nodes: readonly TextNode[]): readonly string[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string') return [];

@@ -1,7 +1,7 @@
 /**
- * markdown-it, set up for messages. Its reading of marks, quotes, code and addresses is well tested, and it has
- * bounds for hostile text. Most of its rules are off, because they take away what somebody typed. A paragraph keeps
- * its lines with all their blanks, marks count only at the borders of words, and no link lies.
+ * markdown-it, configured for chat messages. Its parsing of emphasis, quotes, code and URLs is well tested and bounded
+ * on hostile input. Most rules are disabled because they drop typed characters. Paragraphs keep their whitespace,
+ * delimiters count only at word boundaries, and a link's label cannot pose as a URL.
  */
 import MarkdownIt from 'markdown-it';
 import type { StateBlock } from 'markdown-it';
@@ -11,28 +11,23 @@ import { BLANKLESS, BLANKLESS_STOPS } from './word-boundaries.ts';
 /** Deepest nesting of quotes; what goes deeper is shown as typed. */
 const QUOTES_MAX = 6;
 
-/** A quote needs a blank after its sign: >:( is none. */
+/** A quote needs a space after its marker, so >:( is not one. */
 const QUOTE = /^>+(?:\s|$)/;
 
-/** A fence is made of backticks: a row of tildes is an ornament. */
+/** Only backticks make a fence; a row of tildes is decoration. */
 const FENCE = /^ {0,3}`{3,}[^`]*$/;
 
-/** A bullet or a number before something. */
+/** A list marker (bullet or number) followed by content. */
 const ITEM = /^[ \t]*(?:[-*+•]|\d{1,9}[.)])[ \t]+(?=\S)/;
 
-/**
- * Marks may open after a blank, a quotation mark or a bracket. They don't open before characters that file patterns
- * are full of.
- */
+/** A delimiter may open after a space, quotation mark or bracket, but not before characters common in glob patterns. */
 const OPENING = /(?<=^|[\s("'“‘«—–*_~])(?:\*+(?!\*)|_(?!_)|~+(?!~))(?![\s.,;:!?)\]}>"'”’»…/\\]|$)/y;
 
-/** Marks may close before a blank and a few signs. The signs are few, so that reading takes linear time. */
+/** A delimiter may close before a space or some punctuation. The set is small so that parsing stays linear. */
 const CLOSING =
   /(?<=[^\s([{<])(?:\*+(?!\*)|_(?!_)|~+(?!~))(?=[.,;:!?)\]}>"'”’»…*_~]{0,9}(?:\s|$))/y;
 
-/**
- * The same in languages without blanks, beside their letters and signs. Only double marks do so there: 宽*高*深 multiplies.
- */
+/** Delimiter rules for scripts without spaces. Only double delimiters count there: 宽*高*深 is a multiplication. */
 const BLANKLESS_SIGNS = `${BLANKLESS_STOPS}・…`;
 const DOUBLE = String.raw`(?:\*{2}(?!\*)|~~(?!~))`;
 const OPENING_INSIDE = new RegExp(
@@ -45,29 +40,29 @@ const CLOSING_INSIDE = new RegExp(
 );
 
 /**
- * `[label](address)`, where the label is words: without a dot, a colon, a slash or an at sign none looks like
- * an address. The address is as typed: without a title, and without escapes and entities to be replaced.
+ * `[label](url)`. The label may not contain a dot, colon, slash or at sign, so it cannot pose as a URL. The URL is
+ * literal: no title, escapes or entities.
  */
 const LABELLED =
   /\[(?=[^[\]]*[\p{L}\p{Nd}])[\p{L}\p{M}\p{Nd} ,!?'’"“”&+–-]+\]\((?:[^\s()<>"\\&]|&(?!#?\w+;)|\([^\s()<>"\\&]*\))+\)/uy;
 
-/** What an address without a scheme begins with. */
+/** The prefix of a URL without a scheme. */
 const BARE = 'www.';
 
-/** The rest of an invitation. It may have any sign that a web address has, and ends with a letter, a digit or a dash. */
+/** An invite link after its scheme: any URL characters, ending in a letter, digit or dash. */
 const INVITATION = /\/\/join\/?\?[\w.~!*'()%:&=+-]*[\w-]/iy;
 
 export const markdown = new MarkdownIt();
 const { block, core, inline, linkify } = markdown;
 
-// Only text that begins like an address is one, however long it is. It is shown and opened as it was typed.
+// Only text with a URL prefix is linkified, at any length. It is shown and opened as typed.
 linkify.set({ fuzzyEmail: false, fuzzyLink: false, urlAuth: true, maxLength: TEXT_BYTES_MAX });
 linkify.add(BARE, {
   validate: (text, at, { re }) => {
     const rest = re.get_relative_proto_validator();
     rest.lastIndex = at;
     const [found = ''] = rest.exec(text) ?? [];
-    // In `www.bank.example@a.example` all before the sign is a user name, which nobody expects.
+    // In `www.bank.example@a.example` the part before the @ is userinfo, which misleads readers.
     return /^[^/?#]*@/.test(found) ? 0 : found.length;
   },
 });
@@ -83,18 +78,18 @@ markdown.validateLink = isOpenable;
 // Not `normalize`, which replaces a character; not `linkify`, which misses an address after ~~ or _.
 core.ruler.enableOnly(['block', 'inline']);
 
-// Not `escape`, `entity`, `newline`: they lose backslashes, characters, blanks. Not `linkify`: it takes marks
-// after an address for a part of it. Not `html_inline`, `image`, `autolink`: nobody sees what was typed.
+// Not `escape`, `entity`, `newline`: they drop backslashes, characters and spaces. Not `linkify`: it includes trailing
+// delimiters in the URL. Not `html_inline`, `image`, `autolink`: they hide what was typed.
 inline.ruler.enableOnly(['text', 'backticks', 'strikethrough', 'emphasis', 'link']);
 
-/** The target of an address that somebody typed. */
+/** The href for a typed URL. */
 export function hrefOf(typed: string): string {
   return typed.toLowerCase().startsWith(BARE) ? `https://${typed}` : typed;
 }
 
-/** Whether a link may be shown as one: main checks again before it opens anything. */
+/** Whether a URL may be rendered as a link. The main process checks again before opening it. */
 export function isOpenable(url: string): boolean {
-  // Characters that are not seen, or turn others round, would make it look like another address.
+  // Invisible and bidi control characters could disguise the URL.
   return (
     /^(?:https?:\/\/[^\s/]|mailto:[^\s]|lockstep:\/\/join\/?\?)/i.test(url) &&
     !/[\p{Cc}\p{Cf}]/u.test(url)
@@ -122,7 +117,7 @@ inline.State = class extends inline.State {
 };
 
 block.State = class extends block.State {
-  /** Empty lines are lines like others. */
+  /** Empty lines are preserved. */
   override isEmpty(): boolean {
     return false;
   }
@@ -131,8 +126,8 @@ block.State = class extends block.State {
   }
 };
 
-// Not `heading`, `lheading`, `hr`, `table`, `reference`, `html_block`: their signs would be lost. Not `code` and
-// `list`: they lose blanks and number for themselves. `fence` and `blockquote` see only lines that they may take.
+// Not `heading`, `lheading`, `hr`, `table`, `reference`, `html_block`: their markers would be lost. Not `code` and
+// `list`: they drop spaces and renumber. `fence` and `blockquote` are offered only the lines that qualify.
 block.ruler.enableOnly(['fence', 'blockquote']);
 const [fence, blockquote] = block.ruler.getRules('');
 block.ruler.enableOnly(['paragraph']);
@@ -141,7 +136,7 @@ block.ruler.at('paragraph', (state, start, end) => {
   if (kind === 'fence') return fence?.(state, start, end, false) === true;
   let until = start + 1;
   while (kind !== 'item' && until < end && kindOf(state, until) === kind) until += 1;
-  // Text right below a quote is no part of it: it is the answer.
+  // No lazy continuation: text directly below a quote is the reply.
   if (kind === 'blockquote') return blockquote?.(state, start, until, false) === true;
   const indent = ITEM.exec(lineOf(state, start))?.[0].length;
   state.push('paragraph_open', kind, 1).meta = { indent };
@@ -151,7 +146,7 @@ block.ruler.at('paragraph', (state, start, end) => {
     line.content = lineOf(state, state.line);
     line.children = [];
   }
-  // On screen the last break of a block ends its last line and shows no further one.
+  // Browsers render no empty line for a block's trailing newline.
   if (lineOf(state, until - 1) === '') state.push('text', '', 0).content = '\n';
   state.push('paragraph_close', kind, -1);
   return true;
@@ -164,7 +159,7 @@ function kindOf(state: StateBlock, line: number): 'fence' | 'blockquote' | 'item
   return ITEM.test(text) ? 'item' : 'p';
 }
 
-/** A line without the signs of the quotes around it. */
+/** A line without its enclosing quote markers. */
 function lineOf(state: StateBlock, line: number): string {
   return state.getLines(line, line + 1, 0, false);
 }

@@ -1,4 +1,6 @@
-/** Light markdown: what becomes what, what stays as typed, and that hostile text neither runs nor hangs. */
+/**
+ * Light markdown: what is formatted, what stays as typed, and that hostile text neither executes nor hangs the parser.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isOpenable } from './markdown.ts';
@@ -17,7 +19,7 @@ function show(nodes: readonly TextNode[]): string {
     .join('');
 }
 
-/** What somebody reads. */
+/** The visible text. */
 function visible(nodes: readonly TextNode[]): string {
   return nodes
     .map((node) =>
@@ -26,7 +28,7 @@ function visible(nodes: readonly TextNode[]): string {
     .join('');
 }
 
-describe('marks', () => {
+describe('inline formatting', () => {
   test.each([
     ['plain', 'p(plain)'],
     ['', ''],
@@ -74,13 +76,13 @@ describe('links', () => {
     ['mailto:ann@a.example', 'p(a[mailto:ann@a.example](mailto:ann@a.example))'],
     [`[the plan, at last](${url})`, `p(a[${url}](the plan, at last))`],
     [`![i](${url})`, `p(!a[${url}](i))`],
-    // A label that might be taken for an address stands beside where it really leads.
+    // A label that could pose as a URL is shown beside the real target.
     [`[https://bank.example](${url})`, `p([a[https://bank.example](https://bank.example)](${a}))`],
     [`[bank.example](${url})`, `p([bank.example](${a}))`],
     [`[bank\u2024example](${url})`, `p([bank\u2024example](${a}))`],
     [`[bank\u2488com](${url})`, `p([bank\u2488com](${a}))`],
     [`[ann@bank](${url})`, `p([ann@bank](${a}))`],
-    // Languages without blanks.
+    // Scripts without spaces.
     [`请看${url} 谢谢`, `p(请看${a} 谢谢)`],
     [`${url}を見て`, `p(${a}を見て)`],
     [`地図（${url}）、${url}看`, `p(地図（${a}）、${a}看)`],
@@ -111,7 +113,7 @@ describe('links', () => {
     [`\`${invitation}\``, `p(code(${invitation}))`],
     ['lockstep: lockstep://join lockstep://x?y', 'p(lockstep: lockstep://join lockstep://x?y)'],
     ['www.nothing www. xwww.a.example', 'p(www.nothing www. xwww.a.example)'],
-    // It would lead to the other name.
+    // The link would lead to the host after the @.
     ['www.bank.example@a.example', 'p(www.bank.example@a.example)'],
     ['xhttps://a.example', 'p(xhttps://a.example)'],
     ['https://a.example/\u202Etxt', 'p(a[https://a.example/](https://a.example/)\u202Etxt)'],
@@ -187,7 +189,7 @@ describe('stays as typed', () => {
 });
 
 describe('nothing that was written is lost', () => {
-  /** As it was typed, but for blanks, the signs of quotes, and how many backticks began code. */
+  /** Reconstructs the source, except for whitespace, quote markers and the number of backticks. */
   const typed = (nodes: readonly TextNode[]): string =>
     nodes
       .map((node) => {
@@ -257,7 +259,7 @@ describe('nothing that was written is lost', () => {
     );
   });
 
-  test('a line that is read without markdown-it has no mark that markdown-it would find', () => {
+  test('the plain-line fast path skips no markup that markdown-it would find', () => {
     const pieces = [
       'a',
       'B',
@@ -279,7 +281,7 @@ describe('nothing that was written is lost', () => {
     fc.assert(
       fc.property(lines, (parts) => {
         const text = parts.join('');
-        // The colon takes the line to markdown-it.
+        // The colon forces the line through markdown-it.
         const longer = `${text} :`;
         fc.pre(show(parseText(text)) === `p(${text})` && /^[a-z]/i.test(text));
         expect(show(parseText(longer))).toBe(`p(${longer})`);
@@ -314,14 +316,14 @@ describe('nothing that was written is lost', () => {
   });
 });
 
-test('marks and quotes nest to a limit', () => {
+test('emphasis and quotes nest only up to a limit', () => {
   const depth = (nodes: readonly TextNode[]): number =>
     Math.max(0, ...nodes.map((node) => (typeof node === 'string' ? 0 : 1 + depth(node.children))));
   const text = `${'> '.repeat(99)}${'*a '.repeat(99)}${'b* '.repeat(99)}`;
   expect(depth(parseText(text))).toBeLessThan(15);
 });
 
-test('many plain lines are one piece', () => {
+test('many plain lines become one text node', () => {
   expect(parseText('a\n'.repeat(9_000))).toEqual([
     { tag: 'p', children: [`${'a\n'.repeat(9_000)}\n`] },
   ]);

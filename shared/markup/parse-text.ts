@@ -1,35 +1,31 @@
 /**
- * Light markdown for messages, as a small tree of our own nodes. What somebody reads is what was typed: each
- * line, blank and number stands where it stood, and only marks that have become visible in another way are
- * left out. Text from the network may be hostile: nesting is limited, and the time taken grows with the length
- * alone.
+ * Parses a message's light markdown into a small syntax tree. Lines, spaces and numbers stay as typed; only delimiters
+ * that become formatting are removed. Input may be hostile: nesting is limited and parsing takes linear time.
  */
 import type { Token } from 'markdown-it';
 import { hrefOf, isOpenable, markdown } from './markdown.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 import { BLANKLESS, BLANKLESS_STOPS } from './word-boundaries.ts';
 
-/** Deepest nesting of marks in a line; those that go deeper are shown as typed. */
+/** Maximum nesting of inline formatting; deeper delimiters are shown as typed. */
 const MARKS_MAX = 6;
 
 /**
- * One line that begins with a letter, and has no sign of a mark or an address. Most texts are such lines, and they need
- * no markdown-it.
+ * Fast path that skips markdown-it for most messages: one line that starts with a letter and has no delimiter or URL.
  */
 const PLAIN = /^(?![^]*www\.)[a-z][^\n\r*_~`[:]*$/i;
 
-/** A message's text as nodes. */
 export function parseText(text: string): readonly TextNode[] {
   if (text === '') return [];
   if (PLAIN.test(text)) return [{ tag: 'p', children: [text] }];
-  // A break at the end of a text begins a line as well.
+  // A trailing newline starts a line too.
   const lines = `${text.replaceAll(/\r\n?/g, '\n')}\n`;
   const nodes = toNodes(markdown.parse(lines, {}).values());
-  // Marks around nothing would not be seen.
+  // Delimiters around nothing would render as an invisible message.
   return nodes.some(isSeen) ? nodes : [{ tag: 'p', children: [text] }];
 }
 
-/** Reads up to the token that closes what is being read. */
+/** Consumes tokens up to the one that closes the current element. */
 function toNodes(tokens: ArrayIterator<Token>): readonly TextNode[] {
   const nodes: TextNode[] = [];
   for (const token of tokens) {
@@ -71,15 +67,15 @@ function leaf({ children, content, info, type }: Token): readonly TextNode[] {
 }
 
 /**
- * What an address ends before, or begins behind: what can't be seen, and a word of a language without blanks. Where its own
- * path has such words, nothing shows where it ends but the signs of a sentence.
+ * URL boundaries: invisible characters, and words in scripts without spaces. If the URL's path contains such words,
+ * only sentence punctuation ends it.
  */
 const AROUND_ADDRESSES = new RegExp(
   String.raw`[\p{Cf}${BLANKLESS_STOPS}]|(?<=[a-z0-9])[${BLANKLESS}]|[${BLANKLESS}](?=(?:https?:|mailto:|lockstep:|www\.))`,
   'giu',
 );
 
-/** Addresses as they were typed, in full. */
+/** Linkifies URLs, keeping their full typed text. */
 function linked(text: string): readonly TextNode[] {
   const nodes: TextNode[] = [];
   let at = 0;
@@ -94,7 +90,7 @@ function linked(text: string): readonly TextNode[] {
   return [...nodes, text.slice(at)];
 }
 
-/** Makes as few pieces as possible, because there may be very many lines. */
+/** Merges adjacent text nodes, since a message may have very many lines. */
 function add(nodes: TextNode[], node: TextNode): void {
   const last = nodes.at(-1);
   if (typeof last === 'string' && typeof node === 'string') nodes[nodes.length - 1] = last + node;

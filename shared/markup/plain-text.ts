@@ -1,15 +1,18 @@
-/** What a message says, without the marks in it, line by line as it stands on screen. Pure. */
+/** A message as plain text without markup, with the same lines as on screen. Pure. */
 import { parseText } from './parse-text.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 
-/** Elements that stand on lines of their own. */
+/** Block-level elements. */
 const BLOCKS: ReadonlySet<TextTag> = new Set(['p', 'item', 'pre', 'blockquote']);
 
 export function plainText(text: string): string {
   return wordsOf(parseText(text));
 }
 
-/** The same without what it quotes, unless it says nothing else. A line with the name of its author would put that into his mouth. */
+/**
+ * Plain text without quotes, unless the message is only a quote. A preview with the author's name would misattribute
+ * them.
+ */
 export function plainOwnText(text: string): string {
   const nodes = parseText(text);
   const own = wordsOf(

@@ -1,4 +1,4 @@
-/** What the author of a text says in it, as pieces: no addresses, no code, and nothing that is quoted. Pure. */
+/** The author's own prose in a parsed message: its text runs without URLs, code and quotes. Pure. */
 import type { TextNode } from './text-node.ts';
 
 export function ownWordsIn(nodes: readonly TextNode[]): readonly string[] {

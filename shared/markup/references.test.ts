@@ -1,4 +1,4 @@
-/** Names and numbers in texts. */
+/** Mentions and message references. */
 import { expect, test } from 'vitest';
 import { parseText } from './parse-text.ts';
 import { withReferences } from './references.ts';

@@ -1,4 +1,4 @@
-/** Names behind an `@` and numbers of messages in a text that has been read: parts of their own, but not in code. Pure. */
+/** Turns @mentions and #number references in a parsed message into nodes of their own, except in code. Pure. */
 import type { Mention } from '../model.ts';
 import type { TextNode } from './text-node.ts';
 import { BEGINNING, endBehind } from './word-boundaries.ts';
@@ -7,7 +7,7 @@ const NUMBER = String.raw`#([1-9]\d{0,14})${endBehind('0')}`;
 
 const NUMBERS = new RegExp(`${BEGINNING}${NUMBER}`, 'gu');
 
-/** The nodes with what they refer to. Who quotes a name calls nobody. */
+/** Adds mention and reference nodes. A name inside a quote is not a mention. */
 export function withReferences(
   nodes: readonly TextNode[],
   mentions: readonly Mention[],
@@ -23,7 +23,7 @@ export function withReferences(
   return splitAll(nodes, all);
 }
 
-/** The longest name first: Ben Okafor is not Ben. */
+/** Matches the longest name first: Ben Okafor is not Ben. */
 function patternFor(mentions: readonly Mention[]): RegExp {
   const names = mentions
     .map(({ name }) => name)

@@ -1,4 +1,4 @@
-/** The small tree that a message's text becomes: what is not an element is text as it was typed. */
+/** The syntax tree of a message. Everything that is not an element is text as typed. */
 
 import type { PeerKey, Seq } from '../model.ts';
 
@@ -14,12 +14,12 @@ export type TextNode =
       readonly children: readonly TextNode[];
       /** Target of a link. */
       readonly href?: string;
-      /** Of an item of a list: characters before its first word, its number or bullet among them. */
+      /** List items: the number of characters before the first word, including the marker. */
       readonly indent?: number;
-      /** Of a block of code: what was written after the opening fence. */
+      /** Code blocks: the info string after the opening fence. */
       readonly language?: string;
-      /** The member that a mention calls; null for everybody. */
+      /** The mentioned member; null for a mention of all members. */
       readonly who?: PeerKey | null;
-      /** Of a number: which message it refers to. */
+      /** Message references: the referenced message's number. */
       readonly seq?: Seq;
     };

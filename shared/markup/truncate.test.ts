@@ -1,4 +1,4 @@
-/** Long texts end between two letters as readers see them, in every script. */
+/** Truncation respects grapheme clusters in every script. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { fitBytes, fitLength } from './truncate.ts';
@@ -31,7 +31,7 @@ test.each(LETTERS)('%s is never cut in half', (_, letter) => {
   }
 });
 
-test('a text that has room stays as it is', () => {
+test('a text within the limit is unchanged', () => {
   expect(fitLength('two\nlines ', 10)).toBe('two\nlines ');
   expect(fitBytes('für', 4)).toBe('für');
 });

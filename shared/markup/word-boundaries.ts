@@ -1,27 +1,30 @@
 /**
- * Where names, numbers, marks and addresses begin and end in a text, also in languages that put no blanks between words.
- * Parts of regular expressions with the flag `u`. Pure.
+ * Regular expression fragments (flag `u`) for the boundaries of mentions, references, delimiters and URLs, also in
+ * scripts without spaces. Pure.
  */
 
-/** Letters of languages that put no blanks between words. */
+/** Scripts that put no spaces between words. */
 export const SPACELESS = String.raw`\p{scx=Han}\p{scx=Hira}\p{scx=Kana}\p{scx=Thai}\p{scx=Laoo}\p{scx=Khmr}\p{scx=Mymr}`;
 
-/** These, and those of Korean, which has blanks, but puts its endings right behind names and numbers. */
+/** Adds Hangul: Korean has spaces, but attaches particles directly to names and numbers. */
 export const BLANKLESS = String.raw`${SPACELESS}\p{scx=Hang}`;
 
-/** Signs that end a sentence or a part of one in these languages, without a blank behind them. */
+/** Full-width punctuation, which no space follows. */
 export const BLANKLESS_STOPS = String.raw`、。，．：；！？「」『』【】《》〈〉（）`;
 
-/** A letter or digit of a word that has blanks around it. */
+/** A letter or digit of a script that separates words with spaces. */
 const IN_WORD = String.raw`(?![${BLANKLESS}])[\p{L}\p{N}]`;
 
 /**
- * Where an `@` or a `#` begins something. Letters of the alphabets that addresses are written in don't stand before it, and
- * no address does: ada@example.org and example.org/@ada name nobody here.
+ * Lookbehind for an `@` or `#` that starts a reference: not after a Latin, Greek or Cyrillic letter, and not inside a
+ * URL. ada@example.org and example.org/@ada are not mentions.
  */
 export const BEGINNING = String.raw`(?<![\p{sc=Latn}\p{sc=Grek}\p{sc=Cyrl}\p{N}@#&]|\.[^\s@]{0,80}/)`;
 
-/** Where something ends whose last letter this is: no accent belongs to it, and no word goes on. */
+/**
+ * Lookahead for the end of a token whose last character is `last`: no combining mark follows and the word does not
+ * continue.
+ */
 export function endBehind(last: string): string {
   const isBlankless = new RegExp(`[${BLANKLESS}]$`, 'u').test(last);
   return isBlankless ? String.raw`(?!\p{M})` : String.raw`(?!\p{M}|${IN_WORD})`;

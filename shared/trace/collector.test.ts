@@ -6,7 +6,7 @@ import { Picture } from './timeline.ts';
 
 const NAMES = ['Ada', 'Ben', 'Cleo'];
 
-/** A group in which the leader dies and comes back, as the simulator tells it. */
+/** The simulator's trace of a group whose leader crashes and restarts. */
 function play(): readonly Fact[] {
   const facts: Fact[] = [];
   const run = new Play({ seed: 7, names: NAMES }, (fact) => facts.push(fact));
@@ -22,7 +22,7 @@ function play(): readonly Fact[] {
   return facts;
 }
 
-/** The same as these peers would tell it if they were real: each knows its own end of a frame. */
+/** The same trace as real nodes would report it: each sees only its own end of a frame. */
 function asToldBy(watched: readonly number[], facts: readonly Fact[]): (Telling | Fact)[] {
   const frames = new Map<number, Extract<Fact, { kind: 'sent' }>>();
   const told: (Telling | Fact)[] = [];
@@ -50,7 +50,7 @@ function pictureOf(watched: readonly number[], told: readonly (Telling | Fact)[]
   return picture;
 }
 
-test('nobody can tell a group of real nodes from a simulated one', () => {
+test("a trace collected from real nodes matches the simulator's", () => {
   const facts = play();
   const simulated = new Picture();
   for (const fact of facts) simulated.see(fact);
@@ -62,7 +62,7 @@ test('nobody can tell a group of real nodes from a simulated one', () => {
   expect(ends(picture)).toEqual(ends(simulated));
 });
 
-test('a single node tells who leads, what gets a number and what is final', () => {
+test('one traced node reveals the leader, the numbered messages and the commit index', () => {
   const facts = play();
   const members = facts.flatMap((fact): Acquaintance[] =>
     fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
@@ -89,7 +89,7 @@ test('a single node tells who leads, what gets a number and what is final', () =
   expect(picture.lanes.map(({ isWatched }) => isWatched)).toEqual([true, false, false]);
 });
 
-test('a clock that is a little behind loses no frame and invents none', () => {
+test('slight clock skew neither loses nor invents a frame', () => {
   const facts = play();
   const told = asToldBy([1, 2, 3], facts).map((each) =>
     'peer' in each && each.peer === 2 ? { ...each, at: each.at - 40 } : each,
@@ -103,7 +103,7 @@ test('a clock that is a little behind loses no frame and invents none', () => {
   expect(counts(picture)).toEqual(counts(simulated));
 });
 
-test('what two peers hear of a leader that tells nothing is told once', () => {
+test("an untraced leader's actions are narrated once, though two peers observe them", () => {
   const facts = play();
   const members = facts.flatMap((fact): Acquaintance[] =>
     fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],

@@ -1,14 +1,14 @@
 /**
- * Makes one stream of facts out of what real nodes tell. Each node knows its own end of a frame only: here the two ends
- * come together. Of a peer that is not watched nobody knows the other end, so its frames are drawn at the time at which
- * the watched one saw them.
+ * Merges the events of real nodes into one trace. Each node sees only its own end of a frame, so the collector pairs
+ * sends with receives. A frame to or from an untraced peer is both sent and delivered at the time the traced peer saw
+ * it.
  */
 import type { PeerId } from '../model.ts';
 import type { Acquaintance, Fact, FrameContent, Standing, Telling, Witness } from './events.ts';
 
 type Seeming = Extract<Fact, { kind: 'seems' }>['doing'];
 
-/** The clocks of two computers agree but for this much, once they have been compared, milliseconds. */
+/** Clock skew tolerated between two computers after offset correction, in milliseconds. */
 const CLOCKS_APART_MS = 50;
 
 interface Frame {
@@ -18,14 +18,14 @@ interface Frame {
 
 export class Gatherer {
   readonly #witness: Witness;
-  /** Peers that tell what happens to them. */
+  /** The traced peers: those that report their own events. */
   readonly #watched: Set<PeerId>;
   #told: (Telling | Fact)[] = [];
-  /** What is handed on just now, and has not been yet. */
+  /** The rest of the batch that is being flushed, the next event last. */
   #due: (Telling | Fact)[] = [];
   #at = 0;
   #frames = 0;
-  /** Frames between watched peers that have not arrived, by the way from one to the other. */
+  /** Frames in flight between traced peers, keyed by sender and receiver. */
   readonly #underWay = new Map<string, Frame[]>();
   readonly #members = new Map<PeerId, Acquaintance>();
   readonly #seeming = new Map<PeerId, string>();
@@ -35,17 +35,19 @@ export class Gatherer {
     this.#witness = witness;
   }
 
-  /** Takes what a node tells, and facts about the world around the nodes, in any order. */
+  /** Buffers node events and environment events, in any order. */
   take(told: readonly (Telling | Fact)[]): void {
     for (const each of told) this.#told.push(each);
   }
 
-  /** Hands on everything up to this time, in order. What comes later than that is told late. */
+  /**
+   * Emits the buffered events up to `until` in time order. Late events are clamped so that time never runs backwards.
+   */
   tellUntil(until: number): void {
     const due = this.#told.filter(({ at }) => at <= until);
     if (due.length === 0) return;
     this.#told = this.#told.filter(({ at }) => at > until);
-    // What happened at one time keeps its order.
+    // A stable sort: simultaneous events keep their order.
     this.#due = due.toSorted((a, b) => a.at - b.at).toReversed();
     for (let each = this.#due.pop(); each !== undefined; each = this.#due.pop()) {
       this.#at = Math.max(this.#at, each.at);
@@ -94,7 +96,7 @@ export class Gatherer {
     } else this.#witness({ kind: 'arrived', at: this.#at, frame: number });
   }
 
-  /** A link keeps the order: what was sent before this and has not arrived never will. */
+  /** Connections are FIFO, so earlier frames that are still in flight are reported as lost. */
   #get(from: PeerId, to: PeerId, content: FrameContent): void {
     const open = this.#framesOn(`${from} ${to}`);
     const isSeen = open.length > 0 || this.#watched.has(from);
@@ -102,7 +104,7 @@ export class Gatherer {
     const find = (): number => open.findIndex((frame) => frame.text === text);
     if (find() === -1 && this.#watched.has(from)) this.#sendEarly(from, to, text);
     const index = find();
-    // Its sender was not watched yet, or never is.
+    // No matching send: the sender was not traced at the time.
     const number = open[index]?.number ?? this.#tellSent(from, to, content);
     for (const passed of open.splice(0, index + 1)) {
       if (passed.number !== number) this.#tellLost(passed.number);
@@ -110,7 +112,7 @@ export class Gatherer {
     this.#witness({ kind: 'arrived', at: this.#at, frame: number });
   }
 
-  /** By the clocks of two computers a frame may arrive a little before it is sent. Then it is sent now. */
+  /** Clock skew can date a receive before its send. In that case the send is pulled forward to now. */
   #sendEarly(from: PeerId, to: PeerId, text: string): void {
     for (const told of [this.#due, this.#told]) {
       const index = told.findLastIndex(
@@ -150,7 +152,7 @@ export class Gatherer {
     this.#underWay.delete(way);
   }
 
-  /** How those look who tell nothing themselves. */
+  /** Infers the activity of untraced peers from a traced peer's status. */
   #tellOthers(standing: Standing): void {
     for (const { id, key, name } of this.#members.values()) {
       if (this.#watched.has(id)) continue;

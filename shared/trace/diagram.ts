@@ -1,6 +1,4 @@
-/**
- * What a picture consists of: lanes, and frames between them.
- */
+/** The data of a space-time diagram: one lane per peer, and the frames between lanes. */
 import type { PeerId, PeerKey } from '../model.ts';
 import type { Fact, FrameContent } from './events.ts';
 import type { Doing, Look } from './peer-snapshot.ts';
@@ -9,7 +7,7 @@ export type Dated<T> = T & { readonly at: number };
 export type Treatment = Extract<Fact, { readonly kind: 'treats' }>;
 export type Hearings = Extract<Fact, { readonly kind: 'hears' }>;
 
-/** A time in which a peer does one thing. */
+/** An interval in which a peer's activity does not change. */
 export interface Span {
   readonly from: number;
   readonly doing: Doing;
@@ -20,11 +18,11 @@ export interface Lane {
   readonly id: PeerId;
   readonly key: PeerKey;
   readonly name: string;
-  /** What goes on in it is told. Of others only what a watched peer hears and believes. */
+  /** The peer reports its own events. Other lanes are inferred from what traced peers observe. */
   readonly isWatched: boolean;
   readonly looks: readonly Look[];
   readonly spans: readonly Span[];
-  /** How it heard the others, ascending. */
+  /** The peer's failure detector samples, oldest first. */
   readonly hearings: readonly Hearings[];
 }
 
@@ -33,10 +31,10 @@ export interface Frame {
   readonly from: PeerId;
   readonly to: PeerId;
   readonly sentAt: number;
-  /** When it should arrive; null where nobody knows. */
+  /** Expected arrival time; null if unknown. */
   readonly due: number | null;
   readonly content: FrameContent;
-  /** It says nothing new: a sign of life, or a repetition. */
+  /** The frame carries no new information: a heartbeat or a repetition. */
   readonly isQuiet: boolean;
   readonly end: FrameEnd | null;
 }
@@ -47,7 +45,7 @@ export interface FrameEnd {
   readonly byHand: boolean;
 }
 
-/** What is drawn so far. The story and the journeys of messages are told from it. */
+/** The diagram so far. The narrative and the message journeys are derived from it. */
 export interface Drawn {
   readonly lanes: readonly Lane[];
   readonly lane: (id: PeerId) => Lane | undefined;

@@ -4,7 +4,7 @@ import { electionsIn } from './elections.ts';
 import { Picture } from './timeline.ts';
 import type { Happening } from './narrative.ts';
 
-test('an election has its cause, its people, and the messages that waited for it', () => {
+test('an election lists its cause, its participants and the messages that it delayed', () => {
   const picture = new Picture();
   const play = new Play({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
   play.runTo(1_500);
@@ -26,7 +26,7 @@ test('an election has its cause, its people, and the messages that waited for it
   expect(electionsIn({ story, journeys: journeys.all }, 3_000)).toHaveLength(all.length - 1);
 });
 
-test('a peer that leads for now until it has a quorum was elected once', () => {
+test('a provisional leader that gains a quorum counts as one election', () => {
   const began = { at: 10, kind: 'began', peer: 3 } as const;
   const story: readonly Happening[] = [
     began,

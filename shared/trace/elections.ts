@@ -1,28 +1,28 @@
-/** The elections in a story: why each one began, who took part, how long it took, and which messages waited for it. */
+/** Extracts elections from the narrative: cause, participants, duration, and the messages that each delayed. */
 import type { PeerId } from '../model.ts';
 import type { Journey } from './journeys.ts';
 import type { Happening } from './narrative.ts';
 
 export interface Election {
-  /** When its cause happened; of an election without one, when the first peer stood. */
+  /** Time of the cause or, without a cause, of the first candidacy. */
   readonly from: number;
-  /** When somebody led. */
+  /** When a leader emerged. */
   readonly at: number;
-  /** Null where nobody saw one, as at the start of a group. */
+  /** Null if no cause was observed, as at the start of a group. */
   readonly cause: Happening | null;
   readonly stood: readonly PeerId[];
-  /** Peers that a higher one told to wait. */
+  /** Candidates that a higher peer ordered to stand down. */
   readonly heldBack: readonly PeerId[];
   readonly winner: PeerId;
   /** Peers that promised to follow the winner, where that is known. */
   readonly promisedBy: readonly PeerId[];
   /** False for a leader without a quorum. */
   readonly established: boolean;
-  /** Messages that were written before it ended, and final only after it, if at all. */
+  /** Messages written before the election ended and not final by then. */
   readonly waited: readonly Journey[];
 }
 
-/** Parts of an election as they come. */
+/** Accumulates the parts of an election in progress. */
 interface OpenElection {
   causes: Happening[];
   stoodAt: number | null;
@@ -30,7 +30,7 @@ interface OpenElection {
   readonly heldBack: Set<PeerId>;
 }
 
-/** Ascending. Everything is as far as it had come at this time. */
+/** The elections as of the given time, oldest first. */
 export function electionsIn(
   {
     story,
@@ -47,7 +47,7 @@ export function electionsIn(
     const end = endOf(happening, last?.winner ?? null);
     if (end === null) continue;
     const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
-    // A peer that starts leads for now, until a quorum has promised to follow it: that is one election.
+    // A starting peer leads provisionally until a quorum promises to follow it: both count as one election.
     if (isSame) open = joined(elections.pop() as Election, open);
     const cause = causeOf(open.causes);
     const { at } = happening;
@@ -60,7 +60,7 @@ export function electionsIn(
   return elections;
 }
 
-/** What happened since belongs to the election that had only found a leader for now. */
+/** Merges later events into an election that had only produced a provisional leader. */
 function joined({ cause, heldBack, from, stood }: Election, more: OpenElection): OpenElection {
   return {
     causes: cause === null ? [] : [cause],
@@ -91,7 +91,7 @@ function take(open: OpenElection, happening: Happening): void {
     case 'split':
     case 'treated':
     case 'silence':
-      // What comes after the first bid did not cause it.
+      // Events after the first candidacy are not causes.
       if (open.stoodAt === null) open.causes.push(happening);
       break;
     default:
@@ -99,14 +99,14 @@ function take(open: OpenElection, happening: Happening): void {
   }
 }
 
-/** The last thing that was done to somebody, or else the first silence. */
+/** The last injected fault, or else the first suspected failure. */
 function causeOf(causes: readonly Happening[]): Happening | null {
   return causes.findLast(({ kind }) => kind !== 'silence') ?? causes[0] ?? null;
 }
 
 type End = Pick<Election, 'winner' | 'promisedBy' | 'established'>;
 
-/** Somebody leads who did not before. */
+/** Detects the end of an election: the leader has changed. */
 function endOf(happening: Happening, before: PeerId | null): End | null {
   switch (happening.kind) {
     case 'led': {
@@ -116,7 +116,7 @@ function endOf(happening: Happening, before: PeerId | null): End | null {
     case 'led-for-now':
       if (happening.wasLeader) return null;
       return { winner: happening.peer, promisedBy: [], established: false };
-    // Nobody sees how a leader came to it that tells nothing itself.
+    // An untraced leader's election is visible only through its followers.
     case 'followed': {
       const { established, leader: winner } = happening;
       return winner === before ? null : { winner, promisedBy: [], established };

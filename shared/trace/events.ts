@@ -1,11 +1,11 @@
 /**
- * The stream of facts about a group: what each peer was given, what it decided, and what became of its frames. Every
- * picture of a group is drawn from this stream alone. A simulator makes it, and a real node can; nobody can tell which
- * from the facts. They are plain data that survives JSON and structured clone.
+ * Trace events: each peer's inputs and decisions, and the fate of its frames. All teaching views are drawn from this
+ * stream alone. The simulator and real nodes emit the same events. They are plain data that survives JSON and
+ * structured clone.
  */
 import type { EpochPair, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
-/** What stands at one place of a log. */
+/** One log entry. */
 export interface Cell {
   readonly seq: Seq;
   readonly epoch: EpochPair;
@@ -14,19 +14,19 @@ export interface Cell {
 
 export type CellContent =
   | { readonly kind: 'message'; readonly message: Words }
-  /** A new list of voters. */
+  /** A new voter set. */
   | { readonly kind: 'voters'; readonly voters: readonly PeerId[] }
-  /** The first word of a leader in its epoch. */
+  /** A leader's first entry in its epoch. */
   | { readonly kind: 'leader' };
 
-/** What somebody says. */
+/** A chat message. */
 export interface Words {
   readonly id: MessageId;
   readonly author: PeerKey;
   readonly text: string;
 }
 
-/** The text of messages about who belongs to the group. A page says it in the language of its reader. */
+/** Placeholder texts for membership records. Views replace them with localised descriptions. */
 export const SIGNS = {
   invite: '✉',
   revocation: '✉ ✕',
@@ -35,7 +35,7 @@ export const SIGNS = {
   features: '⚙',
 } as const;
 
-/** What a frame says, as far as people want to know. */
+/** A protocol frame, reduced to the fields that the views show. */
 export type FrameContent =
   | { readonly kind: 'heartbeat'; readonly leader: PeerId | null }
   | { readonly kind: 'election' }
@@ -49,17 +49,17 @@ export type FrameContent =
   | { readonly kind: 'coordinator'; readonly established: boolean }
   | { readonly kind: 'submit'; readonly messages: readonly Words[] }
   | { readonly kind: 'offer' | 'want'; readonly count: number }
-  /** An order of messages; without cells it only says what is final. */
+  /** Replicates entries; with no entries it only carries the commit index. */
   | { readonly kind: 'accept'; readonly cells: readonly Cell[]; readonly final: Seq }
   | { readonly kind: 'ack'; readonly seq: Seq }
   | { readonly kind: 'behind'; readonly last: Seq }
-  /** An order that is not final: places from `from` on. */
+  /** A provisional order, starting at position `from`. */
   | { readonly kind: 'tentative'; readonly from: number; readonly messages: readonly Words[] }
   | { readonly kind: 'fetch'; readonly after: Seq }
   | { readonly kind: 'entries'; readonly cells: readonly Cell[] }
   | { readonly kind: 'join' | 'join-refused' | 'leave' | 'addresses' };
 
-/** How a peer stands. */
+/** A peer's role and its view of the group. */
 export interface Standing {
   readonly role: 'leader' | 'follower' | 'candidate';
   /** The leader that the peer follows, or the peer itself if it leads; null without a leader. */
@@ -68,25 +68,25 @@ export interface Standing {
   readonly established: boolean;
   readonly epoch: EpochPair;
   readonly voters: readonly PeerId[];
-  /** Peers that it hears, and that hear it. */
+  /** Peers with a working connection in both directions. */
   readonly connected: readonly PeerId[];
   /** Peers that have been silent for too long. */
   readonly suspects: readonly PeerId[];
 }
 
-/** How one peer hears another. */
+/** A peer's failure detector reading for one other peer. */
 export interface Hearing {
   readonly of: PeerId;
   readonly isConnected: boolean;
-  /** How surprising its silence is: at 8 it is taken for gone. */
+  /** Phi accrual suspicion level: at 8 the other peer is suspected. */
   readonly phi: number;
   /** The last round trip, milliseconds; null before the first. */
   readonly rttMs: number | null;
 }
 
-/** Something that a peer was given, or decided. */
+/** An input to a peer, or one of its decisions. */
 export type PeerFact =
-  /** Its process starts with what its disk holds. */
+  /** The process starts from its persisted state. */
   | {
       readonly kind: 'begins';
       readonly name: string;
@@ -96,17 +96,17 @@ export type PeerFact =
       readonly waiting: readonly Words[];
     }
   | { readonly kind: 'ends'; readonly how: 'crashed' | 'left' | 'refused' }
-  /** The process stands still for a while; others hear nothing of it. */
+  /** The process is paused and sends nothing. */
   | { readonly kind: 'freezes' }
   | { readonly kind: 'thaws' }
-  /** Its person writes something. */
+  /** The peer's user submits a message. */
   | { readonly kind: 'writes'; readonly id: MessageId; readonly text: string }
   | { readonly kind: 'link-up'; readonly with: PeerId }
-  /** `refused`: nothing answers there any more, so the process there has ended. */
+  /** `refused`: the connection was refused, so the remote process has exited. */
   | { readonly kind: 'link-down'; readonly with: PeerId; readonly refused: boolean }
   /**
-   * Its log changes: everything after `after` goes, then the cells come. They are not on disk yet. Their messages have
-   * waited for a number, and wait no more.
+   * The log is truncated after `after`, then `cells` are appended. They are not persisted yet. Their messages leave the
+   * pending set.
    */
   | {
       readonly kind: 'logs';
@@ -117,14 +117,14 @@ export type PeerFact =
   /** Every write up to this one is on disk. */
   | { readonly kind: 'stores'; readonly upTo: number }
   | { readonly kind: 'finds-final'; readonly seq: Seq }
-  /** Messages that it holds begin to wait for a number. */
+  /** Messages enter the peer's pending set. */
   | { readonly kind: 'waits'; readonly write: number; readonly words: readonly Words[] }
-  /** A message has a place in an order that is not final. */
+  /** A message gets a position in the provisional order. */
   | { readonly kind: 'places'; readonly id: MessageId; readonly place: number }
   | { readonly kind: 'stands'; readonly standing: Standing }
-  /** How it hears the others, told a few times a second. */
+  /** Failure detector readings, sampled a few times a second. */
   | { readonly kind: 'hears'; readonly others: readonly Hearing[] }
-  /** What a watched peer believes of this one, which tells nothing itself. */
+  /** The activity of an untraced peer, as a traced peer infers it. */
   | {
       readonly kind: 'seems';
       readonly name: string;
@@ -132,7 +132,7 @@ export type PeerFact =
       readonly doing: 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'gone';
     };
 
-/** A frame's number is its own: no other frame of the stream has it. */
+/** Frame numbers are unique within a trace. */
 export type FrameFact =
   | {
       readonly kind: 'sent';
@@ -140,61 +140,61 @@ export type FrameFact =
       readonly from: PeerId;
       readonly to: PeerId;
       readonly content: FrameContent;
-      /** When it should arrive; null where nobody can know. */
+      /** Expected arrival time; null if unknown. */
       readonly due: number | null;
     }
   | { readonly kind: 'arrived'; readonly frame: number }
   | { readonly kind: 'lost'; readonly frame: number; readonly byHand: boolean };
 
-/** `lossy`: parts get lost and are sent again, so they are late. `cut`: nothing arrives. */
+/** `lossy`: packets are dropped and retransmitted, which delays frames. `cut`: nothing arrives. */
 export type WayState = 'whole' | 'slow' | 'lossy' | 'cut';
 
 export interface Judgement {
-  /** Messages that are final somewhere. */
+  /** Messages that are final on at least one peer. */
   readonly final: number;
   /** Messages that were accepted and are not final yet. */
   readonly open: number;
-  /** The first promise that was broken, in the words of the checker; null as long as all is well. */
+  /** The checker's description of the first violated invariant; null if there is none. */
   readonly broken: string | null;
 }
 
-/** What happens around the peers. Only a simulator or a lab knows it. */
+/** Events in the peers' environment. Only the simulator and the lab emit them. */
 export type WorldFact =
-  /** Peers of one side hear each other; one side: the network is whole. */
+  /** A network partition: only peers on the same side reach each other. A single side means healed. */
   | { readonly kind: 'splits'; readonly sides: readonly (readonly PeerId[])[] }
-  /** Frames from one peer to another have a harder or an easier way from now on. */
+  /** The condition of one direction of a connection changes. */
   | {
       readonly kind: 'treats';
       readonly from: PeerId;
       readonly to: PeerId;
       readonly how: WayState;
     }
-  /** What the tests' checkers say of everything until now. */
+  /** The invariant checkers' verdict on the run so far. */
   | ({ readonly kind: 'judged' } & Judgement)
-  /** A remark of the program that runs the group, such as what it does to somebody. */
+  /** An annotation by the program that drives the group, such as a fault that it injects. */
   | { readonly kind: 'notes'; readonly text: string };
 
-/** A fact and its time in milliseconds, from any zero. A stream is ordered by time. */
+/** An event with its time in milliseconds from an arbitrary origin. A trace is ordered by time. */
 export type Fact =
   | (PeerFact & { readonly at: number; readonly peer: PeerId })
   | (FrameFact & { readonly at: number })
   | (WorldFact & { readonly at: number });
 
-/** Takes a stream as it comes. */
+/** Receives trace events as they occur. */
 export type Witness = (fact: Fact) => void;
 
-/** Somebody in the group. */
+/** A member of the group. */
 export interface Acquaintance {
   readonly id: PeerId;
   readonly key: PeerKey;
   readonly name: string;
 }
 
-/** What a real node can tell: what happens to it, who is in its group, and its own end of each frame. */
+/** The events that a real node can report: its own, the member list, and its end of each frame. */
 export type Telling = { readonly at: number; readonly peer: PeerId } & (
   | PeerFact
   | { readonly kind: 'knows'; readonly members: readonly Acquaintance[] }
-  /** It tells no more of itself, and goes on. */
+  /** The node stops sharing its trace but keeps running. */
   | { readonly kind: 'hushes' }
   | { readonly kind: 'sends'; readonly to: PeerId; readonly content: FrameContent }
   | { readonly kind: 'gets'; readonly from: PeerId; readonly content: FrameContent }

@@ -1,6 +1,6 @@
 /**
- * Says in facts what a core was given and what it decided. A host that is watched calls this beside each step; it
- * changes nothing and decides nothing.
+ * Translates the protocol core's inputs and outputs into trace events. A traced host calls these functions at each
+ * step; they do not affect the protocol.
  */
 import { assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
@@ -18,10 +18,10 @@ import type {
   Words,
 } from './events.ts';
 
-/** Reads the body of a message: what people see of it. */
+/** Extracts the display text from a message's payload. */
 export type ReadText = (body: Uint8Array) => string;
 
-/** A process starts. */
+/** The event for a process start. */
 export function beginningOf(
   self: Member,
   {
@@ -42,7 +42,7 @@ export function beginningOf(
   };
 }
 
-/** What is worth seeing of an input. The network tells of frames. */
+/** The event for an input, or null if it is not traced. Frames are traced by the network layer. */
 export function factOfInput(input: Input, read: ReadText): PeerFact | null {
   switch (input.kind) {
     case 'submit':
@@ -58,7 +58,7 @@ export function factOfInput(input: Input, read: ReadText): PeerFact | null {
   }
 }
 
-/** What a peer decided, in the order in which it happens. */
+/** The events for a peer's decisions, in execution order. */
 export function factsOfReady(
   { write, events, delivered, status }: Ready,
   read: ReadText,
@@ -78,7 +78,7 @@ export function factsOfReady(
   return facts;
 }
 
-/** What a real node tells of one turn: everything that its core was given, then everything that it decided. */
+/** A real node's events for one turn: all inputs to the core, then all its decisions. */
 export function tellingsOf(
   { at, peer }: Pick<Telling, 'at' | 'peer'>,
   { inputs, ready }: { readonly inputs: readonly Input[]; readonly ready: Ready },
@@ -114,10 +114,10 @@ function factOfWrite(op: WriteOp, write: number, read: ReadText): PeerFact | nul
   }
 }
 
-/** How often a peer that is watched tells how it hears the others, milliseconds. */
+/** Interval between a traced peer's failure detector samples, in milliseconds. */
 export const HEARING_MS = 250;
 
-/** How a peer hears the others now. */
+/** The event with a peer's current failure detector readings. */
 export function hearingOf({ peers }: Pick<ReplicaStatus, 'peers'>): PeerFact {
   const others = peers.map(({ id, connected, phi, rttMs }) => {
     return { of: id, isConnected: connected, phi, rttMs };
@@ -139,8 +139,8 @@ export function standingOf(status: ReplicaStatus): Standing {
 }
 
 /**
- * What was told before, by the bytes of a message, by entry and by frame. A peer tells of one message when it is written,
- * sent, stored, ordered and got. All of that costs one reading, and a window gets one copy.
+ * Caches keyed by payload, entry and frame. One message is traced when it is written, sent, stored, ordered and
+ * received; the caches decode it once, and a window receives one copy.
  */
 const toldWords = new WeakMap<Uint8Array, Words>();
 const toldCells = new WeakMap<Entry, Cell>();
@@ -181,7 +181,7 @@ function pairOf({ number, leader }: Epoch): readonly [number, number] {
   return [number, leader];
 }
 
-/** What a frame says. */
+/** Reduces a protocol message to the fields that the views show. */
 export function frameContentOf(message: ProtocolMessage, read: ReadText): FrameContent {
   const told = toldContents.get(message);
   if (told !== undefined) return told;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Play } from '../sim/interactive.ts';
 import { Picture } from './timeline.ts';
 
-test('a message that was numbered in vain is final only at the number that it keeps', () => {
+test('a message whose first number is truncated becomes final only at its second', () => {
   const picture = new Picture();
   const play = new Play({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
   play.runTo(1_500);

@@ -1,6 +1,6 @@
 /**
- * The way of each message: written, on its author's disk, numbered, on the disks of others, final. It is told step by
- * step with the time of each, as far as the facts know it.
+ * Tracks each message's journey with timestamps: written, persisted by its author, numbered, replicated, final. Steps
+ * that the trace does not show are omitted.
  */
 import type { MessageId, PeerId, Seq } from '../model.ts';
 import type { Drawn } from './diagram.ts';
@@ -9,7 +9,7 @@ import { type Look, cellsBetween } from './peer-snapshot.ts';
 
 export interface Step {
   readonly at: number;
-  /** `saved`: its author has it on disk, and says that it is accepted. */
+  /** `saved`: the author has persisted the message and reports it as accepted. */
   readonly kind: 'written' | 'saved' | 'numbered' | 'stored' | 'final';
   readonly peer: PeerId;
 }
@@ -17,7 +17,7 @@ export interface Step {
 export interface Journey {
   readonly id: MessageId;
   readonly text: string;
-  /** Null while it has none. */
+  /** Null until the message is numbered. */
   readonly seq: Seq | null;
   readonly steps: readonly Step[];
 }
@@ -38,7 +38,7 @@ export class Journeys {
     this.#picture = picture;
   }
 
-  /** The picture has taken in the fact already. */
+  /** Call after the timeline has applied the event. */
   see(fact: Fact): void {
     switch (fact.kind) {
       case 'writes':
@@ -99,7 +99,7 @@ export class Journeys {
     }
   }
 
-  /** The same number may stand for something else in the log of a peer that was cut off. */
+  /** A partitioned peer's log may hold a different entry at the same number. */
   #seeFinal(peer: PeerId, upTo: Seq, at: number): void {
     const look = this.#picture.lane(peer)?.looks.at(-1);
     for (const { id, seq } of this.#open.values()) {
@@ -109,7 +109,7 @@ export class Journeys {
     }
   }
 
-  /** A peer that is not watched says how far it has stored what its leader sent. */
+  /** An untraced peer's progress is inferred from its acknowledgements to the leader. */
   #seeArrived(number: number, at: number): void {
     const frame = this.#picture.frame(number);
     if (frame?.content.kind !== 'ack' || this.#picture.lane(frame.from)?.isWatched !== false)
@@ -130,7 +130,7 @@ function isLoggedAt({ log }: Look, seq: Seq, id: MessageId): boolean {
   return cell?.content.kind === 'message' && cell.content.message.id === id;
 }
 
-/** It waits for a number, on disk. */
+/** Whether the message is pending and persisted. */
 function isKept({ waiting }: Look, id: MessageId): boolean {
   return waiting.some((each) => each.id === id && each.write === null);
 }

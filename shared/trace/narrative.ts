@@ -1,6 +1,6 @@
 /**
- * Tells what happened, from facts: one happening for each thing that a person would mention. Happenings are data; the
- * words for them belong to whoever shows them.
+ * Condenses trace events into a narrative: one item for each occurrence worth a sentence. Items are data; the views
+ * supply the wording.
  */
 import type { PeerId, Seq } from '../model.ts';
 import type { Drawn } from './diagram.ts';
@@ -13,7 +13,7 @@ export interface Numbered {
   readonly text: string;
 }
 
-/** One peer no longer hears another. */
+/** One peer has lost contact with another. */
 export interface Silence {
   readonly at: number;
   readonly peer: PeerId;
@@ -22,7 +22,7 @@ export interface Silence {
   readonly isEnded: boolean;
 }
 
-/** A peer that wants to lead, and whom it asks. */
+/** A candidate and the peers that it asks. */
 export interface Bid {
   readonly at: number;
   readonly peer: PeerId;
@@ -35,12 +35,12 @@ export type Event =
   | {
       readonly kind: 'final';
       readonly peer: PeerId;
-      /** Those who have stored it, as far as the leader knows; empty where the leader does not tell. */
+      /** The peers that the leader knows to have persisted it; empty if the leader is untraced. */
       readonly holders: readonly PeerId[];
       readonly voters: number;
       readonly messages: readonly Numbered[];
     }
-  /** A leader without a quorum gives a message a place that is not final. */
+  /** A leader without a quorum gives a message a provisional position. */
   | {
       readonly kind: 'placed';
       readonly peer: PeerId;
@@ -51,14 +51,14 @@ export type Event =
       readonly kind: 'ended';
       readonly peer: PeerId;
       readonly how: 'crashed' | 'left' | 'refused';
-      /** What its person had written a moment before, and was not on the disk. */
+      /** Messages that the user had just written and that were not persisted yet. */
       readonly unsaved: readonly string[];
     }
   | { readonly kind: 'joined' | 'began' | 'froze' | 'thawed'; readonly peer: PeerId }
-  /** A new list of voters is final. */
+  /** A new voter set is final. */
   | { readonly kind: 'listed'; readonly peer: PeerId; readonly voters: readonly PeerId[] }
   | { readonly kind: 'split'; readonly sides: readonly (readonly PeerId[])[] }
-  /** Somebody makes the way from one peer to another harder, or whole again. */
+  /** A fault is injected into one direction of a connection, or removed. */
   | {
       readonly kind: 'treated';
       readonly from: PeerId;
@@ -67,9 +67,9 @@ export type Event =
     }
   | { readonly kind: 'noted'; readonly text: string }
   | { readonly kind: 'silence'; readonly silences: readonly Silence[] }
-  /** A peer asks others whether it may lead. */
+  /** A peer starts an election. */
   | { readonly kind: 'stood'; readonly bids: readonly Bid[] }
-  /** A higher peer says that it stands itself. */
+  /** A higher peer answers that it is a candidate itself. */
   | {
       readonly kind: 'outranked';
       readonly by: PeerId;
@@ -81,12 +81,12 @@ export type Event =
       readonly by: readonly PeerId[];
       readonly leader: PeerId;
     }
-  /** A quorum would follow it; now it asks for promises. */
+  /** A quorum supports the candidate, which now asks for promises. */
   | { readonly kind: 'prepared'; readonly peer: PeerId; readonly supporters: readonly PeerId[] }
   | {
       readonly kind: 'led';
       readonly peer: PeerId;
-      /** It takes up its old epoch, because it hears a quorum again. */
+      /** The leader resumes its old epoch because it has regained a quorum. */
       readonly isAgain: boolean;
       /** Empty where its own promise is enough. */
       readonly promisedBy: readonly PeerId[];
@@ -99,14 +99,14 @@ export type Event =
       readonly voters: number;
       readonly wasLeader: boolean;
     }
-  /** A peer hears who leads. It is told where nobody knows how that leader came to it. */
+  /** A peer learns who leads. Narrated only if that leader's election was not traced. */
   | {
       readonly kind: 'followed';
       readonly peer: PeerId;
       readonly leader: PeerId;
       readonly established: boolean;
     }
-  /** Entries of a log that were never final make room for others. */
+  /** Entries that were never final are truncated from a log. */
   | { readonly kind: 'withdrew'; readonly peer: PeerId; readonly messages: readonly Numbered[] }
   | {
       readonly kind: 'caught-up';
@@ -125,28 +125,28 @@ export type Happening = Event & { readonly at: number };
 
 type OfPeer = Extract<Fact, { readonly peer: PeerId }>;
 
-/** What a peer has heard since it stood. */
+/** The replies that a candidate has received so far. */
 interface Campaign {
   readonly supporters: Set<PeerId>;
   readonly promises: Set<PeerId>;
 }
 
-/** Silences that begin within this time have one cause, milliseconds. */
+/** Losses of contact within this window are attributed to one cause, in milliseconds. */
 const ONE_CAUSE_MS = 1_500;
 
-/** Follows the facts and writes the story. */
+/** Builds the narrative incrementally from trace events. */
 export class Storyteller {
   readonly story: Happening[] = [];
-  /** Grows with every word that is added or changed. */
+  /** Incremented whenever an item is added or changed. */
   changes = 0;
   readonly #picture: Drawn;
   readonly #campaigns = new Map<PeerId, Campaign>();
-  /** How far each peer has told a leader that it has stored. */
+  /** The highest number that each peer has acknowledged to a leader. */
   readonly #stored = new Map<string, Seq>();
   readonly #ended = new Set<string>();
   /**
-   * What a leader that tells nothing itself has numbered, and up to where it is final. Several peers hear of that, and it
-   * is told once.
+   * An untraced leader's numbered entries and commit index. Several peers observe them; this deduplicates the
+   * narration.
    */
   readonly #numbered = new Set<string>();
   #final: Seq = 0;
@@ -155,7 +155,7 @@ export class Storyteller {
     this.#picture = picture;
   }
 
-  /** `before` is how the peer of the fact looked until now. */
+  /** `before` is the snapshot of the event's peer before the event. */
   tell(fact: Fact, before: Look | undefined): void {
     const { at } = fact;
     switch (fact.kind) {
@@ -193,7 +193,7 @@ export class Storyteller {
     switch (fact.kind) {
       case 'begins':
         if (before?.doing === 'gone') this.#add({ at, kind: 'began', peer });
-        // One that was up before only begins to share what happens to it.
+        // A peer that was already running has only begun to share its trace.
         else if (before === undefined && fact.log.length === 0)
           this.#add({ at, kind: 'joined', peer });
         break;
@@ -235,7 +235,7 @@ export class Storyteller {
     }
   }
 
-  /** Every message that a peer has, with a number or without. */
+  /** All of a peer's messages, numbered or pending. */
   #heldBy(peer: PeerId): readonly Words[] {
     const look = this.#picture.lane(peer)?.looks.at(-1);
     return look === undefined ? [] : wordsIn(look);
@@ -255,7 +255,7 @@ export class Storyteller {
     this.changes += 1;
   }
 
-  /** More of the same belongs to what is told already. */
+  /** Replaces an existing item, to merge a similar event into it. */
   #change(index: number, happening: Happening): void {
     this.story[index] = happening;
     this.changes += 1;
@@ -296,7 +296,7 @@ export class Storyteller {
     return this.#picture.lane(peer)?.isWatched === true;
   }
 
-  /** Its leader tells nothing, so what that one does is told by those who hear of it. */
+  /** Whether the peer follows an untraced leader, whose actions are narrated from its followers' events. */
   #followsStranger({ standing }: Look): boolean {
     return standing !== null && standing.leader !== null && !this.#isWatched(standing.leader);
   }
@@ -315,14 +315,14 @@ export class Storyteller {
     if (leader !== null && isNews && !this.#isWatched(leader)) {
       this.#add({ at, kind: 'followed', peer, leader, established });
     }
-    // Before its first standing nobody was looking.
+    // The peer was not traced before its first status, so this is no change.
     if (standing.role !== 'leader' || was === null) return;
     const wasLeader = was.role === 'leader' && was.established;
     if (standing.established && !wasLeader) {
       const campaign = this.#campaigns.get(peer);
       const promisedBy = [...(campaign?.promises ?? [])];
       const voters = standing.voters.length;
-      // Somebody alone has nobody to ask.
+      // A sole voter needs no campaign.
       const isAgain = campaign === undefined && voters > 1;
       this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
       this.#campaigns.delete(peer);
@@ -344,7 +344,7 @@ export class Storyteller {
     });
   }
 
-  /** Silences with one cause are one happening. */
+  /** Merges losses of contact with one cause into one item. */
   #tellSilence(at: number, peer: PeerId, about: PeerId): void {
     const silence = { at, peer, about, isEnded: this.#ended.has(`${peer} ${about}`) };
     const index = this.story.findLastIndex(({ kind }) => kind === 'silence');
@@ -389,12 +389,12 @@ export class Storyteller {
     } else this.#add({ at, kind: 'outranked', by, others: [{ at, peer }] });
   }
 
-  /** With many peers, those who do the same share a sentence. */
+  /** In a large group, peers that do the same share one item. */
   get #isCrowd(): boolean {
     return this.#picture.lanes.length > 3;
   }
 
-  /** One after the other refuses for the same reason. */
+  /** Merges consecutive refusals with the same reason. */
   #tellRefusal(at: number, peer: PeerId, by: PeerId, leader: PeerId): void {
     const index = this.story.findLastIndex(({ kind }) => kind === 'refused' || kind === 'stood');
     const last = this.story[index];
@@ -445,7 +445,7 @@ export class Storyteller {
   }
 }
 
-/** The peer that stood first, everybody whom it has asked, and others that stood soon after it. */
+/** The first candidate, the peers that it asked, and the candidates that followed shortly after. */
 export function standersOf(bids: readonly Bid[]): {
   readonly first: PeerId;
   readonly asked: readonly PeerId[];
@@ -457,7 +457,7 @@ export function standersOf(bids: readonly Bid[]): {
   return { first, asked: [...new Set(asked)], others: [...new Set(others)] };
 }
 
-/** A happening that took a while, as far as it had come. */
+/** An item that spans a period, cut off at the given time. */
 export function asOf(happening: Happening, at: number): Happening {
   const isThere = (part: { readonly at: number }): boolean => part.at <= at;
   switch (happening.kind) {
@@ -483,7 +483,7 @@ function nameOf({ epoch, seq }: Cell): string {
   return `${epoch.join('.')} ${seq}`;
 }
 
-/** The messages among these cells. */
+/** The chat messages among these entries. */
 export function messagesIn(cells: readonly Cell[]): Numbered[] {
   return cells.flatMap(({ seq, content }) =>
     content.kind === 'message' ? [{ seq, text: content.message.text }] : [],

@@ -1,42 +1,44 @@
-/** How a peer looks at a moment, and how a fact changes that. Looks are immutable, so a view may keep any of them. */
+/**
+ * A peer's state at one instant, and the reducer that applies a trace event to it. Snapshots are immutable, so views
+ * may retain them.
+ */
 import type { MessageId, Seq } from '../model.ts';
 import type { Cell, PeerFact, Standing, Words } from './events.ts';
 
-/** What a peer does with its time. */
 export type Doing = 'leads' | 'leads-for-now' | 'follows' | 'seeks' | 'frozen' | 'gone';
 
-/** A log at some time. */
+/** A peer's log at one instant. */
 export interface LogLook {
-  /** Later changes may have added to the end of it: only the first `length` cells count. */
+  /** Shared with later snapshots, which may append: only the first `length` entries are valid. */
   readonly cells: readonly Cell[];
   readonly length: number;
-  /** Up to here it is on disk. */
+  /** The log is persisted up to this number. */
   readonly stored: Seq;
   readonly final: Seq;
-  /** Writes that are not on disk, and where the log ends with each. */
+  /** Writes in flight, each with the log's end after it. */
   readonly writes: readonly { readonly number: number; readonly end: Seq }[];
 }
 
 /** A message that has no number yet. */
 export interface Waiting extends Words {
-  /** Its place in an order that is not final. */
+  /** Its position in the provisional order. */
   readonly place: number | null;
-  /** The write that brings it to the disk; null when it is there. */
+  /** The write that will persist it; null once it is persisted. */
   readonly write: number | null;
 }
 
-/** How a peer looks from some time on. */
+/** A peer's state, valid until its next snapshot. */
 export interface Look {
   readonly at: number;
   readonly doing: Doing;
   readonly standing: Standing | null;
   readonly log: LogLook;
   readonly waiting: readonly Waiting[];
-  /** Which part of a split network it is in. */
+  /** The peer's side of a network partition. */
   readonly side: number;
 }
 
-/** Before anything is known of a peer. */
+/** The state before a peer's first event. */
 export const UNSEEN: Look = {
   at: 0,
   doing: 'gone',
@@ -46,7 +48,7 @@ export const UNSEEN: Look = {
   side: 0,
 };
 
-/** What a fact changes in how its peer looks. */
+/** The fields of a peer's snapshot that an event changes. */
 export function changesBy(fact: PeerFact, look: Look): Partial<Look> {
   const { log, waiting, standing } = look;
   switch (fact.kind) {
@@ -96,7 +98,7 @@ function beginning({ log, final, waiting }: Extract<PeerFact, { kind: 'begins' }
   };
 }
 
-/** What never reached the disk is gone. */
+/** Drops the state that was not persisted when the process ended. */
 function ending({ log, waiting }: Look): Partial<Look> {
   return {
     doing: 'gone',
@@ -152,7 +154,9 @@ function cut(log: LogLook, after: Seq): LogLook {
   return { ...log, length, stored: Math.min(log.stored, after) };
 }
 
-/** Earlier looks share the cells: these are copied only where others have been there before. */
+/**
+ * Copy on write: the array is shared with earlier snapshots, and copied only if truncated entries would be overwritten.
+ */
 function append(log: LogLook, more: readonly Cell[]): LogLook {
   if (more.length === 0) return log;
   const isEnd = log.length === log.cells.length;
@@ -161,18 +165,18 @@ function append(log: LogLook, more: readonly Cell[]): LogLook {
   return { ...log, cells, length: log.length + more.length };
 }
 
-/** The cells of a log as it was. */
+/** The entries that are valid in this snapshot. */
 export function cellsOf({ cells, length }: LogLook): readonly Cell[] {
   return length === cells.length ? cells : cells.slice(0, length);
 }
 
-/** How far the entry with this number is: in memory, on disk, or final. */
+/** Whether the entry is in memory only, persisted, or final. */
 export function stateIn({ final, stored }: LogLook, seq: Seq): 'final' | 'stored' | 'queued' {
   if (seq <= final) return 'final';
   return seq <= stored ? 'stored' : 'queued';
 }
 
-/** The cells of a log with numbers above `after`, up to `upTo`. */
+/** The entries with numbers in (`after`, `upTo`]. */
 export function cellsBetween(log: LogLook, after: Seq, upTo: Seq): readonly Cell[] {
   const before = (log.cells[0]?.seq ?? 1) - 1;
   const end = Math.min(log.length, Math.max(0, upTo - before));

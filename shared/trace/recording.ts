@@ -1,6 +1,6 @@
 /**
- * A recorded stream of facts: a file with one fact in JSON on each line, below a line that names the format. A recording
- * may come from anybody, so every fact is checked before it is drawn.
+ * The recording format: a header line that names the format, then one trace event per line as JSON. Recordings are
+ * untrusted input, so every event is validated before it is drawn.
  */
 import * as v from 'valibot';
 import { type PeerId, VOTERS_MAX } from '../model.ts';
@@ -9,10 +9,10 @@ import { Picture } from './timeline.ts';
 
 const FORMAT = 'lockstep-facts-1';
 
-/** Peers of one recording, and of a list in it: twice as many as can vote in a group. More can't be told apart on screen. */
+/** Limit on peers in a recording and in any list in it: twice the voter limit. More are illegible on screen. */
 const PEERS_MAX = 2 * VOTERS_MAX;
 
-/** Letters of a text. Peers tell at most 200 of a message, and the verdict is a sentence. */
+/** Limit on a text's length. Peers trace at most 200 characters of a message, and a verdict is one sentence. */
 const LETTERS_MAX = 4_000;
 
 const number = v.number();
@@ -133,7 +133,7 @@ const fact = v.variant('kind', [
   v.object({ at: number, kind: kind('notes'), text }),
 ]) satisfies v.GenericSchema<unknown, Fact>;
 
-/** What a node tells of itself, but for how others seem to it. */
+/** The events that a node reports, without its inferences about other peers. */
 const telling = v.variant('kind', [
   ...ofPeers,
   v.object({
@@ -145,7 +145,7 @@ const telling = v.variant('kind', [
   v.object({ ...ofPeer, kind: kind('gets'), from: number, content }),
 ]) satisfies v.GenericSchema<unknown, Telling>;
 
-/** What another member's node tells; null for anything else. */
+/** Parses the events that another member's node shares; null if they are invalid. */
 export function tellingsIn(json: string): readonly Telling[] | null {
   try {
     return v.parse(v.array(telling), JSON.parse(json));
@@ -158,12 +158,12 @@ export function recordingOf(facts: readonly Fact[]): string {
   return [{ format: FORMAT }, ...facts].map((line) => JSON.stringify(line)).join('\n');
 }
 
-/** Whether a text says that it is a recording. What follows may still be damaged. */
+/** Checks the header only; the lines after it may still be damaged. */
 export function isRecording(lines: string): boolean {
   return (lines.split('\n', 1)[0] ?? '').includes(FORMAT);
 }
 
-/** Reads a recording fact by fact, as there may be very many. Null stands for the first damaged line, and is the last. */
+/** Parses a recording lazily, since it may be long. Yields null for the first damaged line, then stops. */
 export function* factsIn(lines: string): Generator<Fact | null, undefined> {
   const peers = new Set<PeerId>();
   let last = -Infinity;
@@ -189,7 +189,7 @@ function factIn(line: string): Fact | null {
   }
 }
 
-/** The picture that a recording shows; null for anything else. */
+/** Builds a recording's timeline; null if the recording is invalid. */
 export function fromRecording(lines: string): Picture | null {
   if (!isRecording(lines)) return null;
   const picture = new Picture();

@@ -1,7 +1,7 @@
 /**
- * What a stream of facts adds up to: a lane for each peer with everything that it looked like over time, the frames
- * between the lanes, and the story. Views draw any moment of it without asking anybody. It only grows, so a view may
- * keep a reference and look again when `version` has changed.
+ * The timeline built from a trace: a lane of snapshots per peer, the frames between lanes, and the narrative. Views can
+ * render any instant from it. It is mutated in place and only grows, so a view may hold a reference and re-render when
+ * `version` changes.
  */
 import type { PeerId } from '../model.ts';
 import type { Dated, Drawn, Frame, FrameEnd, Hearings, Lane, Span, Treatment } from './diagram.ts';
@@ -24,7 +24,7 @@ interface OpenLane extends Lane {
   readonly hearings: Hearings[];
 }
 
-/** Draws a picture from facts. */
+/** Accumulates trace events. */
 export class Picture implements Drawn {
   /** Ascending by id. */
   readonly lanes: readonly Lane[] = [];
@@ -32,21 +32,21 @@ export class Picture implements Drawn {
   readonly frames: readonly Frame[] = [];
   readonly story: readonly Happening[];
   readonly journeys = new Journeys(this);
-  /** What the checkers said, and since when; ascending. Empty where nobody judges. */
+  /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
   readonly judgements: readonly Dated<Judgement>[] = [];
-  /** What somebody has done to the ways between peers, ascending. */
+  /** Injected connection faults, oldest first. */
   readonly treatments: readonly Treatment[] = [];
-  /** When something happened that is worth a look, ascending. */
+  /** Times of notable events, ascending. */
   readonly moments: readonly number[] = [];
-  /** When any frame was sent or arrived, also one that says nothing new. */
+  /** Times at which any frame was sent or delivered, heartbeats included. */
   readonly beats: readonly number[] = [];
-  /** Those moments at which a frame arrived or was lost, or the story went on. */
+  /** The moments at which a frame was delivered or lost, or the narrative advanced. */
   readonly stops: readonly number[] = [];
-  /** Time of the newest fact. */
+  /** Time of the newest event. */
   until = 0;
   version = 0;
   readonly #frames = new Map<number, OpenFrame>();
-  /** What each peer has told each other one, by the way from one to the other. */
+  /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
   readonly #told = new Map<string, Map<string, number>>();
   readonly #storyteller: Storyteller;
 
@@ -107,7 +107,7 @@ export class Picture implements Drawn {
     return this.#frames.get(number);
   }
 
-  /** Place of the first frame sent at this time or later. */
+  /** Index of the first frame sent at or after this time. */
   firstFrameFrom(at: number): number {
     return firstFrom(this.frames, (frame) => frame.sentAt >= at);
   }
@@ -116,7 +116,7 @@ export class Picture implements Drawn {
     const isWatched = kind === 'begins';
     const known = this.lane(peer) as OpenLane | undefined;
     if (known !== undefined) {
-      // It may begin to share what happens to it, or end that.
+      // A peer may start or stop sharing its trace.
       known.isWatched = isWatched;
       return;
     }
@@ -137,7 +137,7 @@ export class Picture implements Drawn {
     (this.frames as Frame[]).push(open);
   }
 
-  /** A new leader says that it leads, and at the same moment sends its first entry, which says so, too. */
+  /** A new leader's announcement and its first entry are simultaneous and redundant, so one is marked quiet. */
   #hush(at: number, from: PeerId, to: PeerId): void {
     for (let i = this.frames.length - 1; this.frames[i]?.sentAt === at; i--) {
       const frame = this.frames[i] as OpenFrame;
@@ -151,11 +151,11 @@ export class Picture implements Drawn {
     if (frame === undefined) return;
     const byHand = fact.kind === 'lost' && fact.byHand;
     frame.end = { at: fact.at, fate: fact.kind, byHand };
-    // What was lost is news when it is said again.
+    // After a loss, a retransmission counts as new information.
     if (fact.kind === 'lost') this.#told.delete(`${frame.from} ${frame.to}`);
   }
 
-  /** A frame that tells its receiver nothing new is not worth a look. */
+  /** Whether a frame carries no new information for its receiver. */
   #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
     const way = `${from} ${to}`;
     const told = this.#told.get(way) ?? new Map<string, number>();
@@ -170,12 +170,12 @@ export class Picture implements Drawn {
     switch (content.kind) {
       case 'heartbeat':
       case 'addresses':
-      // A peer that says that it is behind also asks for what it lacks.
+      // A `behind` frame also requests the missing entries.
       case 'behind':
         return true;
       case 'coordinator': {
         isNews('leads', at);
-        // A peer that has just started leads nobody. One that hears a real leader does not care.
+        // A freshly started peer has no followers, and a receiver with an established leader ignores it.
         const receiver = this.lane(to)?.looks.at(-1)?.standing;
         return !content.established && receiver?.established === true;
       }
@@ -194,7 +194,7 @@ export class Picture implements Drawn {
   }
 }
 
-/** The first entry of a leader in its epoch, alone. */
+/** Whether a frame carries only a leader's first entry of its epoch. */
 export function isFirstWord(content: FrameContent): boolean {
   return (
     content.kind === 'accept' &&
@@ -207,7 +207,7 @@ function note(times: readonly number[], at: number): void {
   if (times.at(-1) !== at) (times as number[]).push(at);
 }
 
-/** From `at` on the peer looks like this. */
+/** Records a changed snapshot, valid from `at` on. */
 function change({ looks, spans }: OpenLane, at: number, changes: Partial<Look>): void {
   if (Object.keys(changes).length === 0) return;
   const before = looks.at(-1);
@@ -220,12 +220,12 @@ function change({ looks, spans }: OpenLane, at: number, changes: Partial<Look>):
   if (last?.doing !== doing || last.side !== side) spans.push({ from: at, doing, side });
 }
 
-/** How a peer looked at this time; undefined before its first look. */
+/** A peer's snapshot at this time; undefined before its first. */
 export function lookAt({ looks }: Lane, at: number): Look | undefined {
   return looks[firstFrom(looks, (look) => look.at > at) - 1];
 }
 
-/** What the checkers said of everything until this time; undefined where nobody judges. */
+/** The checkers' verdict as of this time; undefined if no checker runs. */
 export function judgementAt(
   { judgements }: Pick<Picture, 'judgements'>,
   at: number,
@@ -233,7 +233,7 @@ export function judgementAt(
   return judgements[firstFrom(judgements, (judgement) => judgement.at > at) - 1];
 }
 
-/** Place of the first item for which this is true; it is true for all after it. */
+/** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */
 export function firstFrom<T>(items: readonly T[], isThere: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
@@ -244,7 +244,7 @@ export function firstFrom<T>(items: readonly T[], isThere: (item: T) => boolean)
   return low;
 }
 
-/** When something last happened that is worth a stop; 0 before anything has. */
+/** The latest stop up to this time; 0 if there is none. */
 export function lastStop({ stops }: Pick<Picture, 'stops'>, at: number): number {
   return stops[firstFrom(stops, (stop) => stop > at) - 1] ?? 0;
 }

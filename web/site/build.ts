@@ -1,11 +1,11 @@
-/** What the pages are made with. */
+/** Build-time inputs of the static site. */
 export interface Build {
-  /** The address of the site, without a slash at the end; null if nobody has said it. */
+  /** The site's URL without a trailing slash; null if not configured. */
   readonly site: string | null;
   /** The page of the newest release; null if there are none to download. */
   readonly releases: string | null;
   readonly version: string;
-  /** Both stand in each page, so that it is there with one request. */
+  /** The style sheet and the script are inlined, so that a page loads with one request. */
   readonly style: string;
   readonly script: string;
   /** The content security policy. */

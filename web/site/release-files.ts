@@ -1,11 +1,11 @@
-/** The files of a release that people install, as electron-builder.yml names them. */
+/** Names and URLs of a release's installers, following electron-builder.yml. */
 
-/** The systems that have one, the most common first. */
+/** Platforms with an installer, the most common first. */
 export const SYSTEMS = ['windows', 'mac', 'debian', 'linux'] as const;
 
 export type System = (typeof SYSTEMS)[number];
 
-/** What stands behind the version in each name. */
+/** Each file name's suffix after the version. */
 const ENDINGS: Readonly<Record<System, string>> = {
   windows: 'win-x64.exe',
   mac: 'mac-arm64.dmg',
@@ -13,14 +13,14 @@ const ENDINGS: Readonly<Record<System, string>> = {
   linux: 'linux-x86_64.AppImage',
 };
 
-/** The page with the sources; null unless the releases lie beside them, as on GitHub. */
+/** The repository's URL; null unless the releases URL has GitHub's layout. */
 export function sourcesBeside(releases: string | null): string | null {
   return /^(.+)\/releases\/latest$/.exec(releases ?? '')?.[1] ?? null;
 }
 
-/** Where the file of a system lies; `releases` is the page of the newest release. */
+/** A platform's download URL; `releases` is the page of the newest release. */
 export function releaseFile(releases: string, version: string, system: System): string {
-  // On GitHub, a site that was built for a version goes on leading to its files when a newer one comes out.
+  // On GitHub, link to the version's tag, so that the links survive a newer release.
   const folder = releases.endsWith('/releases/latest')
     ? releases.replace(/latest$/, `download/v${version}`)
     : `${releases}/download`;

@@ -1,11 +1,11 @@
-/** What the pages do in a browser. Each of them says everything important without it. */
+/** The site's script: progressive enhancement only, since every page works without it. */
 import '../styles.css';
 import { showInvitation } from './invitation.ts';
 import { prefersGerman, systemOf } from './visitor.ts';
 
 const { dataset, lang } = document.documentElement;
 const german = document.querySelector<HTMLLinkElement>('link[hreflang=de]');
-// Somebody who has chosen English comes with a question in the address.
+// A query string means that the visitor chose English explicitly.
 if (lang === 'en' && german !== null && location.search === '' && prefersGerman(navigator)) {
   location.replace(german.href + location.hash);
 }
@@ -18,7 +18,7 @@ addEventListener('DOMContentLoaded', () => {
   fitting?.classList.add('download-fits');
   fitting?.parentElement?.prepend(fitting);
   for (const download of document.querySelectorAll('.download')) {
-    // From now on the pages say what to do with the file.
+    // After the click, show the installation instructions.
     download.addEventListener('click', () => {
       download.parentElement?.classList.add('download-taken');
     });

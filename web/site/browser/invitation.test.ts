@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { titleFor } from './invitation.ts';
 import { prefersGerman, systemOf } from './visitor.ts';
 
-test('the title has the names that the link says, as nothing but names', () => {
+test("the title inserts the link's names literally", () => {
   const words = { title: 'Hi', by: '{by}!', group: '“{group}”', both: '{by} and “{group}”' };
   const titles = [
     ['', ''],
@@ -20,11 +20,11 @@ test.each([
   ['Mozilla/5.0 (X11; Linux x86_64; rv:146.0) Gecko/20100101 Firefox/146.0', 0, 'debian'],
   ['Mozilla/5.0 (Linux; Android 10; K) Chrome/143.0.0.0 Mobile Safari/537.36', 5, 'phone'],
   ['Mozilla/5.0 (X11; CrOS x86_64 14541.0.0) Chrome/143.0.0.0', 0, null],
-])('%s with %i fingers has the download for %s', (userAgent, maxTouchPoints, system) => {
+])('%s with %i touch points gets the download for %s', (userAgent, maxTouchPoints, system) => {
   expect(systemOf({ userAgent, maxTouchPoints })).toBe(system);
 });
 
-test('German is for those who read it rather than English', () => {
+test('German is chosen if the browser prefers it to English', () => {
   const preferring = [['de-AT', 'en'], ['fr', 'de'], ['en-GB', 'de'], ['fr']];
   expect(preferring.map((languages) => prefersGerman({ languages }))).toEqual([
     true,

@@ -1,4 +1,4 @@
-/** Fills the page for invitations with the one that stands behind `#` in its address. Nobody else gets to know it. */
+/** Fills the invitation page from the URL fragment, which is never sent to a server. */
 import { favouriteOf } from '../../../renderer/store/colours.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { reachOf } from '../../../renderer/text/reach.ts';
@@ -31,7 +31,7 @@ export function showInvitation(isOnPhone: boolean): void {
   else offerToOpen(invite.value.link);
 }
 
-/** The group looks as it will in the list of the app. */
+/** Shows the group's avatar as the app's group list will. */
 function showFace({ group, name }: InviteLink): void {
   const bytes = atob(group.replaceAll('-', '+').replaceAll('_', '/'));
   const id = Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
@@ -48,7 +48,7 @@ function showWhomToAsk(by: string): void {
   }
 }
 
-/** Who invites to what, as far as the link says. Both names are by other people, and may be any text. */
+/** The title with the inviter's and the group's name, if the link has them. Both are untrusted text. */
 export function titleFor(
   link: Pick<InviteLink, 'by' | 'name'>,
   words: {
@@ -85,7 +85,7 @@ function offerToOpen(link: string): void {
   }
 }
 
-/** For a browser that does not copy. */
+/** Fallback for browsers that cannot write to the clipboard. */
 function showLink(link: string): void {
   const field = find('#link');
   field.textContent = link;
@@ -100,7 +100,7 @@ function offerToSend(): void {
   const url = location.href;
   find('#send').addEventListener('click', () => {
     if ('share' in navigator) {
-      // Somebody may think better of it.
+      // The visitor may cancel the share sheet.
       void navigator.share({ url }).catch(() => undefined);
       return;
     }

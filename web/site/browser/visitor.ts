@@ -1,20 +1,20 @@
-/** What the browser tells of the person in front of it. */
+/** Detects the visitor's language and platform. */
 import type { System } from '../release-files.ts';
 
-/** Whether somebody reads German rather than English. */
+/** Whether the browser ranks German above English. */
 export function prefersGerman({ languages }: Pick<Navigator, 'languages'>): boolean {
   return languages.find((language) => /^(?:de|en)\b/.test(language))?.startsWith('de') === true;
 }
 
-/** The system that a download is for; `phone` stands for tablets, too. Null for those that have none. */
+/** The visitor's platform; `phone` includes tablets. Null if there is no download for it. */
 export function systemOf(
   browser: Pick<Navigator, 'maxTouchPoints' | 'userAgent'>,
 ): System | 'phone' | null {
   const { maxTouchPoints, userAgent } = browser;
   if (/Android|iPhone|iPad|Mobile/.test(userAgent)) return 'phone';
-  // An iPad calls itself a Mac. No Mac has a screen that is touched.
+  // An iPad reports itself as a Mac, but no Mac has a touch screen.
   if (userAgent.includes('Macintosh')) return maxTouchPoints > 1 ? 'phone' : 'mac';
   if (userAgent.includes('Windows')) return 'windows';
-  // Few browsers tell which Linux it is; most people have one of these.
+  // Few browsers name the distribution; Debian-based ones are the most common.
   return userAgent.includes('Linux') ? 'debian' : null;
 }

@@ -1,4 +1,4 @@
-/** The same in German. */
+/** The site's German texts. */
 import type { Texts } from './en.ts';
 
 export const german: Texts = {

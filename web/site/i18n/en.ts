@@ -1,4 +1,4 @@
-/** What the site says. Names stand in for `{by}` and `{group}` in the browser, which alone knows the invitation. */
+/** The site's English texts. The browser fills in `{by}` and `{group}`, since only it sees the invitation. */
 export const english = {
   language: 'en',
   /** The same page in the other language, as that one calls itself. */

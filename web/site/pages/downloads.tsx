@@ -1,4 +1,4 @@
-/** The file for each system. The browser brings the one that fits to the front, and shows what to do with it. */
+/** Download links for all platforms. The script promotes the visitor's platform and shows its instructions. */
 import type { Build } from '../build.ts';
 import { releaseFile, SYSTEMS } from '../release-files.ts';
 import type { Texts } from '../i18n/en.ts';
@@ -37,7 +37,7 @@ export function Downloads({ build, texts }: { readonly build: Build; readonly te
 
 type Asks = Texts['downloads']['asks']['windows'];
 
-/** The questions that a system asks about an app without a paid signature, and what to press. */
+/** The operating system's warnings about an app without a paid code signature, and which buttons to press. */
 function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: string }) {
   return (
     <div className="first-start">
@@ -49,13 +49,13 @@ function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: str
           <Step key={step.words} {...step} />
         ))}
       </ol>
-      {/* The browser shows it if an invitation says who has made it. */}
+      {/* The script reveals this if the invitation names its inviter. */}
       <p className="unsure" data-words={unsure} hidden />
     </div>
   );
 }
 
-/** The style sheet writes the words of the sketch, so that nobody selects or finds them like those of the page. */
+/** The sketch's labels are CSS generated content, so that they cannot be selected or found as page text. */
 function Step({ dialog, other, press, words }: Asks['steps'][number]) {
   const [before, after] = words.split('{press}');
   return (

@@ -1,4 +1,4 @@
-/** What Lockstep is, for somebody who has never heard of it. */
+/** The landing page, which introduces Lockstep. */
 import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'lucide-react';
 import type { Build } from '../build.ts';
 import type { Texts } from '../i18n/en.ts';

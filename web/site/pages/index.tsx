@@ -12,7 +12,7 @@ const PAGES = [
   [INVITATION_PAGE, InvitationPage],
 ] as const;
 
-/** By the folder that each lies in: `` and `de/`, `join/` and `de/join/`. */
+/** HTML keyed by folder: `` and `de/`, `join/` and `de/join/`. */
 export function pagesOf(build: Build): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
   for (const [path, Page] of PAGES) {

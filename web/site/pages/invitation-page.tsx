@@ -1,6 +1,6 @@
 /**
- * Where an invitation leads somebody who may have nothing yet. The page itself is the same for everybody: what stands behind
- * `#` in its address is read in the browser alone. Without JavaScript it tells how to paste the message.
+ * The landing page of an invite link, for visitors who may not have the app. The page is static: only the browser reads
+ * the invitation in the URL fragment. Without JavaScript it explains how to paste the message.
  */
 import type { Build } from '../build.ts';
 import type { Texts } from '../i18n/en.ts';
@@ -20,7 +20,7 @@ export function InvitationPage(props: {
       <main className="invitation">
         <div id="invited">
           <span id="face" className="face" aria-hidden hidden />
-          {/* The browser fills in the names that the link says. */}
+          {/* The script fills in the names from the link. */}
           <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
             {t.title}
           </h1>

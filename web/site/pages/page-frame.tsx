@@ -1,12 +1,11 @@
-/** What all pages have around them: the head with its rules for the browser, the name, and the way to the other language. */
+/** The layout of all pages: the head with its content security policy, the site's name, and the language switch. */
 import type { ReactNode } from 'react';
 import type { Texts } from '../i18n/en.ts';
 import type { Build } from '../build.ts';
 import { sourcesBeside } from '../release-files.ts';
 
-/** Where a page lies. */
 export interface Place {
-  /** From the top of the site, like `de/join/`. */
+  /** Relative to the site's root, like `de/join/`. */
   readonly path: string;
   /** The same page in the other language. */
   readonly twin: string;
@@ -32,7 +31,7 @@ export function PageFrame(props: {
         <meta name="referrer" content="no-referrer" />
         <title>{`${title} · Lockstep`}</title>
         <meta name="description" content={texts.description} />
-        {/* What other chats show of a link to this page. */}
+        {/* Open Graph tags for link previews in other chat apps. */}
         <meta property="og:title" content={title} />
         <meta property="og:description" content={texts.description} />
         <meta property="og:site_name" content="Lockstep" />
@@ -57,7 +56,7 @@ export function PageFrame(props: {
               {texts.toProtocol}
             </a>
             {sources !== null && <a href={sources}>{texts.source}</a>}
-            {/* Without a question, the English page leads people who prefer German there. */}
+            {/* Without a query string, the English page redirects visitors who prefer German. */}
             <a
               id="other-language"
               lang={texts.language === 'de' ? 'en' : 'de'}
@@ -73,7 +72,7 @@ export function PageFrame(props: {
   );
 }
 
-/** The relative address of the site's top folder. */
+/** The relative URL of the site's root. */
 export function topFrom({ path }: Place): string {
   return '../'.repeat(path.split('/').length - 1) || './';
 }

@@ -1,4 +1,4 @@
-/** The window of the app, light or dark as the visitor's system is. */
+/** A screenshot of the app in the visitor's colour scheme. */
 import type { Texts } from '../i18n/en.ts';
 import { type Place, topFrom } from './page-frame.tsx';
 
