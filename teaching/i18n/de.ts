@@ -1,4 +1,4 @@
-/** Everything that the pages about the protocol say, in German. The words are those of shared/i18n/de.ts. */
+/** German texts of the playground and the inspector. The terminology follows shared/i18n/de.ts. */
 import {
   type Cell,
   type CellContent,
@@ -25,7 +25,7 @@ const signs: ReadonlyMap<string, string> = new Map([
   [SIGNS.removal, 'einen Ausschluss'],
   [SIGNS.features, 'eine Notiz für die Apps'],
 ]);
-/** A message as it stands in a list; what is no text is named. */
+/** A message's text for lists; the symbol of a control record is replaced by its description. */
 const inList = (text: string): string => signs.get(text) ?? text;
 const quote = (text: string): string => signs.get(text) ?? `„${text}“`;
 /** 0,25 */
@@ -43,18 +43,18 @@ function numbers(which: readonly Numbered[]): string {
   return and(which.map(({ seq }) => `#${seq}`));
 }
 
-/** Chooses the form for one or for several. */
+/** Chooses singular or plural. */
 function forms(count: number, one: string, several: string): string {
   return count === 1 ? one : several;
 }
 
-/** Exactly half is enough if the highest of all is there. */
+/** Exactly half of the voters is a quorum if it includes the highest voter. */
 function quorum(there: number, voters: number): string {
   const why = there * 2 === voters ? 'die Hälfte mit der höchsten Nummer' : 'mehr als die Hälfte';
   return `${there} von ${voters} sind ${why}, also ein Quorum`;
 }
 
-/** What an arrow says, as short as can be. */
+/** The short label on a frame's arrow. */
 function frameLabel(content: FrameContent, nameOf: NameOf): string {
   switch (content.kind) {
     case 'heartbeat':
@@ -131,7 +131,7 @@ function cellContent(content: CellContent, leader: string): string {
   }
 }
 
-/** What a frame means, for somebody who sees it for the first time. */
+/** A beginner's explanation of a frame. */
 function frameMeaning(content: FrameContent, from: string, to: string): string {
   switch (content.kind) {
     case 'heartbeat':
@@ -306,7 +306,7 @@ function tellLeader(
   return `${people(promisedBy, nameOf)} ${have} versprochen, ${name} zu folgen. Mit ${name} zusammen: ${quorum(promisedBy.length + 1, voters)}. ${name} leitet.`;
 }
 
-/** Peers that miss the same others share a sentence. */
+/** Peers that lost contact with the same peers share a sentence. */
 function tellSilence(silences: readonly Silence[], nameOf: NameOf): string {
   const missing = new Map<number, number[]>();
   for (const { peer, about } of silences) missing.set(peer, [...(missing.get(peer) ?? []), about]);

@@ -1,4 +1,4 @@
-/** Everything that the pages about the protocol say, in English. `de.ts` says the same in German. */
+/** English texts of the playground and the inspector. `de.ts` has the same keys. */
 import {
   type Cell,
   type CellContent,
@@ -16,7 +16,7 @@ import {
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
 
-/** How somebody is called. */
+/** Maps a peer id to its display name. */
 export type NameOf = (id: number) => string;
 
 const { and } = grammarOf('en-GB');
@@ -27,7 +27,7 @@ const signs: ReadonlyMap<string, string> = new Map([
   [SIGNS.removal, 'a removal'],
   [SIGNS.features, 'a note for the apps'],
 ]);
-/** A message as it stands in a list; what is no text is named. */
+/** A message's text for lists; the symbol of a control record is replaced by its description. */
 const inList = (text: string): string => signs.get(text) ?? text;
 const quote = (text: string): string => signs.get(text) ?? `“${text}”`;
 
@@ -43,7 +43,7 @@ function numbers(which: readonly Numbered[]): string {
   return and(which.map(({ seq }) => `#${seq}`));
 }
 
-/** Exactly half is enough if the highest of all is there. */
+/** Exactly half of the voters is a quorum if it includes the highest voter. */
 function quorum(there: number, voters: number): string {
   const why = there * 2 === voters ? 'half with the highest' : 'more than half';
   return `${there} of ${voters} is ${why}, a quorum`;
@@ -53,7 +53,7 @@ function are(count: number): string {
   return count === 1 ? 'is' : 'are';
 }
 
-/** What an arrow says, as short as can be. */
+/** The short label on a frame's arrow. */
 function frameLabel(content: FrameContent, nameOf: NameOf): string {
   switch (content.kind) {
     case 'heartbeat':
@@ -128,7 +128,7 @@ function cellContent(content: CellContent, leader: string): string {
   }
 }
 
-/** What a frame means, for somebody who sees it for the first time. */
+/** A beginner's explanation of a frame. */
 function frameMeaning(content: FrameContent, from: string, to: string): string {
   switch (content.kind) {
     case 'heartbeat':
@@ -278,7 +278,7 @@ function tellElection(happening: OfElection, nameOf: NameOf): string {
     case 'led-for-now': {
       const { hears, voters, wasLeader } = happening;
       const heard = hears === 1 ? 'nobody else' : `only ${hears} of ${voters}`;
-      // Those whom it hears may have promised to follow another candidate.
+      // The connected peers may have promised to follow another candidate.
       const why =
         hears * 2 > voters ? `No quorum follows ${name}.` : `${name} hears ${heard}: no quorum.`;
       return `${why} ${wasLeader ? 'It can make nothing final any more.' : 'It leads for now, and nothing becomes final.'}`;
@@ -297,7 +297,7 @@ function tellLeader(
   return `${people(promisedBy, nameOf)} promised to follow ${name}. With ${name}, ${quorum(all, voters)}: ${name} leads.`;
 }
 
-/** Peers that miss the same others share a sentence. */
+/** Peers that lost contact with the same peers share a sentence. */
 function tellSilence(silences: readonly Silence[], nameOf: NameOf): string {
   const missing = new Map<number, number[]>();
   for (const { peer, about } of silences) missing.set(peer, [...(missing.get(peer) ?? []), about]);
@@ -338,7 +338,7 @@ const doing: Readonly<Record<Doing, string>> = {
 export const english = {
   title: 'Lockstep playground',
   names: ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil', 'Fay', 'Gus', 'Hana', 'Ivo'],
-  /** What the people of the tour say. */
+  /** Sample chat messages of the tour. */
   said: {
     lunch: 'lunch?',
     yes: 'at twelve',
@@ -419,13 +419,13 @@ export const english = {
   inList,
   epoch: ([number, leader]: readonly [number, number], nameOf: NameOf): string =>
     number === 0 ? 'From the founding' : `Epoch ${number}, led by ${nameOf(leader)}`,
-  /** The number of an epoch, as short as can be. */
+  /** An abbreviated epoch number. */
   inEpoch: (number: number) => `e${number}`,
   tell,
   doing: (what: Doing, leader: string | null): string =>
     what === 'follows' && leader !== null ? `follows ${leader}` : doing[what],
   seconds: (ms: number): string => `${(ms / 1_000).toFixed(2)} s`,
-  /** A time that is drawn shorter than it was. */
+  /** Label of a compressed interval on the time axis. */
   quiet: (ms: number, withSignsOfLife: boolean): string =>
     `${(ms / 1_000).toFixed(1)} s ${withSignsOfLife ? 'of silence' : 'with signs of life only'}`,
 
@@ -448,7 +448,7 @@ export const english = {
   free: {
     title: 'Free play',
     text: 'Do anything to anybody, and see what the others make of it.',
-    /** Where people see the peers in a circle. */
+    /** Variant for phones, which show the peers in a circle. */
     onPhone:
       'Press a person to do something to their computer, and see what the others make of it.',
     peers: 'People',
@@ -468,7 +468,7 @@ export const english = {
   showAnswer: 'Answer',
   again: 'Start this step again',
 
-  /** What a phone shows, one at a time. */
+  /** The tabs of the phone layout. */
   parts: {
     all: 'What is shown',
     peers: 'People',
@@ -600,7 +600,7 @@ export const english = {
       `${quote(text)} waited. It was final as #${seq}, ${ms.toFixed(0)} ms after the election.`,
     open: (text: string) => `${quote(text)} waits. It is not final yet.`,
   },
-  /** The way of one message. */
+  /** The journey of one message. */
   ways: {
     choose: 'Message',
     empty: 'Let somebody write. Here you will see how the message gets its number, with the times.',
@@ -630,7 +630,7 @@ export const english = {
     treat: (way: string) => `What happens on the way ${way}`,
     states: { whole: 'works', slow: 'is slow', lossy: 'loses parts', cut: 'is cut' },
   },
-  /** Real peers, in a window of the app. */
+  /** The inspector, which shows real peers in a window of the app. */
   live: {
     follow: 'Follow',
     save: 'Save what happened',

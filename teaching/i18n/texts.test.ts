@@ -3,7 +3,7 @@ import { SIGNS } from '../../shared/trace/events.ts';
 import { german } from './de.ts';
 import { english } from './en.ts';
 
-test('what is said about who belongs to the group is told in words', () => {
+test('membership records are described in words', () => {
   const nameOf = (): string => 'Ada';
   const wrote = { at: 0, kind: 'wrote', peer: 1 } as const;
   const told = [english, german].map(({ tell }) =>
@@ -15,14 +15,14 @@ test('what is said about who belongs to the group is told in words', () => {
   ]);
 });
 
-test('a peer that hears everybody and leads for now is not said to hear too few', () => {
+test('a provisional leader connected to all peers is not said to reach too few', () => {
   const nameOf = (): string => 'Ben';
   const alone = { at: 0, kind: 'led-for-now', peer: 2, voters: 3, wasLeader: false } as const;
   const [few, all] = [1, 3].map((hears) =>
     [english, german].map(({ tell }) => tell({ ...alone, hears }, nameOf)),
   );
   expect(few?.[0]).toContain('Ben hears nobody else: no quorum.');
-  // Another candidate may have the promises of those whom it hears.
+  // Another candidate may hold the promises of the connected peers.
   expect(all).toEqual([
     'No quorum follows Ben. It leads for now, and nothing becomes final.',
     'Kein Quorum folgt Ben. Ben leitet vorläufig, und nichts wird endgültig.',

@@ -1,4 +1,4 @@
-/** The page: the playground's views of a picture, with real peers in it. */
+/** The inspector: the playground's views, showing the trace of real peers. */
 import './app.css';
 import { FolderOpen, Pause, Play, Save, StepBack, StepForward } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
@@ -29,13 +29,13 @@ interface Props {
 
 export function App({ bridge, live, view }: Props) {
   const { picture, version, since, at, picked, message, isFollowing } = useStore(live.store);
-  // The message that was picked, or else the last one that arrived.
+  // The selected frame, or else the last one delivered.
   const explained = picked === null ? lastArrived(picture, since, at) : picture.frame(picked);
   const choice = useDiagram();
   const nameOf: NameOf = useCallback((id) => picture.lane(id)?.name ?? String(id), [picture]);
   const looks = useLooks(picture, at);
   const isLab = view.kind === 'lab';
-  // An act shows in the present. Somebody who looks at the past is led there.
+  // An action takes effect in the present, so jump there if the user is viewing the past.
   const act = useCallback(
     (what: LabAct): void => {
       live.follow();
@@ -70,7 +70,7 @@ export function App({ bridge, live, view }: Props) {
         looks={looks}
         hand={hand}
         onPick={live.pick}
-        // A frame between real peers can't be taken off its way.
+        // A frame between real peers cannot be dropped; dragging only selects it.
         onPull={live.pick}
       >
         <Caption {...seen} frame={explained} />
@@ -109,14 +109,14 @@ function Caption(props: {
 }) {
   const { picture, at, frame, nameOf } = props;
   if (frame === undefined) {
-    // Of a recording the rest is known already.
+    // A recording's later events are already known.
     const isPast = at < picture.until;
     return <p className="caption">{isPast ? texts.captionEmpty : texts.live.waiting}</p>;
   }
   return <Explained frame={frame} nameOf={nameOf} />;
 }
 
-/** Nobody knows the logs of the others. */
+/** Only the logs of traced peers are known. */
 function WatchedLogs(props: {
   readonly picture: Picture;
   readonly looks: ReturnType<typeof useLooks>;

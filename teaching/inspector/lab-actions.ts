@@ -1,4 +1,4 @@
-/** What people may do to the real peers of a lab. */
+/** The actions that the user can apply to a lab's real peers. */
 import { Play, Power, Snowflake, Unplug } from 'lucide-react';
 import { texts } from '../i18n/index.ts';
 import type { Deed, Hand } from '../views/diagram/lane-head.tsx';

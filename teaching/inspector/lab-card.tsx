@@ -1,4 +1,4 @@
-/** What a lab is, who can join, and stories that it can play. */
+/** The lab's card: an introduction, adding peers, and the scenarios that it can play. */
 import '../playground/lesson-card.css';
 import './lab-card.css';
 import { texts } from '../i18n/index.ts';
@@ -6,7 +6,7 @@ import { type LabAct, LAB_PEERS_MAX, SCENARIOS } from '../../shared/ipc/inspecto
 
 export function LabCard(props: {
   readonly onAct: (act: LabAct) => void;
-  /** So many are in the group. */
+  /** The number of peers in the group. */
   readonly peers: number;
 }) {
   const { onAct, peers } = props;

@@ -1,6 +1,4 @@
-/**
- * A picture that grows while somebody looks, and the moment on screen. That is the present, until somebody goes back.
- */
+/** The inspector's state: a growing timeline and the playhead, which follows the present until the user seeks back. */
 import { createStore } from 'zustand/vanilla';
 import { USUAL_SPEED, paceAt } from '../playground/run/playback-speed.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -9,22 +7,22 @@ import { Picture, firstFrom } from '../../shared/trace/timeline.ts';
 
 export interface LiveView {
   readonly picture: Picture;
-  /** Changes with the picture, which is one object that grows. */
+  /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
-  /** When the first fact was told. */
+  /** Time of the first event. */
   readonly since: number;
   readonly at: number;
-  /** The moment moves on with the present. */
+  /** The playhead follows the present. */
   readonly isFollowing: boolean;
-  /** The frame that is explained. */
+  /** The selected frame. */
   readonly picked: number | null;
-  /** The message whose way somebody wants to see. */
+  /** The message whose journey is shown. */
   readonly message: MessageId | null;
 }
 
 export class Live {
   readonly store;
-  /** A recording has no present to follow: it is played. */
+  /** A recording is played back; it has no present to follow. */
   readonly #isRecording: boolean;
 
   constructor(isRecording: boolean) {
@@ -43,7 +41,7 @@ export class Live {
 
   readonly see = (facts: Iterable<Fact>): void => {
     const { picture, at, isFollowing, since, version } = this.store.getState();
-    // Who has gone to the end of a recording stays there while more of it is read.
+    // A playhead at the end of a recording stays at the end while more is loaded.
     const isAtEnd = this.#isRecording ? at > since && at === picture.until : isFollowing;
     let first = since;
     for (const fact of facts) {
@@ -54,7 +52,7 @@ export class Live {
     this.store.setState({ version: picture.version, since: first, at: now });
   };
 
-  /** Looks at another moment, and stays there. */
+  /** Seeks to a time and stops following the present. */
   readonly go = (to: number): void => {
     const { picture, since } = this.store.getState();
     const at = Math.min(Math.max(to, since), picture.until);
@@ -73,7 +71,7 @@ export class Live {
     else this.follow();
   }
 
-  /** So much real time has passed while a recording is played. */
+  /** Advances a recording's playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
     const { at, picture } = this.store.getState();
     const next = at + elapsedMs * paceAt(picture, at, USUAL_SPEED).rate;
@@ -81,7 +79,7 @@ export class Live {
     this.store.setState({ at: Math.min(next, picture.until), isFollowing: !isOver, picked: null });
   };
 
-  /** To the last time before this moment at which something happened, or the first one after it. */
+  /** Seeks to the previous or next event. */
   step(by: -1 | 1): void {
     const { picture, at, since } = this.store.getState();
     const { stops } = picture;

@@ -1,5 +1,5 @@
-/** Mounts the page that shows real peers at work. Nothing else is decided here. */
-// First of all: the components' own rules come after, and win.
+/** Entry point of the inspector, which shows real peers at work. */
+// Imported first, so that the components' styles override these.
 import '../../renderer/styles/tokens.css';
 import '../../renderer/styles/base.css';
 import '../styles/colours.css';

@@ -1,4 +1,4 @@
-/** What people may do to a simulated peer. */
+/** The actions that the user can apply to a simulated peer. */
 import { Play, Power, Snowflake, Unplug } from 'lucide-react';
 import type { Look } from '../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../shared/trace/timeline.ts';

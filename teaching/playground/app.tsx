@@ -1,4 +1,4 @@
-/** The page: the diagram and the logs, the tour and the story beside them, the controls below. */
+/** The playground's root: diagram and logs, the tour and narrative beside them, playback controls below. */
 import './app.css';
 import { useCallback, useMemo, useState } from 'react';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
@@ -24,8 +24,8 @@ import { useDiagram } from '../views/diagram/use-diagram.ts';
 import { useLooks } from '../views/use-snapshots.ts';
 
 /**
- * Phones, upright and on their side, and tablets that stand upright. A keyboard on the screen takes height only: it must
- * not change the page while somebody types.
+ * Phones in either orientation, and tablets in portrait. An on-screen keyboard reduces only the height, and must not
+ * switch the layout during typing.
  */
 const PHONE = '(max-width: 640px), (max-height: 480px), (max-width: 900px) and (min-height: 640px)';
 
@@ -34,13 +34,13 @@ export function App({ session }: { readonly session: Session }) {
   const choose = (next: Language): void => {
     speak(next);
     setLanguage(next);
-    // The people of the tour speak it, too.
+    // The tour's sample messages are localised too.
     const { lesson } = session.store.getState().run;
     if (lesson !== null) session.show(lessonRun(lesson));
   };
   return (
     <SessionContext value={session}>
-      {/* Another language draws all of the page anew. */}
+      {/* Changing the language remounts the page. */}
       <Page key={language} onLanguage={choose} />
     </SessionContext>
   );
@@ -73,7 +73,7 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
   });
   const seen = { picture, since, at, nameOf };
   const isPhone = useMediaQuery(PHONE);
-  // Who comes for the first time sees people; the diagram is for those who want to count and compare.
+  // First-time visitors get the circle view; the diagram suits counting and comparing.
   const [wanted, setWanted] = useState<boolean | null>(null);
   const isPeople = wanted ?? run.lesson !== null;
   useReadingSpeed(isPhone || isPeople);

@@ -1,11 +1,11 @@
-/** Explains one message, and offers to lose it. */
+/** The caption that explains one frame and offers to drop it. */
 import type { Frame } from '../../shared/trace/timeline.ts';
 import type { View } from './run/session.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { useSession, useView } from './use-view.ts';
 import { Explained, lastArrived } from '../views/frame-explanation.tsx';
 
-/** The message that was picked, or else the last one that arrived. In a calm group only a picked one is explained. */
+/** The selected frame, or else the last one delivered. In an idle group only a selected frame is explained. */
 export function explainedIn({ at, isCalm, picked, picture, run }: View): Frame | undefined {
   if (picked !== null) return picture.frame(picked);
   return isCalm ? undefined : lastArrived(picture, run.since, at);
@@ -33,7 +33,7 @@ export function Caption(props: { readonly frame: Frame | undefined; readonly nam
   );
 }
 
-/** Something was done at this very moment, and somebody has stopped time: nothing can come of it yet. */
+/** Whether the user acted at the playhead while paused, so that the action has had no effect yet. */
 export function waitsForTime({ at, isHeld, run }: View): boolean {
   return isHeld && run.acts.at(-1)?.at === at;
 }

@@ -1,4 +1,4 @@
-/** Time: on and back, message by message, to any moment, and how fast. */
+/** Playback controls: play, step, seek and speed. */
 import './controls.css';
 import { Pause, Play, SkipBack, StepBack, StepForward, Undo2 } from 'lucide-react';
 import { IconButton } from './icon-button.tsx';
@@ -16,7 +16,7 @@ export function Controls() {
   );
 }
 
-/** Message by message, on and back, and the last thing undone. */
+/** Step forward, step back and undo. */
 export function Steps() {
   const session = useSession();
   const isPlaying = useView((view) => view.isPlaying);

@@ -1,6 +1,4 @@
-/**
- * Free play: how many peers there are, and some riddles for people who like them.
- */
+/** The free play card: the number of peers, and some puzzles. */
 import { freeRun } from './run/session.ts';
 import { PEERS_MAX } from './run/share.ts';
 import { texts } from '../i18n/index.ts';

@@ -1,4 +1,4 @@
-/** What is played, whether all is well, and how to hand a run on. */
+/** The playground's header: mode, invariant verdict and share buttons. */
 import './header.css';
 import { Moon, Sun } from 'lucide-react';
 import { useState } from 'react';
@@ -28,7 +28,7 @@ export function Header(props: { readonly onLanguage: (language: Language) => voi
   );
 }
 
-/** The tour, or free play. */
+/** Switches between the tour and free play. */
 export function Modes({ onChoose }: { readonly onChoose?: () => void }) {
   const session = useSession();
   const isRecorded = useView((view) => view.isRecorded);
@@ -65,7 +65,7 @@ export function LanguageChoice(props: { readonly onLanguage: (language: Language
   );
 }
 
-/** A projector may need the other theme than the room's computer has. */
+/** A projector may need a different theme than the computer's. */
 export function ThemeButton() {
   const isSystemDark = useMediaQuery('(prefers-color-scheme: dark)');
   const [chosen, setChosen] = useState<boolean | null>(null);

@@ -1,4 +1,4 @@
-/** A button that is a picture; its name is read aloud, and shown under the pointer. */
+/** An icon-only button; its label is the accessible name and the tooltip. */
 import type { LucideIcon } from 'lucide-react';
 
 export function IconButton(props: {

@@ -1,4 +1,4 @@
-/** One step of the tour: what it is about, something to try, and a question that the picture answers. */
+/** One lesson of the tour: an introduction, actions to try, and a question that the run answers. */
 import './lesson-card.css';
 import { ArrowLeft, ArrowRight, RotateCcw } from 'lucide-react';
 import { IconButton } from './icon-button.tsx';
@@ -36,17 +36,17 @@ export function LessonCard() {
   );
 }
 
-/** The step of the tour that is on screen. */
+/** The current lesson. */
 export function useLesson(): Lesson | undefined {
   const id = useView(({ run }) => run.lesson);
   return tour().find((lesson) => lesson.id === id);
 }
 
-/** Does something, and lets time run: so there is always something to see. */
+/** Applies a lesson's action and resumes playback, so that its effect is visible. */
 export function TryButton(props: {
   readonly attempt: Try;
   readonly words: string;
-  /** The one to press now. */
+  /** This button is the suggested next action. */
   readonly isNext: boolean;
 }) {
   const { attempt, isNext, words } = props;
@@ -66,7 +66,7 @@ export function TryButton(props: {
   );
 }
 
-/** Where somebody is in the tour, and the way on and back. */
+/** Progress through the tour, with previous and next buttons. */
 export function LessonSteps() {
   const session = useSession();
   const id = useView(({ run }) => run.lesson);

@@ -1,5 +1,5 @@
-/** Mounts the playground. Nothing else is decided here. */
-// First of all: the components' own rules come after, and win.
+/** Entry point of the playground. */
+// Imported first, so that the components' styles override these.
 import '../../renderer/styles/tokens.css';
 import '../../renderer/styles/base.css';
 import '../styles/colours.css';

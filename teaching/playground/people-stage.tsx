@@ -1,4 +1,4 @@
-/** The middle of the page while it shows the people and what they say; press one of them to do something. */
+/** The main pane in circle view: the peers and their frames. Pressing a peer offers its actions. */
 import { type ReactNode, useState } from 'react';
 import type { PeerId } from '../../shared/model.ts';
 import { PeerSheets } from './phone/peer-sheet.tsx';
@@ -35,7 +35,7 @@ export function PeopleStage(
   );
 }
 
-/** The same happens in both: the people say it, or it stands in a diagram of time. */
+/** Switches between the circle view and the space-time diagram of the same run. */
 export function ViewChoice(props: {
   readonly isPeople: boolean;
   readonly onChoose: (isPeople: boolean) => void;

@@ -1,4 +1,4 @@
-/** Hands a run on as a link or a file, and takes one in. */
+/** Exports a run as a link or a file, and imports one. */
 import { FolderOpen, Link, Save } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
@@ -11,7 +11,7 @@ import { useSession, useView } from './use-view.ts';
 /** How long a notice stays, milliseconds. */
 const NOTICE_MS = 6_000;
 
-/** `onShared`: somebody has chosen what to do. */
+/** `onShared` is called once the user has chosen an option. */
 export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   const session = useSession();
   const isRecorded = useView((view) => view.isRecorded);
@@ -69,7 +69,7 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
           event.target.value = '';
         }}
       />
-      {/* The buttons may stand in a card that is closed. */}
+      {/* A portal, because the buttons may be inside a closed sheet. */}
       {createPortal(
         <p className="notice" role="status">
           {notice}
@@ -80,7 +80,7 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   );
 }
 
-/** Shows the run of the page's address, now and when somebody pastes another. */
+/** Loads the run in the URL fragment, on mount and whenever the fragment changes. */
 function useLink(show: (shared: SharedRun | null) => void): void {
   const latest = useRef(show);
   latest.current = show;

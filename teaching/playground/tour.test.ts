@@ -1,4 +1,4 @@
-/** Each step of the tour asks a question. These are the answers, as the protocol gives them today. */
+/** Checks the answer to each lesson's question against the protocol. */
 import { expect, test } from 'vitest';
 import type { Look } from '../../shared/trace/peer-snapshot.ts';
 import { judgementAt, lookAt } from '../../shared/trace/timeline.ts';
@@ -7,7 +7,7 @@ import { playOn, textsIn } from './testing/play-on.ts';
 import { texts } from '../i18n/index.ts';
 import { type LessonId, tour } from './tour.ts';
 
-/** Presses the buttons of a step one after the other, with time in between. */
+/** Applies a lesson's actions in order, playing between them. */
 function tryOut(id: LessonId, afterMs = 4_000): { looks: (Look | undefined)[]; story: string } {
   const session = new Session(lessonRun(id));
   for (const attempt of tour().find((lesson) => lesson.id === id)?.tries ?? []) {
@@ -39,7 +39,7 @@ test('back: Cleo fetches what it missed, then leads', () => {
   expect(story).toContain('what it missed');
 });
 
-test('sequencer: both messages stand in one order in all logs', () => {
+test('sequencer: all logs have both messages in the same order', () => {
   const [ada, ben, cleo] = tryOut('sequencer').looks.map(textsIn);
   expect(ada?.toSorted()).toEqual(['coffee?', 'tea?']);
   expect(ben).toEqual(ada);
@@ -60,14 +60,14 @@ test('loss: without the copy for Ben the message is final, and Ben gets it with 
   expect(story.indexOf('Ben gets from Cleo what it missed')).toBeGreaterThan(final);
 });
 
-test('split: the side with three of five goes on making final numbers', () => {
+test('split: the side with three of five peers keeps committing', () => {
   const { looks } = tryOut('split');
   expect(textsIn(looks[4])).toEqual(['we are three']);
   expect(textsIn(looks[0])).toEqual([]);
   expect(looks[0]?.waiting.map(({ text, place }) => [text, place])).toEqual([['we are two', 1]]);
 });
 
-test('reunion: what waited comes behind what is final, on all five', () => {
+test('reunion: pending messages follow the final ones on all five peers', () => {
   const logs = tryOut('reunion').looks.map(textsIn);
   expect(new Set(logs.map((log) => log.join(', ')))).toEqual(new Set(['we are three, we are two']));
 });

@@ -1,6 +1,6 @@
 /**
- * The guided tour: how each step begins, and what its buttons do. Its words are in texts/. Hosts are named by their
- * place, so Ada is 0.
+ * The guided tour: each lesson's setup and actions. Its texts are in ../i18n/. Hosts are identified by index, so Ada is
+ * 0.
  */
 import type { PeerId, Seq } from '../../shared/model.ts';
 import type { Act, Operation } from '../../shared/sim/operations.ts';
@@ -8,19 +8,19 @@ import { texts } from '../i18n/index.ts';
 
 export type LessonId = keyof typeof texts.lessons;
 
-/** What a button of a step does. */
+/** The action behind a lesson's button. */
 export type Try =
   | { readonly kind: 'do'; readonly acts: readonly Act[] }
-  /** The copy of this message that somebody should have got is lost on its way, also after it has arrived. */
+  /** Drops the frame that carries this message to `to`, retroactively if it was already delivered. */
   | { readonly kind: 'lose'; readonly seq: Seq; readonly to: PeerId };
 
 export interface Lesson {
   readonly id: LessonId;
   readonly peers: number;
   readonly seed: number;
-  /** What happened before it begins. */
+  /** Operations that set the lesson up. */
   readonly before: readonly Operation[];
-  /** The picture starts here, in simulated milliseconds: the group has found its leader. */
+  /** Start of the visible timeline in simulated milliseconds, after the first election. */
   readonly since: number;
   /** What each button does. */
   readonly tries: readonly Try[];
@@ -30,7 +30,7 @@ function does(...acts: readonly Act[]): Try {
   return { kind: 'do', acts };
 }
 
-/** The process ends; what waited for the disk is lost. */
+/** Kills the process; writes that are not persisted are lost. */
 export function crash(host: number): Act {
   return { kind: 'crash', host, power: false, survivors: 0 };
 }
@@ -50,7 +50,7 @@ const CUT: Act = {
 /** By now the first election is over. */
 export const SETTLED_MS = 1_500;
 
-/** Its people speak the language of the page. */
+/** A function, because the sample messages depend on the current language. */
 export const tour = (): readonly Lesson[] => [
   {
     id: 'bully',
@@ -120,7 +120,7 @@ export const tour = (): readonly Lesson[] => [
   },
 ];
 
-/** Whether somebody has pressed this button of a step, by what was done since it began. */
+/** Whether the user has applied this action, judging by the operations since the lesson began. */
 export function isTried({ before }: Lesson, attempt: Try, acts: readonly Operation[]): boolean {
   const done = acts.slice(before.length).map(({ act }) => act);
   if (attempt.kind === 'lose') return done.some(({ kind }) => kind === 'lose');

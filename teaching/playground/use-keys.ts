@@ -1,26 +1,26 @@
-/** Keys that work wherever nothing else needs them. */
+/** Global keyboard shortcuts for playback, active unless the focused element needs the key. */
 import { useEffect, useRef } from 'react';
 import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
 import { type Filter, isShown } from '../views/diagram/filter.ts';
 
-/** These have their own use for arrows and letters. */
+/** Elements that handle arrow and letter keys themselves. */
 const TAKEN =
   'input:not([type=checkbox]), select, textarea, [role=tab], .frames-as-text, .side-panel';
 
-/** Space does something to these. */
+/** Elements that handle Space themselves. */
 const PRESSED = 'button, summary, input';
 
-/** What keys do on a page that shows a picture. */
+/** The callbacks behind the shortcuts. */
 export interface Moves {
   readonly toggle: () => void;
   readonly stepOn: () => void;
   readonly stepBack: () => void;
-  /** To this moment, or as near as there is one. */
+  /** Seeks to this time, clamped to the timeline. */
   readonly go: (at: number) => void;
   readonly pick: (frame: number) => void;
   readonly zoom: (by: 1 | -1) => void;
   readonly seen: () => Seen;
-  /** Null for real peers: what has happened to them stays. */
+  /** Null for real peers, whose frames cannot be dropped. */
   readonly lose: ((frame: number) => void) | null;
   readonly undo: (() => void) | null;
 }
@@ -30,7 +30,7 @@ interface Seen {
   readonly picture: Picture;
   readonly since: number;
   readonly at: number;
-  /** The message that the caption explains, if any. */
+  /** The frame that the caption explains, if any. */
   readonly explained: Frame | undefined;
   readonly filter: Filter;
 }
@@ -60,7 +60,7 @@ export function useKeys(moves: Moves): void {
   }, []);
 }
 
-/** After a click with the mouse, Space plays and pauses, and does not press the same button again. */
+/** Blurs a button after a mouse click, so that Space toggles playback instead of pressing it again. */
 function leaveButton({ detail }: MouseEvent): void {
   const { activeElement } = document;
   if (detail > 0 && activeElement instanceof HTMLButtonElement) activeElement.blur();
@@ -101,7 +101,7 @@ function actOf(key: string, moves: Moves, isPressed: boolean): (() => void) | nu
   }
 }
 
-/** The message after or before the one that is explained. */
+/** Selects the frame after or before the explained one. */
 function pickNext({ pick, seen }: Moves, by: 1 | -1): void {
   const { at, explained, filter, picture, since } = seen();
   const { frames } = picture;

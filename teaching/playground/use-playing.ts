@@ -1,13 +1,13 @@
-/** Time goes on with the screen while something is playing. */
+/** Drives playback from animation frames. */
 import { useEffect } from 'react';
 
-/** `tick` takes the real time that has passed, milliseconds. It stays the same function. */
+/** `tick` receives the elapsed wall-clock milliseconds, and must be a stable reference. */
 export function usePlaying(isPlaying: boolean, tick: (elapsedMs: number) => void): void {
   useEffect(() => {
     if (!isPlaying) return;
     let last = performance.now();
     let request = requestAnimationFrame(function next(now) {
-      // A page that was hidden does not rush to make up for it.
+      // Capped, so that a page that was hidden does not jump ahead.
       tick(Math.min(100, now - last));
       last = now;
       request = requestAnimationFrame(next);

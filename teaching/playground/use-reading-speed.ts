@@ -1,9 +1,9 @@
-/** Where words fly between the peers, they have to be read before they arrive. */
+/** Slows playback in the circle view, so that frame labels can be read in flight. */
 import { useEffect } from 'react';
 import { READING_SPEED, USUAL_SPEED } from './run/playback-speed.ts';
 import { useSession } from './use-view.ts';
 
-/** Another speed that somebody has chosen stays. */
+/** Leaves a speed that the user has chosen unchanged. */
 export function useReadingSpeed(isReading: boolean): void {
   const session = useSession();
   useEffect(() => {

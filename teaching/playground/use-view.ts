@@ -1,4 +1,4 @@
-/** A part of what the session shows; renders again when that part changes. */
+/** React context for the playground session, and a selector hook for its state. */
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../shared/assert.ts';

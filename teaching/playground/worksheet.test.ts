@@ -9,7 +9,7 @@ import { topicOf } from '../views/diagram/frame-style.ts';
 
 const CALM_MS = 5_000;
 
-/** Steps on until a frame of this kind is on its way to that peer. */
+/** Steps until a frame of this kind is in flight to that peer. */
 function stepTo(session: Session, kind: FrameContent['kind'], to: number): Frame {
   const since = session.store.getState().at;
   for (;;) {
@@ -23,7 +23,7 @@ function stepTo(session: Session, kind: FrameContent['kind'], to: number): Frame
   }
 }
 
-/** Milliseconds from the beginning of the run until somebody leads. */
+/** Milliseconds from the start of the run until a leader is elected. */
 function electionMs(session: Session): number {
   const { picture, run } = session.store.getState();
   const led = picture.story.find(({ at, kind }) => at > run.since && kind === 'led');
@@ -52,7 +52,7 @@ test('a lost promise costs three peers a new attempt, and five peers nothing', (
   expect(three).toBeGreaterThan(500);
 });
 
-test('what the leader had numbered when it crashed is final under the next one', () => {
+test('a message numbered by a crashed leader becomes final under the next one', () => {
   const session = new Session(freeRun(3));
   session.act({ kind: 'say', host: 0, text: 'hello' });
   stepTo(session, 'accept', 1);
@@ -65,7 +65,7 @@ test('what the leader had numbered when it crashed is final under the next one',
   ]);
 });
 
-test('a leader on the smaller side takes its number back, and its message gets another', () => {
+test("a minority leader's entry is truncated, and its message is renumbered", () => {
   const session = new Session(freeRun(5));
   session.moveAcross(4);
   session.moveAcross(5);
@@ -83,7 +83,7 @@ test('a leader on the smaller side takes its number back, and its message gets a
   }
 });
 
-test('what was written alone survives a crash of its author', () => {
+test("a message written in isolation survives its author's crash", () => {
   const session = new Session(freeRun(5));
   session.moveAcross(1);
   playOn(session, CALM_MS);
@@ -98,7 +98,7 @@ test('what was written alone survives a crash of its author', () => {
   for (const lane of picture.lanes) expect(textsIn(lookAt(lane, at))).toEqual(['hello']);
 });
 
-test('the price of an election grows with the square of the group', () => {
+test("an election's frame count grows quadratically with the group", () => {
   const prices = [3, 5, 7, 9].map((peers) => {
     const session = new Session(freeRun(peers));
     session.act(crash(peers - 1));
@@ -112,7 +112,7 @@ test('the price of an election grows with the square of the group', () => {
   expect(isAbout, prices.join()).toEqual([true, true, true, true]);
 });
 
-test('a follower’s message is final after three others, one after the other', () => {
+test('a follower’s message is final after three sequential frames', () => {
   const session = new Session(freeRun(3));
   session.act({ kind: 'say', host: 0, text: 'hello' });
   const way = [stepTo(session, 'submit', 3), stepTo(session, 'accept', 1)];
@@ -129,13 +129,13 @@ test('a follower’s message is final after three others, one after the other', 
   expect(final?.at).toBe(Math.min(...picture.frames.flatMap(arrivalOfAck(first ?? 0))));
 });
 
-/** When the leader hears that somebody has stored the message. */
+/** When the leader receives an acknowledgement of the message. */
 function arrivalOfAck(since: number) {
   return ({ content, end, sentAt }: Frame): readonly number[] =>
     content.kind === 'ack' && sentAt > since && end !== null ? [end.at] : [];
 }
 
-test('half and half: only the side with the highest makes messages final', () => {
+test('in an even split only the side with the highest voter commits', () => {
   const session = new Session(freeRun(4));
   session.moveAcross(1);
   session.moveAcross(2);

@@ -1,36 +1,36 @@
-/** Where peers stand in a circle. */
+/** Computes the peers' positions in the circle view. */
 
 export interface Place {
   readonly x: number;
   readonly y: number;
 }
 
-/** From the middle of a face to the edges of what belongs to a peer, pixels. */
+/** Distance from an avatar's centre to the edges of the peer's box, in pixels. */
 const ROOM = {
   few: { above: 30, below: 114 },
   some: { above: 30, below: 92 },
   many: { above: 26, below: 48 },
   most: { above: 26, below: 26 },
 } as const;
-/** Half the width of what belongs to a peer. */
+/** Half the width of a peer's box. */
 const BESIDE = 62;
-/** No way between two peers is longer than this, pixels. */
+/** Maximum distance between two peers, in pixels. */
 const WIDEST = 560;
 
-/** With less height people have no room for everything, pixels. */
+/** Below this height in pixels, peers show less detail. */
 const LOW = 260;
 
-/** What fits below the face of each of so many peers. */
+/** The level of detail that fits below each avatar. */
 export function sizeOf(count: number, height: number): keyof typeof ROOM {
   if (height < LOW) return count <= 3 ? 'some' : count <= 5 ? 'many' : 'most';
   return count <= 3 ? 'few' : count <= 5 ? 'some' : 'many';
 }
 
-/** The middle of each face. The last peer stands on top, the others follow it against the clock. */
+/** The centre of each avatar. The last peer is at the top, and the others follow counterclockwise. */
 export function placesIn(count: number, width: number, height: number): readonly Place[] {
   const size = sizeOf(count, height);
   const { above, below } = ROOM[size];
-  // A few peers move to the sides, where their words have more room.
+  // With few peers, push them towards the sides to make room for frame labels.
   const bend = count > 5 ? 1 : 0.5;
   const angles = Array.from(
     { length: count },
@@ -49,6 +49,6 @@ export function placesIn(count: number, width: number, height: number): readonly
 }
 
 function bent(part: number, by: number): number {
-  // What should be the middle is not quite.
+  // Snaps floating-point error to zero.
   return Math.abs(part) < 1e-9 ? 0 : Math.sign(part) * Math.abs(part) ** by;
 }

@@ -1,6 +1,6 @@
 /**
- * The peers in a circle at one moment: how each one stands, what it says, and its words on their way to the others. It
- * shows the same frames as the diagram, without their past.
+ * The circle view: each peer's status and messages at one instant, and the frames in flight. It shows the same frames
+ * as the space-time diagram, without their history.
  */
 import './circle.css';
 import { useRef } from 'react';
@@ -16,7 +16,7 @@ import { topicOf } from './diagram/frame-style.ts';
 import { LONGEST_MS } from './diagram/scene.ts';
 import { useSize } from './use-size.ts';
 
-/** Words can be read for this long after they have arrived, simulated milliseconds. */
+/** How long a frame's label stays after delivery, in simulated milliseconds. */
 const LINGER_MS = 25;
 
 export interface CircleProps {
@@ -24,7 +24,7 @@ export interface CircleProps {
   readonly since: number;
   readonly at: number;
   readonly picked: number | null;
-  /** How all peers look now. */
+  /** The peers' snapshots at the playhead. */
   readonly looks: readonly (Look | undefined)[];
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
@@ -42,7 +42,7 @@ export function Circle(props: CircleProps) {
   const placeOf = (peer: PeerId): Place =>
     places[lanes.findIndex(({ id }) => id === peer)] ?? { x: 0, y: 0 };
   const frames = framesAt(picture, since, at);
-  // Among many people there is room for the words of one.
+  // With many peers there is room for one label only.
   const heard = lanes.length > 5 ? frames.slice(0, 1) : frames;
   const colours = coloursOf(lanes.map(({ key }) => key));
   return (
@@ -91,12 +91,12 @@ export function Circle(props: CircleProps) {
   );
 }
 
-/** On a large screen everything is larger: the back row of a class can read it. */
+/** Scales up on large screens, so that the back row of a class can read it. */
 function scaleFor({ height, width }: { readonly width: number; readonly height: number }): number {
   return Math.min(2, Math.max(1, Math.min(width / 420, height / 300)));
 }
 
-/** What is on its way, or has just arrived; the newest first. */
+/** Frames in flight or just delivered, the newest first. */
 function framesAt({ frames }: Picture, since: number, at: number): readonly Frame[] {
   const seen: Frame[] = [];
   for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
@@ -107,7 +107,7 @@ function framesAt({ frames }: Picture, since: number, at: number): readonly Fram
   return seen;
 }
 
-/** A line between any two that can hear each other. */
+/** A line between each pair of connected peers. */
 function Ways(props: {
   readonly lanes: readonly Lane[];
   readonly looks: readonly (Look | undefined)[];
@@ -129,7 +129,7 @@ function Ways(props: {
   );
 }
 
-/** A frame as a dot on its way. */
+/** A frame in flight, drawn as a dot. */
 function Word(props: {
   readonly frame: Frame;
   readonly at: number;
@@ -193,7 +193,7 @@ function Peer(props: {
   );
 }
 
-/** The last messages on somebody's screen, in their order. */
+/** A peer's latest messages, in order. */
 function Messages({ look }: { readonly look: Look }) {
   const { log, waiting } = look;
   const numbered = cellsOf(log).flatMap(({ content, seq }) => {

@@ -1,4 +1,4 @@
-/** The ways between the peers, each direction for itself: how fast it is, and how much the receiver suspects the sender. */
+/** The connections panel: for each direction, the latency and the receiver's suspicion level for the sender. */
 import './connections.css';
 import { useState } from 'react';
 import type { PeerId } from '../../shared/model.ts';
@@ -12,23 +12,23 @@ import {
 } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
-/** At this level a peer is taken for gone, unless a group has chosen another. */
+/** The default phi threshold at which a peer is suspected. */
 const SUSPECT_AT = 8;
-/** So much of the past is in a chart: ten seconds. */
+/** Samples per chart: ten seconds. */
 const SAMPLES = 40;
-/** With more peers the ways of one of them are shown. */
+/** With more peers, only one peer's connections are shown. */
 const ALL_UP_TO = 3;
 
 const STATES: readonly WayState[] = ['whole', 'slow', 'lossy', 'cut'];
 
-/** Does something to the way from one peer to another. */
+/** Injects or removes a fault in one direction of a connection. */
 export type Treat = (from: PeerId, to: PeerId, how: WayState) => void;
 
 export function Links(props: {
   readonly picture: Picture;
   readonly at: number;
   readonly nameOf: NameOf;
-  /** Null where people can only look. */
+  /** Null in read-only views. */
   readonly treat: Treat | null;
 }) {
   const { at, nameOf, picture, treat } = props;
@@ -123,7 +123,7 @@ function speedOf({ rttMs }: Hearing): string {
   return rttMs === null ? '…' : texts.links.speed(rttMs);
 }
 
-/** The last ten seconds; the dashed line is the level at which a peer is taken for gone. */
+/** A sparkline of the last ten seconds; the dashed line is the suspicion threshold. */
 function Suspicion({ levels }: { readonly levels: readonly number[] }) {
   const [width, height, top] = [80, 24, 5];
   const yOf = (phi: number): number =>
@@ -139,7 +139,7 @@ function Suspicion({ levels }: { readonly levels: readonly number[] }) {
   );
 }
 
-/** How a peer heard another one until this time; nothing for one that is not up. */
+/** A peer's failure detector samples for another peer up to this time; empty if it is not running. */
 function samplesOf(lane: Lane, of: PeerId, at: number): readonly Hearing[] {
   const { hearings } = lane;
   const doing = lookAt(lane, at)?.doing ?? 'gone';

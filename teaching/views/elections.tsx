@@ -1,4 +1,6 @@
-/** Each election with its cause, who took part, how long it took, and what became of the messages that waited. */
+/**
+ * The elections panel: each election's cause, participants and duration, and the fate of the messages that it delayed.
+ */
 import './elections.css';
 import { type ReactNode, useMemo } from 'react';
 import { type Election, electionsIn } from '../../shared/trace/elections.ts';
@@ -7,7 +9,7 @@ import { type Picture, lastStop } from '../../shared/trace/timeline.ts';
 import { asOf } from '../../shared/trace/narrative.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
-/** What is older is reached by going back. */
+/** Older elections are reached by seeking back. */
 const SHOWN = 40;
 
 export function Elections(props: {

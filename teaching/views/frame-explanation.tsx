@@ -1,4 +1,4 @@
-/** Explains one frame in a sentence, and what can be done about it. */
+/** Explains one frame in a sentence, followed by its available actions. */
 import './caption.css';
 import type { ReactNode } from 'react';
 import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
@@ -22,7 +22,7 @@ export function Explained(props: {
   );
 }
 
-/** The frame that arrived last, of those that say something. */
+/** The last delivered frame that carried new information. */
 export function lastArrived({ frames }: Picture, since: number, at: number): Frame | undefined {
   let last: Frame | undefined;
   for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {

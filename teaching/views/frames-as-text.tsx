@@ -1,11 +1,11 @@
-/** The newest frames as a table: the diagram for people who don't see it, and for worksheets. */
+/** The newest frames as a table: the diagram's text alternative, for screen readers and worksheets. */
 import './frames-as-text.css';
 import { type Frame, type Picture, firstFrom } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { type Filter, isShown } from './diagram/filter.ts';
 import { topicOf } from './diagram/frame-style.ts';
 
-/** What is older is reached by going back in time. */
+/** Older frames are reached by seeking back. */
 const ROWS = 200;
 
 interface Props {
@@ -69,7 +69,7 @@ function newest({ frames }: Picture, since: number, at: number, filter: Filter):
   return rows;
 }
 
-/** Frames that say something new: about who leads, and about messages. */
+/** Counts the frames with new information: those about elections, and those about messages. */
 function countsOf({ frames }: Picture, since: number, at: number): readonly [number, number] {
   const [first, last] = [
     firstFrom(frames, ({ sentAt }) => sentAt >= since),

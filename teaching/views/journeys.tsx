@@ -1,11 +1,11 @@
-/** The way of one message from its author to being final, with the time between the steps. */
+/** The journeys panel: one message's steps from its author to final, with the time between them. */
 import './journeys.css';
 import type { MessageId } from '../../shared/model.ts';
 import type { Journey } from '../../shared/trace/journeys.ts';
 import { fitLength } from '../../shared/markup/truncate.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 
-/** The newest ones can be chosen. */
+/** How many of the newest messages can be selected. */
 const CHOICE = 30;
 
 export function Journeys(props: {

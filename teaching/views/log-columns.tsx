@@ -1,4 +1,4 @@
-/** The log of each peer as a column, as on a phone: the same number stands in the same line, the newest last. */
+/** Each peer's log as a column, for phones. Entries with the same number share a row, the newest last. */
 import './log-columns.css';
 import { type CSSProperties, useLayoutEffect, useRef } from 'react';
 import { type Look, cellsBetween, stateIn } from '../../shared/trace/peer-snapshot.ts';
@@ -6,12 +6,12 @@ import type { Lane } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { EPOCH_COLOURS, lastSeq } from './logs.tsx';
 
-/** What is older is reached by going back. */
+/** Older entries are reached by seeking back. */
 const SHOWN = 30;
 
 interface Props {
   readonly lanes: readonly Lane[];
-  /** How they look, in the same order. */
+  /** One snapshot per lane, in the same order. */
   readonly looks: readonly (Look | undefined)[];
   readonly nameOf: NameOf;
 }

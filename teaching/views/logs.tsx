@@ -1,6 +1,6 @@
 /**
- * The log of each peer as a row of cells: the same number stands in the same column, each epoch has its colour, and what
- * is final has a firm edge. So a difference is seen at a glance.
+ * Each peer's log as a row of cells. Entries with the same number share a column, each epoch has a colour, and final
+ * entries have a solid border, so divergence is visible at a glance.
  */
 import './logs.css';
 import { type CSSProperties, memo, useRef } from 'react';
@@ -12,15 +12,15 @@ import { useSize } from './use-size.ts';
 
 const CELL = 132;
 const NAME = 76;
-/** At both sides. */
+/** Horizontal padding, in pixels. */
 const PADDING = 48;
 export const EPOCH_COLOURS = 6;
-/** Messages of one peer that wait for a number: more than any screen has room for. */
+/** Cap on the pending messages rendered per peer; more than any screen fits. */
 const WAITING_SHOWN = 40;
 
 interface Props {
   readonly lanes: readonly Lane[];
-  /** How they look, in the same order. */
+  /** One snapshot per lane, in the same order. */
   readonly looks: readonly (Look | undefined)[];
   readonly nameOf: NameOf;
 }

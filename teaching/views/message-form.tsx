@@ -1,4 +1,4 @@
-/** What somebody says next: there is always a proposal, so Enter is enough. */
+/** The form for sending a message as a peer. It is prefilled with a suggestion, so Enter is enough. */
 import { useLayoutEffect, useRef } from 'react';
 import { texts } from '../i18n/index.ts';
 import type { Draft } from './use-draft.ts';
@@ -6,14 +6,14 @@ import type { Draft } from './use-draft.ts';
 export function SayForm(props: {
   readonly name: string;
   readonly draft: Draft;
-  /** False while the peer is gone or frozen: the text stays until it is back. */
+  /** False while the peer is down or frozen; the draft is kept. */
   readonly canSend: boolean;
   readonly onSay: (text: string) => void;
 }) {
   const { canSend, draft, name, onSay } = props;
   const form = useRef<HTMLFormElement>(null);
   const input = useRef<HTMLInputElement>(null);
-  // Only at first: the page is drawn anew with each event, and a letter replaces what is selected.
+  // On mount only: the page re-renders on each event, and typing would replace a renewed selection.
   useLayoutEffect(() => {
     input.current?.focus();
     input.current?.select();

@@ -1,4 +1,4 @@
-/** What happened, in plain sentences. A click goes to that moment. */
+/** The narrative panel: events in plain sentences. Clicking a sentence seeks to it. */
 import './narrative.css';
 import { memo, useLayoutEffect, useRef } from 'react';
 import { firstFrom } from '../../shared/trace/timeline.ts';
@@ -6,13 +6,13 @@ import { type Happening, asOf } from '../../shared/trace/narrative.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { useSize } from './use-size.ts';
 
-/** Sentences that are on the page; what is older is reached by going back. */
+/** Sentences rendered; older ones are reached by seeking back. */
 const SHOWN = 80;
 
 interface Props {
   readonly story: readonly Happening[];
   readonly since: number;
-  /** The last time at which the story went on: it is the same until the next. */
+  /** Time of the latest narrative item, which stays the same until the next one. */
   readonly at: number;
   readonly nameOf: NameOf;
   readonly onGo: (at: number) => void;
@@ -26,7 +26,7 @@ export const Story = memo(function Story({ story, since, at, nameOf, onGo }: Pro
   const last = firstFrom(story, (each) => each.at > at);
   const from = Math.max(first, last - SHOWN);
   useLayoutEffect(() => {
-    // Chromium 156 answers with a promise, and an effect may return nothing but its end.
+    // Chromium 156 returns a promise here, and an effect may return only its cleanup function.
     end.current?.scrollIntoView({ block: 'nearest' });
   }, [last, height]);
   return (

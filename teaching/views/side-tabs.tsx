@@ -1,4 +1,4 @@
-/** What a picture says beside the diagram: the story, the elections, the way of each message, and the links. */
+/** The tabs beside the diagram: narrative, elections, message journeys and connections. */
 import './side-tabs.css';
 import { Tabs } from '@base-ui/react/tabs';
 import { useEffect, useState } from 'react';
@@ -19,7 +19,7 @@ export function SideTabs(props: {
   readonly nameOf: NameOf;
   readonly onGo: (at: number) => void;
   readonly treat?: Treat;
-  /** A message whose way somebody wants to see. */
+  /** The message whose journey to show. */
   readonly message?: MessageId | null;
 }) {
   const { at, message = null, nameOf, onGo, picture, since, treat = null } = props;

@@ -1,4 +1,4 @@
-/** The middle of the page: the diagram with the heads of its lanes, and what stands below it. */
+/** The main pane in diagram view: the diagram with its lane heads, and the content below it. */
 import type { ReactNode } from 'react';
 import { coloursOf } from '../../renderer/store/colours.ts';
 import type { Look } from '../../shared/trace/peer-snapshot.ts';
@@ -18,14 +18,14 @@ export function Stage(props: {
   readonly picked: number | null;
   readonly nameOf: NameOf;
   readonly choice: DiagramChoice;
-  /** How all peers look now. */
+  /** The peers' snapshots at the playhead. */
   readonly looks: readonly (Look | undefined)[];
-  /** Null where people can only look. */
+  /** Null in read-only views. */
   readonly hand: Hand | null;
   readonly onPick: (frame: number) => void;
-  /** A frame was dragged off its way. */
+  /** Called when the user drags a frame's arrow away. */
   readonly onPull: (frame: number) => void;
-  /** What stands before the bar of the diagram. */
+  /** Content at the start of the diagram's toolbar. */
   readonly before?: ReactNode;
   readonly children: ReactNode;
 }) {

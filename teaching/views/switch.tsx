@@ -1,4 +1,4 @@
-/** Turns something on or off. */
+/** A labelled toggle switch. */
 export function Switch(props: {
   readonly label: string;
   readonly isOn: boolean;

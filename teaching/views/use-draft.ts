@@ -1,17 +1,17 @@
-/** What somebody writes as a peer. It stays when they do something else in between, until it is said. */
+/** The draft of a message that the user writes as a peer. It survives other interactions until it is sent. */
 import { useState } from 'react';
 
 export interface Draft {
-  /** Null while nobody writes. */
+  /** Null while there is no draft. */
   readonly text: string | null;
   readonly setText: (text: string) => void;
   readonly begin: () => void;
   readonly leave: () => void;
-  /** It was said, or is not wanted any more. */
+  /** Clears the draft after sending or cancelling. */
   readonly end: () => void;
 }
 
-/** `propose` says what somebody could write. */
+/** `propose` supplies the suggested text. */
 export function useDraft(propose: () => string): Draft {
   const [isOpen, setIsOpen] = useState(false);
   const [text, setText] = useState<string | null>(null);

@@ -1,4 +1,4 @@
-/** How large an element is now; renders again when that changes. */
+/** Tracks an element's size and re-renders when it changes. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
 
 export function useSize(element: RefObject<HTMLElement | null>): {

@@ -1,9 +1,9 @@
-/** How the peers of a picture look at the moment that is on screen. */
+/** Selects the peers' snapshots at the playhead. */
 import { useRef } from 'react';
 import type { Look } from '../../shared/trace/peer-snapshot.ts';
 import { type Picture, lookAt } from '../../shared/trace/timeline.ts';
 
-/** How all peers look at this time: the same list until one of them changes. */
+/** Returns the same array until one of the snapshots changes. */
 export function useLooks({ lanes }: Picture, at: number): readonly (Look | undefined)[] {
   const last = useRef<readonly (Look | undefined)[]>([]);
   const looks = lanes.map((lane) => lookAt(lane, at));

@@ -1,9 +1,9 @@
-/** Whether the group keeps what the protocol promises, by the checkers of the tests, with the counts. */
+/** Shows the invariant checkers' verdict, with message counts. */
 import { memo } from 'react';
 import type { Judgement } from '../../shared/trace/events.ts';
 import { texts } from '../i18n/index.ts';
 
-/** Nothing where nobody judges: the peers of a real group tell their checkers nothing. */
+/** Renders nothing without a verdict: no checkers run for a real group. */
 export const Verdict = memo(function Verdict(props: { readonly judgement: Judgement | undefined }) {
   if (props.judgement === undefined) return null;
   const { broken, final, open } = props.judgement;

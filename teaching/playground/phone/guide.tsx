@@ -1,6 +1,6 @@
 /**
- * What stands below the picture on a phone: first what the step is about, then what happens, then the question that it
- * answers. The one thing to press next stands at the bottom.
+ * The lesson guide below the circle on a phone: the introduction, then the narrative, then the question. The next
+ * action's button is at the bottom.
  */
 import { type ReactNode, useMemo } from 'react';
 import { firstFrom, lastStop } from '../../../shared/trace/timeline.ts';
@@ -12,7 +12,7 @@ import { type NameOf, texts } from '../../i18n/index.ts';
 import { isTried, tour } from '../tour.ts';
 import { useSession, useView } from '../use-view.ts';
 
-/** So many of the story fit below the picture. */
+/** The number of narrative sentences that fit below the circle. */
 const SENTENCES = 3;
 
 export function Guide({ nameOf }: { readonly nameOf: NameOf }) {
@@ -30,7 +30,7 @@ export function Guide({ nameOf }: { readonly nameOf: NameOf }) {
   }
   const words = texts.lessons[lesson.id];
   const isNew = run.acts.length === lesson.before.length;
-  // Also for somebody who has gone back to the start.
+  // Also true after seeking back to the start.
   const isAtStart = isNew || happened === null;
   const next = lesson.tries.findIndex((attempt) => !isTried(lesson, attempt, run.acts));
   const attempt = lesson.tries[next];
@@ -65,7 +65,7 @@ function Card(props: {
   );
 }
 
-/** What the step has shown, and the way to the next one. */
+/** The lesson's question and answer, with a button for the next lesson. */
 function Question(props: { readonly question: string; readonly answer: string }) {
   const session = useSession();
   const lessons = tour();
@@ -91,7 +91,7 @@ function Question(props: { readonly question: string; readonly answer: string })
   );
 }
 
-/** The last sentences of the story; null before there is one. */
+/** The narrative's last sentences; null while it is empty. */
 function useHappened({ at, picture, run }: View, nameOf: NameOf): ReactNode {
   const stop = lastStop(picture, at);
   return useMemo(() => {

@@ -1,4 +1,4 @@
-/** What somebody needs now and then: free play, the speed, the language, and links. */
+/** The overflow sheet: free play, speed, language and links. */
 import type { Language } from '../../../shared/i18n/texts.ts';
 import { Speed } from '../controls.tsx';
 import { LanguageChoice, Modes, ThemeButton } from '../header.tsx';

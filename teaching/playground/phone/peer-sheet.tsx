@@ -1,4 +1,4 @@
-/** What can be done to one peer. */
+/** The bottom sheet with one peer's actions. */
 import { MessageSquare } from 'lucide-react';
 import type { PeerId } from '../../../shared/model.ts';
 import type { Look } from '../../../shared/trace/peer-snapshot.ts';
@@ -9,10 +9,10 @@ import { SayForm } from '../../views/message-form.tsx';
 import { useDraft } from '../../views/use-draft.ts';
 import { Sheet } from './sheet.tsx';
 
-/** A card for each peer, so that what somebody was writing stays; one of them is open, or none. */
+/** One sheet per peer, so that each keeps its draft; at most one is open. */
 export function PeerSheets(props: {
   readonly lanes: readonly Lane[];
-  /** How they look, in the same order. */
+  /** One snapshot per lane, in the same order. */
   readonly looks: readonly (Look | undefined)[];
   readonly hand: Hand;
   readonly nameOf: NameOf;

@@ -1,4 +1,4 @@
-/** The page on a phone: one thing at a time, and everything that is pressed at the bottom. */
+/** The phone layout: one panel at a time, with all controls at the bottom. */
 import './phone.css';
 import { Tabs } from '@base-ui/react/tabs';
 import {
@@ -62,7 +62,7 @@ export function PhonePage(props: Props) {
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
   const [isMore, setIsMore] = useState(false);
-  // Whoever presses a button beside the text wants to see what comes of it.
+  // After an action from the text panel, switch to the panel that shows its effect.
   useEffect(() => {
     if (isPlaying) setPart((open) => (open === 'lesson' ? 'peers' : open));
   }, [isPlaying]);
@@ -112,7 +112,7 @@ export function PhonePage(props: Props) {
   );
 }
 
-/** What each part shows; only the chosen one is on screen. */
+/** The tabs' panels; only the selected one is visible. */
 function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
   const { choice, explained, looks, nameOf, onGo, onPeer, onPick, onPull } = props;
   const { at, picked, picture, run, version } = useView((all) => all);

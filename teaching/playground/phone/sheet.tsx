@@ -1,4 +1,4 @@
-/** A card that comes up from the bottom of a phone, within the thumb's reach. */
+/** A bottom sheet for phones, within reach of the thumb. */
 import './sheet.css';
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
@@ -25,7 +25,7 @@ export function Sheet(props: {
       className="sheet"
       aria-label={title}
       onClose={onClose}
-      // A press beside the card closes it; Escape does the same.
+      // Pressing the backdrop closes the sheet, as Escape does.
       onPointerDown={(event) => {
         if (event.target === event.currentTarget) onClose();
       }}

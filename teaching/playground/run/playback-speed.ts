@@ -1,22 +1,22 @@
-/** How fast time passes on screen: slowly while something is under way, and faster while nothing is. */
+/** Adaptive playback speed: slow while frames are in flight, faster while the group is idle. */
 import { type Picture, firstFrom } from '../../../shared/trace/timeline.ts';
 
-/** While nothing is under way, time passes this many times faster. */
+/** Speed-up factor while the group is idle. */
 const HURRY = 14;
-/** Something has just happened. */
+/** The group counts as busy for this long after an event, in simulated milliseconds. */
 const RECENT_MS = 40;
 
-/** Simulated time for each real time, at first. */
+/** Simulated time per unit of wall-clock time. */
 export const USUAL_SPEED = 0.06;
 
-/** With this one, people can read each word that travels between the peers. */
+/** Slow enough to read each frame's label in flight. */
 export const READING_SPEED = 0.03;
 
 export interface Pace {
-  /** When something happened last. */
+  /** Time of the latest notable event. */
   readonly last: number;
   readonly isBusy: boolean;
-  /** Time on screen for each real time. */
+  /** Timeline time per unit of wall-clock time. */
   readonly rate: number;
 }
 
@@ -27,7 +27,7 @@ export function paceAt(picture: Picture, at: number, speed: number): Pace {
   return { last, isBusy, rate: Math.min(1, isBusy ? speed : hurried) };
 }
 
-/** A frame that is worth a look is on its way. */
+/** Whether a frame with new information is in flight. */
 function isUnderWay({ frames }: Picture, at: number): boolean {
   for (let i = firstFrom(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
     const frame = frames[i];

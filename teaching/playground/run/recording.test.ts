@@ -15,7 +15,7 @@ afterEach(() => {
 
 const core = { create: (start: ConstructorParameters<typeof Replica>[0]) => new Replica(start) };
 
-test('whatever the simulator does to a group can be recorded, read, drawn and told', () => {
+test('any simulator run can be recorded, parsed, drawn and narrated', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const facts: Fact[] = [];
     const witness = (fact: Fact): void => void facts.push(fact);
@@ -35,7 +35,7 @@ test('whatever the simulator does to a group can be recorded, read, drawn and to
   }
 });
 
-test('the page of a seed shows the run that the simulator judges, byte for byte', () => {
+test("a seed's page shows the run that the simulator checks, byte for byte", () => {
   const options = drawOptions(7, 400);
   const logs: string[][] = [[], []];
   const facts: Fact[] = [];
@@ -63,12 +63,12 @@ test('a damaged recording is refused', () => {
   expect(fromRecording('hello')).toBeNull();
 });
 
-/** A peer with this name starts. */
+/** The start event of a peer with this name. */
 function begins(peer: number, name: string): Fact {
   return { at: 0, peer, kind: 'begins', name, key: '', log: [], final: 0, waiting: [] };
 }
 
-test('a recording that nobody could draw is refused', () => {
+test('a recording that cannot be drawn is refused', () => {
   const peers = (count: number) => Array.from({ length: count }, (_, i) => begins(i, `Peer ${i}`));
   const ids = (count: number) => Array.from({ length: count }, (_, i) => i);
   const isRead = (...facts: readonly Fact[]) => fromRecording(recordingOf(facts)) !== null;
@@ -78,7 +78,7 @@ test('a recording that nobody could draw is refused', () => {
   expect([isRead(begins(1, 'Ada')), isRead(begins(1, 'W'.repeat(1e6)))]).toEqual([true, false]);
 });
 
-test('a window has its turns while it reads a long recording, and says where the rest is damaged', async () => {
+test('replay yields to the event loop in a long recording, and reports where it is damaged', async () => {
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 10));
   const facts = Array.from({ length: 20 }, (_, at): Fact => ({ kind: 'arrived', at, frame: at }));

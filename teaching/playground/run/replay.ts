@@ -1,19 +1,19 @@
-/** Reads a recording piece by piece: however much somebody has put into it, the window answers meanwhile. */
+/** Replays a recording in time slices, so that the window stays responsive whatever the recording's size. */
 import type { Fact } from '../../../shared/trace/events.ts';
 import { factsIn } from '../../../shared/trace/recording.ts';
 import { texts } from '../../i18n/index.ts';
 
-/** After this long the window has a turn, milliseconds. */
+/** Length of a time slice, in milliseconds. */
 const PIECE_MS = 50;
 
-/** Hands on every fact that can be read, and says where the rest is damaged. */
+/** Emits every valid event, and reports where the damaged remainder begins. */
 export async function replay(
   recording: string,
   see: (facts: Iterable<Fact>) => void,
 ): Promise<void> {
   const facts = readable(recording);
   let next = facts.next();
-  /** What is seen takes most of the time, so the next fact waits for it. */
+  /** A generator, so that the consumer's work, which dominates, counts towards the slice. */
   function* piece(): Generator<Fact, undefined> {
     const end = performance.now() + PIECE_MS;
     for (; next.done !== true && performance.now() < end; next = facts.next()) yield next.value;

@@ -4,7 +4,7 @@ import { crash } from '../tour.ts';
 import { Session, freeRun } from './session.ts';
 import { type SharedRun, fromHash, fromText, toHash, toText } from './share.ts';
 
-/** A run with everything that people can do, also in a past that they went back to. */
+/** A run with every kind of user action, including some after seeking back. */
 function eventfulRun(): Session {
   const session = new Session(freeRun(4));
   session.act({ kind: 'say', host: 0, text: 'Käse & “Brot”' });
@@ -23,7 +23,7 @@ function eventfulRun(): Session {
   return session;
 }
 
-test('a link plays the same run to the last frame', () => {
+test('a link reproduces the run to the last frame', () => {
   const told = eventfulRun().store.getState();
   const { run, at } = fromHash(`#${toHash(told)}`) as SharedRun;
   const again = new Session(run, at).store.getState();
@@ -32,19 +32,19 @@ test('a link plays the same run to the last frame', () => {
   expect(again.picture.story).toEqual(told.picture.story);
 });
 
-test('what somebody does lets time run, unless they have stopped it', () => {
+test('an action resumes playback unless the user has paused', () => {
   const session = new Session(freeRun(3));
   const isPlaying = (): boolean => session.store.getState().isPlaying;
   session.act(crash(2));
   expect(isPlaying()).toBe(true);
-  // Several things at one moment.
+  // Several actions at the same instant.
   session.toggle();
   session.act({ kind: 'say', host: 0, text: 'hello' });
   session.act({ kind: 'say', host: 1, text: 'hello' });
   expect(isPlaying()).toBe(false);
   session.toggle();
   expect(isPlaying()).toBe(true);
-  // Who looks back has not stopped it.
+  // Seeking back does not count as pausing.
   session.go(0);
   session.act(crash(2));
   expect(isPlaying()).toBe(true);
@@ -53,7 +53,7 @@ test('what somebody does lets time run, unless they have stopped it', () => {
   expect(isPlaying()).toBe(false);
 });
 
-test('what was done in a past is taken back with that past', () => {
+test('undoing an action in the past restores the timeline that it replaced', () => {
   const session = eventfulRun();
   const { run, end, picture } = session.store.getState();
   session.go(2_000);
@@ -65,7 +65,7 @@ test('what was done in a past is taken back with that past', () => {
   expect(back.picture.story).toEqual(picture.story);
 });
 
-test('what no playground made is refused', () => {
+test('an invalid shared run is refused', () => {
   const { run, at } = new Session(freeRun(3)).store.getState();
   const changed = (changes: object): string =>
     JSON.stringify({ ...JSON.parse(toText({ run, at })), ...changes });

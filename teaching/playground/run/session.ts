@@ -1,6 +1,6 @@
 /**
- * The run that is on screen, and the moment that is looked at. What was played stays recorded, so looking back costs
- * nothing. An act at an earlier moment makes another future: the run is played again up to there, and goes on from it.
+ * The playground's state: the current run and the playhead. Simulated events stay in the timeline, so seeking back is
+ * free. An action in the past branches the run: it is simulated again up to that time and continues from there.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { PeerId } from '../../../shared/model.ts';
@@ -11,38 +11,38 @@ import { texts } from '../../i18n/index.ts';
 import { READING_SPEED, USUAL_SPEED, paceAt } from './playback-speed.ts';
 import { type Lesson, type LessonId, SETTLED_MS, type Try, tour } from '../tour.ts';
 
-/** A run as data: the same for everybody who plays it. */
+/** A run as data; simulating it is deterministic. */
 export interface Run {
   readonly peers: number;
   readonly seed: number;
-  /** The picture starts here, in simulated milliseconds. */
+  /** Start of the visible timeline, in simulated milliseconds. */
   readonly since: number;
   readonly acts: readonly Operation[];
-  /** The step of the tour that it belongs to. */
+  /** The lesson that the run belongs to. */
   readonly lesson: LessonId | null;
 }
 
 export interface View {
   readonly run: Run;
   readonly picture: Picture;
-  /** Changes with the picture, which is one object that grows. */
+  /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
-  /** The moment that is looked at. */
+  /** The playhead. */
   readonly at: number;
-  /** How far it was played. */
+  /** How far the run has been simulated. */
   readonly end: number;
   readonly isPlaying: boolean;
-  /** Somebody has stopped time, or goes message by message: what they do next waits until time goes on. */
+  /** The user has paused or is single-stepping, so actions do not resume playback. */
   readonly isHeld: boolean;
-  /** Nothing but signs of life travels any more: playing stopped by itself. */
+  /** Playback stopped by itself because only heartbeats remain. */
   readonly isCalm: boolean;
-  /** Simulated time for each real time. */
+  /** Simulated time per unit of wall-clock time. */
   readonly speed: number;
   /** The frame that the caption explains. */
   readonly picked: number | null;
-  /** It happened elsewhere: it can be looked at, and nobody can do anything. */
+  /** The timeline is a recording, and so is read-only. */
   readonly isRecorded: boolean;
-  /** The run before each thing that was done, the newest last. */
+  /** The undo stack: the run before each action, the newest last. */
   readonly undoable: readonly Past[];
 }
 
@@ -51,10 +51,13 @@ interface Past {
   readonly at: number;
 }
 
-/** After this much time without news a group is calm, simulated milliseconds: longer than any wait of a healthy one. */
+/**
+ * Simulated milliseconds without notable events after which a group is idle; longer than any timeout of a healthy
+ * group.
+ */
 const CALM_MS = 2_600;
 
-/** So many acts can be taken back. */
+/** Depth of the undo stack. */
 const PASTS_MAX = 100;
 
 const STILL = { isPlaying: false, isHeld: false, isCalm: false, picked: null } as const;
@@ -65,7 +68,7 @@ export class Session {
   readonly store: StoreApi<View>;
   /** Null for a recording. */
   #play: Play | null;
-  /** When somebody pressed Play last: from then on it plays for a while, calm or not. */
+  /** When Play was last pressed. Playback continues for a while after that, even if the group is idle. */
   #playedFrom = 0;
 
   constructor(run: Run, at = run.since) {
@@ -79,7 +82,7 @@ export class Session {
     }));
   }
 
-  /** Puts another run on screen. */
+  /** Replaces the current run. */
   show(run: Run, at = run.since): void {
     const { play, picture } = playTo(run, Math.max(at, run.since));
     this.#play = play;
@@ -87,7 +90,7 @@ export class Session {
     this.store.setState({ ...shown(run, play, picture), ...STILL, undoable: [] });
   }
 
-  /** Shows what was recorded somewhere. */
+  /** Replaces the current run with a recording. */
   showRecording(picture: Picture): void {
     this.#play = null;
     const since = picture.moments[0] ?? 0;
@@ -104,7 +107,7 @@ export class Session {
     });
   }
 
-  /** Does something at the moment that is looked at, and lets time run. What was played after it gives way. */
+  /** Applies actions at the playhead, discards the run's later part, and resumes playback unless paused. */
   act(...acts: readonly Act[]): void {
     const { isHeld, undoable, run: before, end } = this.store.getState();
     const now = this.#branch();
@@ -119,19 +122,19 @@ export class Session {
     this.store.setState({ isCalm: false, isPlaying: !isHeld });
   }
 
-  /** Does something, and shows at once what comes of it, also where time was stopped. */
+  /** Like `act`, but resumes playback even if paused. */
   actAndPlay(...acts: readonly Act[]): void {
     this.act(...acts);
     this.store.setState({ isPlaying: true, isHeld: false });
   }
 
-  /** Does what a button of the tour says. */
+  /** Applies a lesson's action. */
   attempt(attempt: Try): void {
     if (attempt.kind === 'do') this.actAndPlay(...attempt.acts);
     else this.lose(copyOf(attempt, this.store.getState())?.number ?? -1);
   }
 
-  /** Takes back what was done last, and with it another past that it made. */
+  /** Undoes the last action, including any branch that it created. */
   undo(): void {
     const { undoable } = this.store.getState();
     const past = undoable.at(-1);
@@ -140,7 +143,7 @@ export class Session {
     this.store.setState({ undoable: undoable.slice(0, -1) });
   }
 
-  /** Somebody new asks the others to let them in. */
+  /** Starts a new peer that asks to join. */
   addPeer(): void {
     const ids = this.store.getState().picture.lanes.map(({ id }) => id);
     const name = texts.names[ids.length];
@@ -148,7 +151,7 @@ export class Session {
     this.act({ kind: 'join', id: ids.length + 1, seeds: ids, name });
   }
 
-  /** A peer goes to the other side of a split network, or comes back from there. */
+  /** Moves a peer to the other side of the network partition. */
   moveAcross(id: PeerId): void {
     const { picture, at } = this.store.getState();
     const sides: number[][] = [[], []];
@@ -160,7 +163,7 @@ export class Session {
     this.act({ kind: 'split', sides: sides.filter((side) => side.length > 0) });
   }
 
-  /** Peers that change sides at one moment do it together, so a link between them does not break. */
+  /** Peers that change sides at the same instant move together, so the connection between them survives. */
   #takeBackSplit(): void {
     const { run, at } = this.store.getState();
     const last = run.acts.at(-1);
@@ -171,7 +174,7 @@ export class Session {
     this.store.setState(shown(before, play, picture));
   }
 
-  /** Takes a frame off its way; one that has arrived by now is lost in another past. */
+  /** Drops a frame. If it was already delivered, the run branches from before its delivery. */
   lose(number: number): void {
     const { picture, at } = this.store.getState();
     const frame = picture.frame(number);
@@ -181,7 +184,7 @@ export class Session {
     this.actAndPlay({ kind: 'lose', frame: number });
   }
 
-  /** Looks at another moment, as far as it was played. */
+  /** Seeks within the simulated part of the run. */
   go(at: number): void {
     const { run, end } = this.store.getState();
     const to = Math.min(Math.max(at, run.since), end);
@@ -189,7 +192,7 @@ export class Session {
     this.store.setState({ ...STILL, at: to });
   }
 
-  /** Goes on until the next message has arrived, or something else is worth telling. */
+  /** Advances to the next delivered frame or narrated event. */
   stepOn(): void {
     const { picture, at } = this.store.getState();
     const limit = at + CALM_MS;
@@ -222,7 +225,7 @@ export class Session {
     this.store.setState({ picked, isPlaying: false });
   }
 
-  /** So much real time has passed. */
+  /** Advances playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
     const { picture, at, end, speed, isPlaying } = this.store.getState();
     if (!isPlaying) return;
@@ -244,7 +247,7 @@ export class Session {
     this.store.setState({ at, end: this.#play.now, version, ...changes });
   }
 
-  /** Forgets everything after the moment that is looked at. Null for a recording, which has one future only. */
+  /** Discards everything after the playhead. Null for a recording, which cannot branch. */
   #branch(): { readonly play: Play; readonly at: number } | null {
     if (this.#play === null) return null;
     const { run, at: seen } = this.store.getState();
@@ -259,7 +262,7 @@ export class Session {
   }
 }
 
-/** The message on its way to the one who should lose it; undefined while nobody has sent it. */
+/** The frame that a lesson's `lose` action targets; undefined until it has been sent. */
 export function copyOf(
   { seq, to }: Extract<Try, { kind: 'lose' }>,
   { picture, run }: Pick<View, 'picture' | 'run'>,
@@ -284,7 +287,7 @@ function shown(
   return { run, picture, version: picture.version, at: now, end: now, isRecorded: false };
 }
 
-/** Plays a run from its start. */
+/** Simulates a run from its start. */
 function playTo({ peers, seed, acts }: Run, until: number): { play: Play; picture: Picture } {
   const picture = new Picture();
   const play = new Play({ seed, names: texts.names.slice(0, peers) }, picture.see);
@@ -297,14 +300,14 @@ function playTo({ peers, seed, acts }: Run, until: number): { play: Play; pictur
   return { play, picture };
 }
 
-/** A step of the tour, from its beginning. */
+/** A lesson's initial run. */
 export function lessonRun(id: LessonId): Run {
   const lesson = tour().find((each) => each.id === id) ?? (tour()[0] as Lesson);
   const { peers, seed, since, before } = lesson;
   return { peers, seed, since, acts: before, lesson: id };
 }
 
-/** A group to do anything with. */
+/** The initial run for free play. */
 export function freeRun(peers: number): Run {
   return { peers, seed: 1, since: SETTLED_MS, acts: [], lesson: null };
 }

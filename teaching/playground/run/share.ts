@@ -1,6 +1,6 @@
 /**
- * A run as text: in a link or in a file. What comes in may come from anybody, so it is checked to the last field, and
- * nothing is played that would keep a page busy for minutes.
+ * Serialises a run for a link or a file. Imported runs are untrusted: every field is validated, and runs that would
+ * block the page for minutes are refused.
  */
 import * as v from 'valibot';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
@@ -55,7 +55,7 @@ const shared = v.strictObject({
   }),
 });
 
-/** A run, and the moment that it opens at. */
+/** A run and its initial playhead. */
 export interface SharedRun {
   readonly run: Run;
   readonly at: number;
@@ -65,7 +65,7 @@ export function toText({ run, at }: SharedRun): string {
   return JSON.stringify({ format: FORMAT, at, run });
 }
 
-/** Null for anything that no playground made. */
+/** Null if the text is not a valid run. */
 export function fromText(json: string): SharedRun | null {
   try {
     const result = v.safeParse(shared, JSON.parse(json));
@@ -79,7 +79,7 @@ function isInOrder(acts: readonly { readonly at: number }[]): boolean {
   return acts.every(({ at }, index) => at >= (acts[index - 1]?.at ?? 0));
 }
 
-/** The part of a link behind the `#`. */
+/** Encodes a run as a URL fragment. */
 export function toHash(shared: SharedRun): string {
   const bytes = String.fromCharCode(...encodeUtf8(toText(shared)));
   return `run=${btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;

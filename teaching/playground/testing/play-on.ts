@@ -1,8 +1,8 @@
-/** Lets a session play on as on the page, without a screen. */
+/** Test helpers that play a session without a DOM. */
 import type { Look } from '../../../shared/trace/peer-snapshot.ts';
 import type { Session } from '../run/session.ts';
 
-/** Plays for this much simulated time, also through calm. */
+/** Plays for this much simulated time, even if the group is idle. */
 export function playOn(session: Session, ms: number): void {
   const until = session.store.getState().at + ms;
   while (session.store.getState().at < until) {

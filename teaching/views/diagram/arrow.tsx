@@ -1,4 +1,4 @@
-/** One frame as an arrow with words on it. Once it has arrived it never changes. */
+/** One frame as a labelled arrow. It never changes after delivery. */
 import { type PointerEvent, memo, useState } from 'react';
 import type { FrameContent } from '../../../shared/trace/events.ts';
 import { topicOf } from './frame-style.ts';
@@ -9,16 +9,16 @@ export interface ArrowProps extends Line {
   readonly content: FrameContent;
   readonly fate: 'under-way' | 'arrived' | 'lost';
   readonly isPicked: boolean;
-  /** Empty where there is no room. */
+  /** The label; empty if it does not fit. */
   readonly words: string;
-  /** The part of the way at which the words stand. */
+  /** The label's position as a fraction of the arrow's length. */
   readonly wordsAt: number;
   readonly onPick: (number: number) => void;
-  /** Somebody drags it off its way. */
+  /** Called when the user drags the arrow away. */
   readonly onPull: (number: number) => void;
 }
 
-/** An arrow that is dragged further than this is gone, pixels. */
+/** Drag distance in pixels beyond which the frame is dropped. */
 const PULL = 40;
 
 export const Arrow = memo(function Arrow(props: ArrowProps) {
@@ -52,7 +52,7 @@ export const Arrow = memo(function Arrow(props: ArrowProps) {
   );
 });
 
-/** Moves an element with the pointer. Let go far from its place it is pulled off, else it was a click. */
+/** Drags an element with the pointer. Releasing it beyond the threshold calls `onPulled`; anything less is a click. */
 function usePull(onClick: () => void, onPulled: () => void) {
   const [start, setStart] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const [moved, setMoved] = useState({ x: 0, y: 0 });

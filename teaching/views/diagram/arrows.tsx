@@ -1,4 +1,4 @@
-/** The frames of a window of time, as arrows between the lanes. */
+/** The frames of the visible time range, as arrows between lanes. */
 import { type Frame, firstFrom } from '../../../shared/trace/timeline.ts';
 import { shortened } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
@@ -7,7 +7,7 @@ import { isShown } from './filter.ts';
 import { isForMany } from './frame-style.ts';
 import { LONGEST_MS, type Scene, type Window } from './scene.ts';
 
-/** From a lane to the end of an arrow. */
+/** Gap between a lane and an arrow's end, in pixels. */
 const GAP = 9;
 
 export function Arrows({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
@@ -59,7 +59,7 @@ function arrowOf(frame: Frame, scene: Scene) {
   );
 }
 
-/** How much of its way a frame has behind it. */
+/** The fraction of its path that a frame has travelled. */
 export function wayOf({ sentAt, due, end }: Frame, at: number): number {
   if (end?.fate === 'arrived' && end.at <= at) return 1;
   if (due === null) return 0.45;
@@ -71,8 +71,8 @@ export function wayOf({ sentAt, due, end }: Frame, at: number): number {
 type Line = Parameters<Scene['labels']['placeOf']>[1];
 
 /**
- * Words stand between two neighbours. Where a peer tells many the same, that is beside the receivers, because there
- * the arrows are apart; else beside the sender.
+ * Places a label between two adjacent lanes: near the receiver for broadcasts, where the arrows have fanned out, and
+ * otherwise near the sender.
  */
 function wordsOf(
   { number, content, isQuiet }: Frame,
@@ -89,7 +89,7 @@ function wordsOf(
   const middle = Math.min(0.5, room / 2 / whole);
   const atEnd = isForMany(content);
   const bounds = atEnd ? ([1 - middle, 1 - edge] as const) : ([middle, edge] as const);
-  // A frame that is under way gets the place that suits it when it has arrived.
+  // A frame in flight is labelled at the position that it will have after delivery.
   const drawn = Math.abs(line.x2 - line.x1) || 1;
   const arrived = { ...line, x2: line.x1 + Math.sign(line.x2 - line.x1) * whole };
   const part = labels.placeOf(number, arrived, halfWidth, bounds);

@@ -1,6 +1,6 @@
 /**
- * Where a time stands in the diagram. Moments at which something happened are kept apart far enough to read, and long
- * quiet times are short. In between, time runs evenly. The axis grows with the picture.
+ * The diagram's non-linear time axis. Events are spaced far enough apart to read, long idle periods are compressed, and
+ * time is linear in between. The axis grows with the timeline.
  */
 import { type Picture, firstFrom } from '../../../shared/trace/timeline.ts';
 
@@ -8,10 +8,10 @@ const PX_PER_MS = 0.9;
 const GAP_MIN = 15;
 const GAP_MAX = 46;
 
-/** How many times larger than usual the diagram can be. Below 1 it has no room for words. */
+/** Zoom factors. Below 1 there is no room for labels. */
 export const ZOOMS: readonly number[] = [0.25, 0.5, 1, 2, 4];
 
-/** A gap that was made shorter: this much time is missing there. */
+/** A compressed idle period, with the time omitted there. */
 export interface Fold {
   readonly from: number;
   readonly to: number;
@@ -29,7 +29,7 @@ export class Axis {
   readonly #places: number[] = [0];
   #seen = 0;
 
-  /** With signs of life there is always something: then less room has to do. */
+  /** With heartbeats shown, events are dense, so they get less space each. */
   constructor(picture: Picture, since: number, withSignsOfLife: boolean, zoom = 1) {
     this.#moments = withSignsOfLife ? picture.beats : picture.moments;
     this.#gapMin = zoom * (withSignsOfLife ? GAP_MIN / 3 : GAP_MIN);
@@ -39,7 +39,7 @@ export class Axis {
     this.#times = [since];
   }
 
-  /** Takes in what is new in the picture. */
+  /** Extends the axis to the timeline's new events. */
   grow(): void {
     const moments = this.#moments;
     for (; this.#seen < moments.length; this.#seen++) {
@@ -66,11 +66,11 @@ export class Axis {
       return y + Math.min(this.#gapMax, (at - time) * this.#pxPerMs);
     }
     const part = (at - time) / (laterTime - time);
-    // A short while after a moment looks the same whether the next one is known or not.
+    // The position shortly after an event must not depend on whether the next event is known yet.
     return y + Math.min(laterY - y, Math.max(part * (laterY - y), (at - time) * this.#pxPerMs));
   }
 
-  /** The time that stands there. */
+  /** The inverse of `yOf`. */
   timeAt(y: number): number {
     const next = firstFrom(this.#places, (place) => place > y);
     return this.#times[next - 1] ?? this.since;

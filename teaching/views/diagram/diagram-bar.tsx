@@ -1,4 +1,4 @@
-/** What the colours of the arrows mean, which of them are drawn, and how large. */
+/** The diagram's toolbar: colour legend, frame filter and zoom. */
 import './diagram-bar.css';
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -13,7 +13,7 @@ import type { DiagramChoice } from './use-diagram.ts';
 export function DiagramBar(props: {
   readonly lanes: readonly Lane[];
   readonly choice: DiagramChoice;
-  /** What stands before the colours. */
+  /** Content before the legend. */
   readonly children?: ReactNode;
 }) {
   const { filter, isText, setFilter, setIsText, zoom, zoomBy } = props.choice;

@@ -1,8 +1,8 @@
-/** How a frame is drawn by what it is about. */
+/** Classifies frames for drawing. */
 import type { FrameContent } from '../../../shared/trace/events.ts';
 import { isFirstWord } from '../../../shared/trace/timeline.ts';
 
-/** What a frame is about: each has a colour. */
+/** Each category has a colour. */
 export const TOPICS = ['election', 'order', 'stored', 'final', 'life'] as const;
 
 export type Topic = (typeof TOPICS)[number];
@@ -35,7 +35,7 @@ export function topicOf(content: FrameContent): Topic {
   }
 }
 
-/** One peer sends the same to many: their words stand at the receivers, where the arrows part. */
+/** Whether this kind of frame is broadcast. Its labels go near the receivers, where the arrows fan out. */
 export function isForMany({ kind }: FrameContent): boolean {
   return ['accept', 'coordinator', 'election', 'prepare', 'tentative', 'heartbeat'].includes(kind);
 }

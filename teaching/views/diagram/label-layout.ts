@@ -1,13 +1,10 @@
-/**
- * Finds a place on each arrow where its words cover no others. A place that was found stays, so that nothing jumps
- * while the picture grows.
- */
+/** Places arrow labels without overlaps. Positions are cached, so that labels do not jump as the timeline grows. */
 
 import type { Axis } from './axis.ts';
 
-/** Half the height of a line of words, with some air. */
+/** Half a label's height, with padding. */
 const HALF_HEIGHT = 7;
-/** Words further back than this can't be in the way. */
+/** Only this many preceding labels are checked for overlap. */
 const NEIGHBOURS = 60;
 
 export interface Line {
@@ -21,7 +18,7 @@ interface Box {
   readonly x: number;
   readonly y: number;
   readonly halfWidth: number;
-  /** How much it rises or falls along its width. */
+  /** The label's rise or fall along its width. */
   readonly slope: number;
 }
 
@@ -31,7 +28,7 @@ export class LabelPlaces {
   #axis: Axis | null = null;
   #room = 0;
 
-  /** Before everything is drawn once more. On another axis, or between other lanes, words find other places. */
+  /** Call before each render. A different axis or lane spacing invalidates the cached positions. */
   begin(axis: Axis, room: number): void {
     if (axis !== this.#axis || room !== this.#room) this.#places.clear();
     this.#axis = axis;
@@ -39,7 +36,7 @@ export class LabelPlaces {
     this.#boxes = [];
   }
 
-  /** The part of the way at which the middle of the words stands; `from` and `to` bound it, `from` is the best. */
+  /** The label's centre as a fraction of the arrow, between `from` (preferred) and `to`. */
   placeOf(
     frame: number,
     line: Line,

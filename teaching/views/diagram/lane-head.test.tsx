@@ -1,4 +1,4 @@
-/** What somebody types for a peer is said whole, whatever happens to the page meanwhile. */
+/** A draft for a peer survives re-renders and is sent intact. */
 import { cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const lane = {
   hearings: [],
 };
 
-/** The head of Ada's lane; each event of the group draws it anew. */
+/** Renders the head of Ada's lane; each trace event re-renders it. */
 function showHead() {
   const said: string[] = [];
   const hand: Hand = {
@@ -42,7 +42,7 @@ function showHead() {
 
 const say = () => screen.getByRole('button', { name: 'Say something as Ada' });
 
-test('a sentence is said whole while events come in', async () => {
+test('a draft is sent intact while events arrive', async () => {
   const { happen, said } = showHead();
   await userEvent.click(say());
   for (const letter of 'who brings bread?') {
@@ -53,7 +53,7 @@ test('a sentence is said whole while events come in', async () => {
   expect(said).toEqual(['who brings bread?']);
 });
 
-test('a sentence that was begun is still there later, and until its peer is back', async () => {
+test('an unfinished draft is kept, also while its peer is down', async () => {
   const { happen, said } = showHead();
   await userEvent.click(say());
   await userEvent.keyboard('see you');

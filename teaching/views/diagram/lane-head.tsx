@@ -1,4 +1,4 @@
-/** The head of a lane: the peer's name, how it stands, and buttons for what can be done to it. */
+/** The head of a lane: the peer's name, its status, and buttons for its actions. */
 import './lane-head.css';
 import { type LucideIcon, MessageSquare } from 'lucide-react';
 import { memo } from 'react';
@@ -9,7 +9,7 @@ import { type NameOf, texts } from '../../i18n/index.ts';
 import { SayForm } from '../message-form.tsx';
 import { useDraft } from '../use-draft.ts';
 
-/** Something that can be done to a peer. */
+/** An action that the user can apply to a peer. */
 export interface Deed {
   readonly word: string;
   readonly label: string;
@@ -18,12 +18,12 @@ export interface Deed {
   readonly perform: () => void;
 }
 
-/** What people may do to the peers of a picture. */
+/** The actions that a view offers on its peers. */
 export interface Hand {
-  /** To a peer that looks like this. */
+  /** The actions available for a peer in this state. */
   readonly deedsOn: (lane: Lane, look: Look | undefined) => readonly Deed[];
   readonly say: (lane: Lane, text: string) => void;
-  /** What somebody could say next. */
+  /** A suggested text for the next message. */
   readonly proposal: () => string;
 }
 
@@ -33,11 +33,11 @@ interface Props {
   readonly colour: number;
   readonly nameOf: NameOf;
   readonly size: 'large' | 'small' | 'tiny' | 'crowded';
-  /** Null where people can only look. */
+  /** Null in read-only views. */
   readonly hand: Hand | null;
 }
 
-/** What fits above a lane of this width, in pixels. */
+/** The head's size variant for a lane of this width in pixels. */
 export function sizeFor(room: number): Props['size'] {
   if (room > 128) return room > 195 ? 'large' : 'small';
   return room >= 96 ? 'tiny' : 'crowded';
@@ -92,7 +92,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
   );
 });
 
-/** Who is gone or frozen says nothing. */
+/** A peer that is down or frozen cannot send. */
 export function canSpeak(look: Look | undefined): boolean {
   return look !== undefined && look.doing !== 'gone' && look.doing !== 'frozen';
 }

@@ -1,4 +1,4 @@
-/** A peer's line: what it does, and whether it is cut off, from moment to moment. */
+/** A peer's lifeline, showing its activity and its side of a partition over time. */
 import type { Lane } from '../../../shared/trace/timeline.ts';
 import { firstFrom } from '../../../shared/trace/timeline.ts';
 import type { Scene, Window } from './scene.ts';
@@ -19,7 +19,7 @@ export function LaneLine({ scene, window, lane }: Props) {
     const span = spans[i];
     if (span === undefined || span.from > window.to) break;
     const from = Math.max(window.from, span.from);
-    // The line begins above the first moment: the peer was there before.
+    // The line starts above the first instant, because the peer existed before.
     const y1 = from <= since ? 0 : yOf(from);
     const y2 = yOf(Math.min(window.to, spans[i + 1]?.from ?? window.to));
     if (y2 <= y1) continue;

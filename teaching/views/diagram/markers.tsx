@@ -1,13 +1,13 @@
-/** Dots on the lanes where something happened to a peer itself. */
+/** Markers on the lanes for a peer's local events. */
 import { firstFrom } from '../../../shared/trace/timeline.ts';
 import type { Happening } from '../../../shared/trace/narrative.ts';
 import { shortened } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
 import type { Scene, Window } from './scene.ts';
 
-/** How much wider bold letters are. */
+/** Width factor of bold text. */
 const BOLD = 1.13;
-/** With less room beside a lane, its words stand on the other side, pixels. */
+/** With fewer pixels than this beside a lane, the label moves to the other side. */
 const BESIDE = 60;
 
 export function Marks({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
@@ -21,7 +21,7 @@ export function Marks({ scene, window }: { readonly scene: Scene; readonly windo
     const mark = markOf(happening);
     if (mark === null) continue;
     const x = xOf(mark.peer);
-    // Words of the first lane stand outside, where no arrows are.
+    // The first lane's labels go on the outside, clear of arrows.
     const isOutside = mark.peer === lanes[0]?.id && x > BESIDE;
     const isLeft = isOutside || right - x < BESIDE;
     const space = isOutside ? x - 16 : room - 20;
@@ -50,7 +50,7 @@ interface Mark {
   readonly text: string;
 }
 
-/** What is marked on a lane. */
+/** The marker for a narrative item, if it has one. */
 function markOf(happening: Happening): Mark | null {
   const { marks } = texts;
   switch (happening.kind) {

@@ -1,11 +1,11 @@
-/** What everything in the diagram needs to know to be drawn. */
+/** The layout and callbacks that all layers of the diagram share. */
 import type { Picture } from '../../../shared/trace/timeline.ts';
 import type { NameOf } from '../../i18n/index.ts';
 import type { Axis } from './axis.ts';
 import type { Filter } from './filter.ts';
 import type { LabelPlaces } from './label-layout.ts';
 
-/** A frame takes less than this, unless its receiver stands still, milliseconds. */
+/** Upper bound on a frame's latency unless its receiver is frozen, in milliseconds. */
 export const LONGEST_MS = 2_000;
 
 export interface Scene {
@@ -13,28 +13,27 @@ export interface Scene {
   readonly axis: Axis;
   readonly labels: LabelPlaces;
   readonly since: number;
-  /** The moment that is looked at, and where it stands. */
+  /** The playhead's time and position. */
   readonly at: number;
   readonly now: number;
   readonly picked: number | null;
   readonly filter: Filter;
   readonly zoom: number;
-  /** The width of a letter, about, pixels. */
+  /** Approximate character width, in pixels. */
   readonly letter: number;
   /** From one lane to the next, pixels. */
   readonly room: number;
-  /** Where the lanes begin and end. */
+  /** The horizontal extent of the lanes. */
   readonly left: number;
   readonly right: number;
   readonly xOf: (peer: number) => number;
   readonly yOf: (at: number) => number;
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
-  /** A frame was dragged off its way. */
+  /** Called when the user drags a frame's arrow away. */
   readonly onPull: (frame: number) => void;
 }
 
-/** The time that is on screen. */
 export interface Window {
   readonly from: number;
   readonly to: number;

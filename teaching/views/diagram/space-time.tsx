@@ -1,6 +1,6 @@
 /**
- * The space-time diagram: a lane for each peer, time runs down, an arrow for each frame. It draws only what is on
- * screen, so it stays quick with any number of frames. It does not know where the picture comes from.
+ * The space-time diagram: a lane per peer, time running down, an arrow per frame. It renders only the visible range, so
+ * it stays fast with any number of frames. It is independent of the timeline's source.
  */
 import './space-time.css';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
@@ -16,21 +16,21 @@ import { Marks } from './markers.tsx';
 import { LONGEST_MS, type Scene, type Window } from './scene.ts';
 import { useSize } from '../use-size.ts';
 
-/** From the top of the drawing to the first moment. */
+/** Top padding before the first instant, in pixels. */
 const TOP = 36;
-/** How much of the future has room below the present. */
+/** Space below the playhead, in pixels. */
 const BELOW = 56;
-/** What is drawn beyond the edges of the screen, pixels. */
+/** Overscan beyond the viewport, in pixels. */
 const MARGIN = 200;
-/** Room for the time, at the left. */
+/** Width of the time labels at the left. */
 const GUTTER = 60;
-/** With less room for each lane, the outer ones move to the edges, pixels. */
+/** Below this lane width in pixels, the outer lanes move to the edges. */
 const LANE = 130;
-/** The same on a phone, where there is no gutter. */
+/** The outer lanes' distance from the edge on a phone, which has no gutter. */
 const PHONE_EDGE = 36;
-/** How much more height larger letters need. */
+/** Vertical scale factor for the phone's larger font. */
 const PHONE_ZOOM = 1.6;
-/** Pixels that a letter takes, about: on a phone they are larger. */
+/** Approximate character width, in pixels. */
 const LETTER = { usual: 6.2, phone: 7.2 } as const;
 
 interface Props {
@@ -44,9 +44,9 @@ interface Props {
   readonly isPhone?: boolean;
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
-  /** A frame was dragged off its way. */
+  /** Called when the user drags a frame's arrow away. */
   readonly onPull: (frame: number) => void;
-  /** What stands above each lane; `room` is its width. */
+  /** Renders a lane's head; `room` is the lane's width. */
   readonly head: (lane: Lane, index: number, room: number) => ReactNode;
 }
 
@@ -59,7 +59,7 @@ export function SpaceTime(props: Props) {
   const { axis, now, room } = scene;
   const { lanes } = picture;
 
-  // The present stays in sight while it moves.
+  // Scrolls to keep the playhead visible.
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element !== null) element.scrollTop = now + BELOW - element.clientHeight;
@@ -107,7 +107,7 @@ export function SpaceTime(props: Props) {
   );
 }
 
-/** Where everything stands in a drawing of this width. */
+/** Computes the layout for this width. */
 function useScene(
   props: Props,
   width: number,
@@ -140,7 +140,7 @@ function useScene(
   return { scene, xs };
 }
 
-/** The middle of each lane. */
+/** The x coordinate of each lane. */
 function placesOf(count: number, width: number): readonly number[] {
   const isTight = count > 6 || width < count * LANE;
   const edge = isTight ? 74 : count < 4 ? 140 : 108;
@@ -148,13 +148,13 @@ function placesOf(count: number, width: number): readonly number[] {
   return between(count, width, first, edge);
 }
 
-/** So many lanes, the first and the last so far from the edges. */
+/** Spaces `count` lanes evenly, given the outer lanes' distances from the edges. */
 function between(count: number, width: number, first: number, edge: number): readonly number[] {
   const step = count < 2 ? 0 : (width - edge - first) / (count - 1);
   return Array.from({ length: count }, (_, index) => Math.round(first + index * step));
 }
 
-/** How to read the drawing, while there is nothing to read. */
+/** Explains the diagram while it is empty. */
 function Legend() {
   return (
     <ul className="how-to-read">
@@ -189,10 +189,10 @@ function ArrowHeads() {
   );
 }
 
-/** Long quiet times are folded; each fold says how long it was. */
+/** Marks each compressed idle period with its duration. */
 function Folds({ scene, window }: { readonly scene: Scene; readonly window: Window }) {
   const { axis, filter, left, right, zoom } = scene;
-  // Without room for words the lines say enough.
+  // When zoomed out there is no room for labels.
   const withWords = zoom >= 1;
   const first = firstFrom(axis.folds, (fold) => fold.to >= window.from);
   const last = firstFrom(axis.folds, (fold) => fold.to > window.to);

@@ -1,4 +1,4 @@
-/** What people have chosen to see of a picture, and how large. */
+/** The user's display options for the diagram: filter, zoom and text alternative. */
 import { useState } from 'react';
 import { ZOOMS } from './axis.ts';
 import { type Filter, NEWS_ONLY } from './filter.ts';
@@ -8,7 +8,7 @@ export interface DiagramChoice {
   readonly setFilter: (filter: Filter) => void;
   readonly zoom: number;
   readonly zoomBy: (by: 1 | -1) => void;
-  /** The messages stand below the diagram as a table, too. */
+  /** Also lists the frames in a table below the diagram. */
   readonly isText: boolean;
   readonly setIsText: (isText: boolean) => void;
 }
