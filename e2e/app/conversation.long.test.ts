@@ -144,7 +144,7 @@ test.runIf(process.platform === 'linux')(
   },
 );
 
-/** The parts of a text in the order in which they stand on screen, from left to right. */
+/** The parts of a text in visual order, from left to right. */
 function fromLeft(text: Locator, parts: readonly string[]): Promise<readonly string[]> {
   return text.evaluate((element, wanted) => {
     const leftOf = (part: string): number => {

@@ -20,7 +20,7 @@ beforeEach(() => {
 
 afterEach(() => others.close());
 
-/** Starts a founder, and returns it with the means to join its group. */
+/** Starts a founder, and returns it with an invite. */
 async function startGroup(
   where: Cluster,
   name: string,

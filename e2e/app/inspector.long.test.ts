@@ -150,7 +150,7 @@ test(
       await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(messages, 0));
       expect(await verdict.innerText()).toContain(protocol.verdict.well);
     }
-    // The last story's message may be final before Dina is back.
+    // The last scenario's message may be final before Dina is back.
     await head('Dina').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
     await page.getByRole('tab', { name: protocol.tabs.elections }).click();
     const comebacks = page.getByRole('definition').filter({ hasText: began('Dina') });

@@ -67,7 +67,7 @@ test('friends join from the LAN and from other networks, each with an invitation
   await ada.page.keyboard.press('Escape');
 
   if (process.platform !== 'linux') return;
-  // An app in quiet mode is not discoverable.
+  // Turning off nearby discovery closes the mDNS socket.
   const { sockets } = farThingsOf(cleo.pid);
   await cleo.chooseInMenu(t.menu.file, t.commands.settings);
   await cleo.page.getByRole('checkbox', { name: t.settings.nearby }).uncheck();

@@ -1,8 +1,8 @@
 /**
- * Takes a picture of every scene of the gallery, in both languages, light and dark, at three widths, and puts the pictures
- * together as contact sheets. It names what sticks out of the window or out of its dialog. Not part of `npm test`.
+ * Screenshots every gallery scene in both languages, both themes and three widths, and builds contact sheets. Reports
+ * elements that overflow the window or their dialog. Not part of `npm test`.
  *
- *   npx node e2e/app/scene-pictures.ts [SCENES] [LOOKS]    # only those whose names match, such as: dialog de-dark-480
+ * `npx node e2e/app/scene-pictures.ts [SCENES] [LOOKS]` filters by name, for example `dialog de-dark-480`.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

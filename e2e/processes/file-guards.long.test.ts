@@ -20,7 +20,7 @@ test('the holder of an invite link cannot evict photos from members’ disks', a
   const ids = [1, 2, 3];
   await trial({ ids, wiring: plain, args: ['--keep-files', '40M'] }, async (group) => {
     const { cluster } = group;
-    /** Ada sends a photo, and everybody has it. */
+    /** Ada sends a photo; waits until every peer has it. */
     const photo = async (name: string, size: number): Promise<string> => {
       const path = join(cluster.home, name);
       writeFileSync(path, randomBytes(size));

@@ -28,7 +28,7 @@ async function fetchFile(peer: PeerProcess, message: string): Promise<void> {
   peer.send({ cmd: 'fetch', message });
 }
 
-/** Excludes the files' metadata. */
+/** Names of the blobs on a peer’s disk, without their metadata files. */
 function filesOnDisk(cluster: Cluster, id: number): readonly string[] {
   return bytesOnDisk(cluster, id).filter((name) => !name.includes('.'));
 }

@@ -25,7 +25,7 @@ const NODES_PORT = 49_737;
 const AT_HOME = '192.168.1.2';
 let opened = 0;
 
-/** The internet with these homes. */
+/** A simulated internet with these NAT types. */
 export class Internet implements Wiring {
   readonly #name: string;
   readonly #undo = new Undo();

@@ -1,4 +1,4 @@
-/** Lists and topics on real peers, through the machine interface. */
+/** Lists and topics on real peers, through the JSON interface. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,7 +1,7 @@
 /**
- * Lets two peers of a released version write the data folders that main/peer/storage/fixture.test.ts opens:
- * `node e2e/processes/make-fixtures.ts RELEASE`. Run it once for each release. One peer quits, the other is killed, and
- * `told.json` in each folder has what that peer reported.
+ * Generates the data folders for main/peer/storage/fixture.test.ts with two peers of a released version: `node
+ * e2e/processes/make-fixtures.ts RELEASE`. Run it once per release. One peer quits, the other is killed, and
+ * `told.json` in each folder records what that peer reported.
  */
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

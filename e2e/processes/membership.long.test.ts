@@ -17,7 +17,7 @@ describe('an invite', () => {
       const { port } = await ada.event('ready');
       const only = link.replace(/(?:&seed=[^&]*)+/, `&seed=127.0.0.1:${port}`);
       const dan = comes(8, '--log-level', 'debug', '--invite', only);
-      // This refusal must not be permanent.
+      // Ada cannot verify the invite yet, so she must answer WAIT rather than refuse for good.
       await dan.until('he has asked', () => dan.exit !== null || dan.stderr.includes('"WAIT"'));
       await group.start(2);
       expect(await fateOf(dan)).toBe('in');

@@ -37,7 +37,7 @@ test('the holder of an expired invite learns neither the listener’s identity n
     await stranger.introduce();
     const heard: (Uint8Array | null)[] = [];
     while (heard.at(-1) !== null) heard.push(await stranger.next());
-    // The group id is exempt: the invite holder already knows it.
+    // The handshake has already established that the invite holder knows the group id.
     expect(heard.map((frame) => frame?.[0])).toEqual([FRAME.refuse, undefined]);
   });
 });

@@ -1,4 +1,4 @@
-/** A backlog that is larger than a link’s send buffer. */
+/** A backlog that is larger than a connection’s send buffer. */
 import { expect, test } from 'vitest';
 import { plain, trial } from './trial.ts';
 

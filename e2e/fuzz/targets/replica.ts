@@ -110,7 +110,10 @@ function numbersIn(value: object): [object, string][] {
   });
 }
 
-/** Which peers are honest, the pause between frames in milliseconds, and what {@link aimed} does to the frames. */
+/**
+ * Scenario settings: the honest peers, the pause between frames in milliseconds, and how {@link aimed} rewrites the
+ * frames.
+ */
 const SCENARIO = /^([123]) (\d{1,4}) (as-is|now|next)$/;
 
 function drawScenario(random: Random): string {

@@ -77,7 +77,7 @@ function helloOf(publicKey: string): Hello {
   };
 }
 
-/** One activity signal of each kind. */
+/** One presence message of each kind. */
 const presences = (
   [
     { kind: 'writing', isWriting: true },

@@ -1,8 +1,8 @@
 /**
- * How large a group can be on one machine: for each size, peers on loopback form a group, order
- * messages from all at once, and survive the SIGKILL of their leader. Prints memory and rate as a table:
- * `npx node e2e/processes/trials/large-groups.ts [--sizes 2,3,5,9,25] [--messages 10000]` (after `npm run build`).
- * What is told is checked as in every other run; anything wrong ends it with a code other than 0.
+ * Measures scaling with group size on one machine: for each size, peers on loopback form a group, send concurrently,
+ * and survive a SIGKILL of the leader. Prints memory and throughput: `npx node e2e/processes/trials/large-groups.ts
+ * [--sizes 2,3,5,9,25] [--messages 10000]` (after `npm run build`). Histories are checked as in every other run, and a
+ * violation gives a non-zero exit code.
  */
 import { availableParallelism } from 'node:os';
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
