@@ -137,7 +137,7 @@ export class Picture implements Drawn {
     (this.frames as Frame[]).push(open);
   }
 
-  /** A new leader's announcement and its first entry are simultaneous and redundant, so one is marked quiet. */
+  /** A new leader sends its announcement and its first entry together; the redundant announcement is marked quiet. */
   #hush(at: number, from: PeerId, to: PeerId): void {
     for (let i = this.frames.length - 1; this.frames[i]?.sentAt === at; i--) {
       const frame = this.frames[i] as OpenFrame;

@@ -1,4 +1,4 @@
-/** Texts of the conversation: what was said, and whatever says more. */
+/** Texts of the conversation: messages, their states and attachments, and the composer. */
 import type { conversation as texts } from '../en/conversation.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 

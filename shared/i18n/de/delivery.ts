@@ -1,4 +1,4 @@
-/** The German twin of en/delivery.ts. */
+/** The German translation of en/delivery.ts. */
 import type { delivery as texts } from '../en/delivery.ts';
 
 export const delivery = {

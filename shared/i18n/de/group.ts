@@ -1,4 +1,4 @@
-/** Texts of a group and its people. */
+/** Texts about a group and its members. */
 import type { group as texts } from '../en/group.ts';
 import { UNREAD_MAX } from '../../view/row.ts';
 import { grammarOf } from '../grammar.ts';

@@ -1,4 +1,4 @@
-/** Texts of the protocol at work: the lab, and the panel “Under the hood”. */
+/** Texts of the lab and of the panel “Under the hood”. */
 import type { sight as texts } from '../en/inspector.ts';
 import { grammarOf } from '../grammar.ts';
 

@@ -1,4 +1,4 @@
-/** Texts of how a group lets people in: invitations, groups nearby, and ways to reach each other. */
+/** Texts about admission: invitations, nearby groups, and connection diagnostics. */
 import type { invite as texts } from '../en/invite.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 

@@ -1,4 +1,4 @@
-/** Texts of how people come into a group: the cards of a window without one. */
+/** Texts of onboarding: the cards shown while the window has no group. */
 import type { entry as texts } from '../en/onboarding.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 

@@ -1,4 +1,4 @@
-/** The German twin of en/status.ts. */
+/** The German translation of en/status.ts. */
 import type { GapCause } from '../../view/gap.ts';
 import type { status as texts } from '../en/status.ts';
 import { grammarOf } from '../grammar.ts';

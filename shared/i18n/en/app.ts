@@ -18,7 +18,7 @@ export const app = {
     you: 'you',
   },
 
-  /** Written on keyboards. */
+  /** Key names as printed on keyboards. */
   keys: { Mod: 'Ctrl', Shift: 'Shift', Home: 'Home', End: 'End' },
 
   commands: {
@@ -50,7 +50,7 @@ export const app = {
     shortcuts: 'Keyboard shortcuts',
   },
 
-  /** Keys that belong to a part of the window, and to no command. */
+  /** Shortcuts that belong to a part of the window rather than to a command. */
   shortcuts: {
     firstNine: 'The first nine groups',
     send: 'Send the message',
@@ -69,8 +69,6 @@ export const app = {
     sentence: { today: 'today', yesterday: 'yesterday' },
     written: (day: string, time: string) => `written ${day}, ${time}`,
   },
-
-  /** Windows that show the protocol at work. */
 
   palette: {
     title: 'Go to',
@@ -129,7 +127,7 @@ export const app = {
     },
   },
 
-  /** How long the app is online. */
+  /** Settings for when the app stays online. */
   online: {
     title: 'Stay online',
     steps: {
@@ -192,7 +190,7 @@ export const app = {
     failed: (path: string, why: string) => `${path} could not be written: ${why}`,
   },
 
-  /** In an exported conversation. */
+  /** Texts inside an exported conversation. */
   exported: {
     timeUnknown: 'Time unknown',
     to: <Part>(message: Part) => sentence`to ${message}`,
@@ -204,7 +202,7 @@ export const app = {
     some: (messages: number) =>
       plural(messages, { one: 'New message', other: `${messages} new messages` }),
     inGroups: (messages: number, groups: number) => `${messages} new messages in ${groups} groups`,
-    /** Said when the window is closed for the first time. */
+    /** Shown when the window is closed for the first time. */
     isAway: {
       title: 'You are away now',
       body: 'You are still in your groups. Open Lockstep again to get what you missed.',
@@ -215,7 +213,7 @@ export const app = {
     },
   },
 
-  /** When the app is closed before everything is sent. */
+  /** Shown when the user quits with unsent messages. */
   closing: {
     question: (messages: number, groups: readonly string[]) =>
       plural(messages, {
@@ -229,7 +227,7 @@ export const app = {
         one: 'Close anyway: it is sent next time',
         other: 'Close anyway: they are sent next time',
       }),
-    /** When others have the message, and nobody has its file. */
+    /** Other members have the message, but none has its file. */
     files: {
       question: (files: number, groups: readonly string[]) =>
         plural(files, {
@@ -239,7 +237,7 @@ export const app = {
       words: 'The others can get your files only while Lockstep runs on this computer.',
       close: 'Close anyway',
     },
-    /** When people are invited whom nobody else could let in. */
+    /** Open invitations that no other member could admit. */
     door: {
       message: 'Nobody can join while Lockstep is closed.',
       detail: (groups: readonly string[]) =>
@@ -249,13 +247,13 @@ export const app = {
     },
   },
 
-  /** When a link is followed without a click. */
+  /** Confirmation for a link that is opened without a click. */
   opening: {
     question: 'Open this address outside of Lockstep?',
     open: 'Open',
   },
 
-  // Menus of the system.
+  // Native menus.
   menu: {
     file: '&File',
     edit: 'Edit',
@@ -263,7 +261,7 @@ export const app = {
     go: '&Go',
     window: 'Window',
     help: 'Help',
-    /** A command as menus write it: longer words with capital letters. */
+    /** Converts a command's label to title case for menus. */
     command: (words: string) =>
       words.replace(/\b[a-z](?=[a-z]{3})/g, (letter) => letter.toUpperCase()),
     showData: 'Show Data Folder',
@@ -272,13 +270,13 @@ export const app = {
     licences: 'Licences',
     about: 'About Lockstep',
     open: 'Open Lockstep',
-    /** Of the file that starts the app with the computer. */
+    /** The description in the autostart entry. */
     atLogin: 'Keeps you in your groups',
     quitForNow: 'Quit and Leave the Groups for Now',
     copyLink: 'Copy Link',
     noSuggestions: 'No suggestions',
     learnWord: 'Add to Dictionary',
-    /** What the system does itself. */
+    /** Labels of Electron's built-in menu roles. */
     roles: {
       undo: 'Undo',
       redo: 'Redo',
@@ -301,7 +299,7 @@ export const app = {
     },
   },
 
-  /** When the app can't go on, or not begin. */
+  /** Fatal errors at startup or at run time. */
   failures: {
     report: {
       question: 'What helps to find a fault',

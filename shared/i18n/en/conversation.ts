@@ -1,9 +1,9 @@
-/** Texts of the conversation: what was said, and whatever says more. */
+/** Texts of the conversation: messages, their states and attachments, and the composer. */
 import { grammarOf, sentence } from '../grammar.ts';
 
 const { and, count, fileSize, plural } = grammarOf('en-GB');
 
-/** People wonder about them where numbers stand. */
+/** Explains gaps wherever message numbers are shown. */
 const missingNumbers =
   'Nothing is missing where numbers jump: reactions, people who join and the app’s own bookkeeping get numbers, too.';
 
@@ -32,7 +32,7 @@ export const conversation = {
     },
   },
 
-  /** What has happened, as lines of the conversation. */
+  /** System rows in the conversation. */
   rows: {
     erased: 'Deleted.',
     hidden: (by: string) => `Hidden by ${by}.`,
@@ -86,7 +86,7 @@ export const conversation = {
     unknown: 'Something that only a newer Lockstep can show',
   },
 
-  /** How settled a message is: in the place of its number, for screen readers, and in full. */
+  /** A message's state in three forms: in place of its number, for screen readers, and in full. */
   states: {
     final: {
       short: (number: string) => `number ${number}, final`,
@@ -125,7 +125,7 @@ export const conversation = {
     },
   },
 
-  /** Explains the signs beside messages to somebody who is new in a group. */
+  /** Explains the status icons beside messages to a new member. */
   signs: {
     title: 'What do the signs mean?',
     arrived: 'Sent',
@@ -147,10 +147,10 @@ export const conversation = {
       }),
   },
 
-  /** Several messages, to do something with all of them. */
+  /** Multi-selection of messages. */
   choice: {
     title: 'Selected messages',
-    /** A checkbox, for those who hear the page. */
+    /** The checkbox's accessible name. */
     message: (written: string, text: string) => `${written}: ${text}`,
     chosen: (messages: number) =>
       messages === 0 ? 'Select messages' : `${count(messages)} selected`,
@@ -159,7 +159,7 @@ export const conversation = {
   },
 
   deletion: {
-    /** `selected` are those that somebody has asked about. */
+    /** `selected` is the number of messages that the user selected. */
     title: (messages: number, selected: number) =>
       selected === 1
         ? 'Delete this message?'
@@ -182,7 +182,7 @@ export const conversation = {
     delete: 'Delete for everybody',
   },
 
-  /** Admins can hide what others have said. */
+  /** Moderation: admins can hide other members' messages. */
   hiding: {
     title: 'Hide this message?',
     words:
@@ -239,7 +239,7 @@ export const conversation = {
     bytes: (bytes: number, most: number) => `${count(bytes)} of ${count(most)} bytes`,
   },
 
-  /** Previews of the pages behind links. */
+  /** Link previews. */
   links: {
     add: 'Add a preview',
     addHint: (site: string) => `${site} will see the internet address of this computer.`,
@@ -247,16 +247,16 @@ export const conversation = {
     loading: (site: string) => `Asking ${site}…`,
     none: (site: string) => `There is no preview of this page at ${site}.`,
     remove: 'Send no preview',
-    /** For those who hear the page. */
+    /** The accessible name. */
     preview: (title: string) => `Preview: ${title}`,
-    /** When the system did not see a click. */
+    /** Confirmation when the system registered no click. */
     asking: { question: 'Ask this site for a preview?', agree: 'Ask' },
   },
 
   /** Photos and other files. */
   files: {
     media: { file: 'File', picture: 'Photo', sound: 'Sound', video: 'Video' },
-    /** For those who hear the page. */
+    /** The accessible name. */
     named: (media: string, name: string) => `${media}: ${name}`,
     size: (bytes: number) => (bytes === 0 ? 'Empty' : fileSize(bytes)),
     choose: 'Add photos or files',
@@ -330,7 +330,7 @@ export const conversation = {
     },
   },
 
-  /** The size of the picture in the viewer. */
+  /** Zoom controls of the image viewer. */
   zoom: {
     in: 'Zoom in',
     out: 'Zoom out',
@@ -346,7 +346,7 @@ export const conversation = {
     nothing: 'Nobody has sent any yet.',
   },
 
-  /** Sounds and videos that came with messages. */
+  /** Audio and video attachments. */
   sound: {
     play: 'Play',
     pause: 'Pause',
@@ -359,7 +359,7 @@ export const conversation = {
   voice: {
     title: 'Voice message',
     isNew: 'Not played yet',
-    /** The name of its file. */
+    /** The voice message's file name. */
     name: (day: string) => `Voice message ${day}.m4a`,
     record: 'Record a voice message',
     recording: 'Recording',
@@ -394,7 +394,7 @@ export const conversation = {
     hits: (hits: number) => `${count(hits)} found.`,
     newestHits: (hits: number) => `The newest ${count(hits)}.`,
     stillReading: 'Older messages are still being read.',
-    /** What can be typed, and what that finds. */
+    /** Hints on the search syntax. */
     hints: {
       before: { typed: 'before:2026-12-01', finds: 'older than that day' },
       after: { typed: 'after:2026-12-01', finds: 'from that day on' },

@@ -1,9 +1,9 @@
-/** Texts about where a message and its file have got to. */
+/** Texts about the delivery of a message and its file. */
 export const delivery = {
   delivery: {
-    /** Of a message that has come long after it was written. */
+    /** For a message that arrived long after it was written. */
     arrived: (when: string) => `arrived ${when}`,
-    /** Beside one's own message whose file nobody else has had. */
+    /** Shown beside the user's own message while no other member has its file. */
     fileOnlyHere: {
       note: 'file only here',
       short: 'nobody else has the file yet',

@@ -1,11 +1,11 @@
-/** Texts of a group and its people. */
+/** Texts about a group and its members. */
 import { UNREAD_MAX } from '../../view/row.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { and, count, countUpTo, plural } = grammarOf('en-GB');
 
 export const group = {
-  // The list of groups, and what can be done with one.
+  // The group list and its actions.
   groups: {
     title: 'Groups',
     muted: 'muted',
@@ -14,7 +14,7 @@ export const group = {
     calledAloud: 'you are mentioned or answered',
     unread: (messages: number) => `${countUpTo(UNREAD_MAX, messages)} new`,
     newAloud: 'new',
-    /** Of the window: “(3) Lockstep”. */
+    /** The window title: “(3) Lockstep”. */
     windowTitle: (unread: number, name?: string) =>
       `${unread === 0 ? '' : `(${countUpTo(UNREAD_MAX, unread)}) `}${name ?? 'Lockstep'}`,
     you: 'You',
@@ -23,7 +23,7 @@ export const group = {
     differs: 'Its history differs',
     noAnswer: 'Nobody answers yet',
     removed: 'You were removed',
-    /** What a group without a name is called: by those in it. */
+    /** An unnamed group is named after its members. */
     ofPeople: (names: readonly string[], others: number) =>
       and(others === 0 ? names : [...names, `${others} others`]),
   },
@@ -60,7 +60,7 @@ export const group = {
       'You are the only admin. Make somebody else one first: otherwise nobody can remove people from the group any more.',
     stay: 'Stay',
     leave: 'Leave',
-    /** For somebody whom an admin has removed. */
+    /** Shown to a member whom an admin has removed. */
     removed: {
       title: (group: string) => `Forget ${group}?`,
       words: 'The conversation is deleted from this computer, and you can’t read it any more.',
@@ -78,7 +78,7 @@ export const group = {
     dismiss: 'Dismiss',
   },
 
-  /** Everybody in a group sees the same code, if all have each other's true keys. */
+  /** Key verification: all members see the same code if they hold each other's true keys. */
   comparing: {
     title: 'Is it really them?',
     words:
@@ -92,14 +92,14 @@ export const group = {
     done: 'Noted. Everybody who is in the group now has a mark beside their name.',
   },
 
-  /** So many never come back that the group can't decide anything any more. */
+  /** Forking a group that has lost its quorum for good. */
   goingOn: {
     offer: 'What if they never come back?',
     title: (names: string) => `Go on without ${names}?`,
     words:
       'Do this only if they never come back. Messages get their numbers again, and nothing of the conversation is lost. Somebody who turns up later is asked to come along.',
     goOn: 'Go on',
-    /** `by` is null if it was somebody who is unknown here. */
+    /** `by` is null if this peer does not know who forked the group. */
     without: (by: string | null) =>
       `${by === null ? 'The group has gone on' : `${by} has gone on with the group`} while you were away. Come along: nothing is lost, and what you have written is sent.`,
     beside: (by: string | null) =>
@@ -114,7 +114,7 @@ export const group = {
       'Do this only if nobody else has the group any more. Messages get their numbers again, from where this copy ends. Somebody who turns up later is asked to come along.',
   },
 
-  /** One person in the group. */
+  /** A single member. */
   person: {
     admin: 'An admin: can remove people, and make others admins.',
     invitedBy: (name: string) => `Invited by ${name}.`,
@@ -152,11 +152,11 @@ export const group = {
       'This computer keeps the messages in order. When it is away, another one does that by itself.',
     admin: 'admin',
     uninvited: 'nobody has invited them',
-    /** Tells people apart who have the same name. */
+    /** Disambiguates members with the same name. */
     invitedBy: (name: string) => `invited by ${name}`,
     search: 'Search people',
     nobody: 'Nobody here is called that.',
-    /** Their name is not known yet. */
+    /** A member whose name is not known yet. */
     newcomer: 'Somebody new',
     compared: 'checked',
     compare: 'Safety check (optional)…',
@@ -170,7 +170,7 @@ export const group = {
     hasReadSome: 'has not read the newest messages',
   },
 
-  /** How the group stands. */
+  /** The group's status. */
   situation: {
     onlyYou: 'Only you so far',
     nobodyElse: 'Nobody else is here',

@@ -1,4 +1,4 @@
-/** Texts of the protocol at work: the lab, and the panel “Under the hood”. */
+/** Texts of the lab and of the panel “Under the hood”. */
 import { grammarOf } from '../grammar.ts';
 
 const { count } = grammarOf('en-GB');
@@ -15,7 +15,7 @@ export const sight = {
     notARecording: (file: string) =>
       `${file} is not a recording, it is damaged, or a newer version made it.`,
     recording: 'Recording',
-    /** What the people of the lab say. */
+    /** Sample chat messages of the lab's peers. */
     said: {
       lastSeat: 'Who wants the last seat?',
       hasSeat: (name: string, next: string) =>

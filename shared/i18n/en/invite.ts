@@ -1,4 +1,4 @@
-/** Texts of how a group lets people in: invitations, groups nearby, and ways to reach each other. */
+/** Texts about admission: invitations, nearby groups, and connection diagnostics. */
 import { grammarOf, sentence } from '../grammar.ts';
 
 const { and, count, or, plural } = grammarOf('en-GB');
@@ -34,8 +34,8 @@ export const invite = {
     link: 'Invite link',
     copy: 'Copy invitation',
     /**
-     * What people are sent. The link stands at the end, so that no other word can become a part of it. If it leads to a page,
-     * that page explains the rest.
+     * The invitation message. The link comes last, so that no following word can become part of it. A link to the
+     * invitation page needs no further explanation.
      */
     toSend: (group: string, link: string, isNear: boolean) =>
       `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a private group chat. ${isNear ? 'The invitation works only while you are on my Wi-Fi or network. ' : ''}${
@@ -72,20 +72,21 @@ export const invite = {
         one: '1 person has joined',
         other: people === 0 ? 'nobody has joined yet' : `${count(people)} people have joined`,
       }),
-    /** Said while the invitation is still on screen. */
+    /** Shown while the invitation is still on screen. */
     newcomers: (people: readonly string[]) =>
       plural(people.length, {
         one: `${and(people)} has joined`,
         other: `${and(people)} have joined`,
       }),
     yours: 'Your invitation',
-    /** Said to somebody who is alone in the group. `time`: “until 25 December”, or “for ever”. */
+    /** Shown to a group's only member. `time`: “until 25 December”, or “for ever”. */
     isOpen: (time: string) => `Your invitation is open ${time}. Nobody has used it yet.`,
     copyAgain: 'Copy it again',
     notCopiedHere: 'It could not be copied. Press “Invite” to see the link.',
     takeBack: 'Take back',
   },
 
+  /** For inviting a person over the phone, without a link. */
   code: {
     title: 'For “Join by address”',
     address: 'Address',
@@ -98,13 +99,14 @@ export const invite = {
     another: 'Make a new code',
   },
 
+  /** Discovery of groups and people in the local network. */
   nearby: {
     title: 'Groups near you',
     search: 'Look for groups in this network',
     nobody:
       'No group is visible here yet. Somebody in it has to press “Invite” and “Here with me”.',
     ask: 'Ask to join',
-    /** Nobody knows before asking whether the group is open to people elsewhere. */
+    /** The app cannot know in advance whether the group admits peers from other networks. */
     elsewhere:
       'Messages travel encrypted. If the group has people elsewhere, Lockstep finds them through HyperDHT, a public network of computers. Those people and computers see your internet address.',
     nameFirst: 'Enter your name first. The group sees it, and knows who asks.',
@@ -122,6 +124,7 @@ export const invite = {
     visibleOff: 'You have switched off “Find people in the same network” in the settings.',
   },
 
+  /** Findings of the connection diagnostics. */
   ways: {
     title: 'Why can’t I connect?',
     testing: 'Trying to reach the others, and letting one of them call this computer…',

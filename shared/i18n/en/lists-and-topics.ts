@@ -80,7 +80,7 @@ export const together = {
   topics: {
     title: 'Topics',
     everything: 'Everything',
-    /** The view counts no further than `most`. */
+    /** The unread count is capped at `most`. */
     unread: (messages: number, most: number) => countUpTo(most, messages),
     unreadAloud: 'unread',
     open: {

@@ -1,4 +1,4 @@
-/** Texts of how people come into a group: the cards of a window without one. */
+/** Texts of onboarding: the cards shown while the window has no group. */
 import { grammarOf, sentence } from '../grammar.ts';
 
 const { count, moment } = grammarOf('en-GB');
@@ -79,7 +79,7 @@ export const entry = {
     none: 'This is not an invitation. Paste the whole message that somebody sent you.',
   },
 
-  /** What is wrong at a field of the first card. */
+  /** Validation errors of the first card's fields. */
   form: {
     nameMissing: 'Choose a name; others see it beside your messages.',
     nameTooLong: 'This name is too long. Choose a shorter one.',
@@ -131,7 +131,7 @@ export const entry = {
       `The Lockstep of ${who} is too old to talk with yours. Ask them to update it.`,
     leftOut:
       'Somebody’s history differs from the group’s. They are left out until they join again.',
-    /** Where an address leads instead of into the group. */
+    /** Reasons why an address does not lead to the group. */
     deadEnds: {
       silent: (address: string) => `${address} does not answer; still trying.`,
       'no-peer': (address: string) => `Another program answers at ${address}; still trying.`,
@@ -158,9 +158,9 @@ export const entry = {
     title: 'Joining…',
     words: 'Looking for somebody from the group.',
     noAnswer: 'Nobody from the group answers yet',
-    /** Below the name of the group: in the list, and in the head. */
+    /** Shown below the group's name, in the group list and in the header. */
     inList: 'Waiting to join',
-    /** Only a member is missing. `by`: who has made the invitation; empty if it does not say. */
+    /** Admission lacks only an online member. `by`: the inviter; empty if the invitation names none. */
     almostIn: 'Almost in',
     byItself: (by: string) =>
       `You join automatically when ${by === '' ? 'somebody from the group' : `${by} or another member`} is online, too.`,
@@ -179,7 +179,7 @@ export const entry = {
     /** `isNear`: the invitation works in one network only. */
     toSend: (group: string, isNear: boolean) =>
       `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?${isNear ? ' If I am not on your Wi-Fi, I need a new invitation: press “Invite” and choose “Somewhere else”.' : ''}`,
-    /** The address of the invitation leads to somebody else here, so its maker is in another network. */
+    /** Here the invitation's address reaches a different host, so the inviter is in another network. */
     tooFar: {
       title: 'You need another invitation',
       inList: 'Needs a new invitation',
@@ -202,23 +202,23 @@ export const entry = {
     elseByHand: 'Without this, open Lockstep again after a restart.',
     cancel: 'Cancel joining',
     cancelAndDelete: 'Cancel and delete',
-    /** Above the composer, for somebody who had to wait. */
+    /** Shown above the composer to a user whose admission was delayed. */
     welcome: 'You are in. Welcome!',
-    /** Messages of somebody whom the group has not let in yet. */
+    /** Messages written before admission. */
     early: {
       title: 'Messages that are sent when you are in',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
       waits: 'goes out when you are in',
       delete: 'Delete this message',
     },
-    /** Said by the system, below the name of the group. */
+    /** A system notification, shown below the group's name. */
     isIn: 'You are in! The conversation is here.',
-    /** Said when the window is closed, and the app goes on without it. */
+    /** Shown when the window is closed and the app keeps running. */
     goesOn: {
       title: 'Lockstep keeps waiting for your group',
       body: 'It tells you when you are in.',
     },
-    /** Asked when the window is closed, and the app would end with it. */
+    /** Confirmation when closing the window would quit the app. */
     closing: {
       message: 'You are not in the group yet.',
       detail:
@@ -226,7 +226,7 @@ export const entry = {
       keepWaiting: 'Keep waiting',
       close: 'Close',
     },
-    /** Where the address leads, and what helps. */
+    /** The result of probing the address, and the remedy. */
     leads: {
       astray:
         'Here this address leads to another computer than the group’s. Check the address, or ask for an invitation.',
@@ -239,7 +239,7 @@ export const entry = {
     anInvitation: 'an invite',
   },
 
-  // Cards in the place of a conversation.
+  // Cards shown instead of a conversation.
   cards: {
     opening: 'Opening…',
     unreachable: 'The window could not be filled',
@@ -260,7 +260,7 @@ export const entry = {
     copyDetails: 'Copy details',
   },
 
-  /** Why a group has ended here, by the code of the error. */
+  /** Why a group has stopped on this computer, by error code. */
   endings: {
     INVITE_USED: {
       title: 'The group has not let you in',
@@ -314,10 +314,4 @@ export const entry = {
       short: 'Not open',
     },
   },
-
-  /** For somebody at the phone, who can't be sent a link. */
-
-  /** Groups and people in the same network. */
-
-  /** What the test of the ways between computers has found. */
 };

@@ -27,9 +27,9 @@ export const status = {
     id: (id: number) => `id ${id}`,
     online: 'online',
     away: 'away',
-    /** Of a window among those of other peers: “Peer 3 · leader”. */
+    /** The window title when several peers run side by side: “Peer 3 · leader”. */
     windowTitle: (name: string, role: string) => `${name} · ${role.toLowerCase()}`,
-    /** In the head of a narrow window, behind one's own role. */
+    /** Shown in a narrow window's header, after the user's own role. */
     leads: (name: string) => `${name} leads`,
     /** `who` is null for this user; `time` is null if it is not known here. */
     takeover: (who: string | null, time: string | null) =>
