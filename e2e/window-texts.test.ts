@@ -8,7 +8,7 @@ import { english as protocol } from '../teaching/i18n/en.ts';
 import { t } from '../shared/i18n/texts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const CATALOGUES = ['shared/i18n/en', 'shared/i18n/de', 'teaching/i18n', 'web/site/texts'];
+const CATALOGUES = ['shared/i18n/en', 'shared/i18n/de', 'teaching/i18n', 'web/site/i18n'];
 
 /** Code that ends where a locator takes its text. */
 const LOCATOR =
